@@ -130,7 +130,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Asset priorities: is it defined which computers and control systems matter most?"}
+            text: {en: "Asset priorities: have you defined which computers and control systems matter most?"}
             guidance: {en: "One criterion is how badly your operations need the system. Pick five systems, and ask how important each one is and for what reason."}
             anchors: *degree
           - id: ASSET-1d
@@ -216,7 +216,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Information categories: is it defined how important each kind of information is to your operations?"}
+            text: {en: "Information categories: have you defined how important each kind of information is to your operations?"}
             guidance: {en: "Many organisations use classes such as normal, important and critical. Pick five kinds of information, and ask for the class and the reason."}
             anchors: *degree
           - id: ASSET-2d
@@ -358,7 +358,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Content of change records: is it defined what must be written down about each change?"}
+            text: {en: "Content of change records: have you defined what must be recorded about each change?"}
             guidance: {en: "Look for a form with fixed fields, such as reason, risk, approval and result."}
             anchors: *degree
           - id: ASSET-4d
@@ -418,7 +418,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Security effects in change logs: is it recorded when a change means that a system needs more protection?"}
+            text: {en: "Security effects in change logs: do you record when a change means that a system needs more protection?"}
             guidance: {en: "Examples are a system that now stores personal data, or that can now be reached from the internet."}
             anchors: *degree
       - id: ASSET-5
@@ -526,8 +526,8 @@ nodes:
             scale: implementation
             level: 1
             tags: [mil1]
-            text: {en: "Vulnerability assessments: do you search your own systems for security flaws?"}
-            guidance: {en: "A security flaw is a mistake in software that attackers can use. Special software searches for them. Ask when it was last done, and what was found. Doing it now and then is enough."}
+            text: {en: "Vulnerability assessments: do you scan your own systems for security flaws?"}
+            guidance: {en: "A security flaw is a mistake in software that attackers can use. Scanning tools can find them. Ask when it was last done, and what was found. Doing it now and then is enough."}
             anchors: *degree
           - id: THREAT-1d
             kind: practice
@@ -556,7 +556,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Scheduled vulnerability assessments: do you search your systems for security flaws regularly and after changes?"}
+            text: {en: "Scheduled vulnerability assessments: do you scan your systems for security flaws regularly and after changes?"}
             guidance: {en: "A security flaw is a mistake in software that attackers can use. Ask for the schedule, for the last two results, and for one search that followed a change."}
             anchors: *degree
           - id: THREAT-1g
@@ -586,7 +586,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Sharing vulnerability information: is it defined who must be told of a security flaw?"}
+            text: {en: "Sharing vulnerability information: have you defined who must be told about a security flaw?"}
             guidance: {en: "Examples are the people who run the system and partners who use it. Look for a recent message."}
             anchors: *degree
           - id: THREAT-1j
@@ -606,7 +606,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Independent vulnerability assessments: do outsiders also search your systems for security flaws?"}
+            text: {en: "Independent vulnerability assessments: do independent specialists also test your systems for security flaws?"}
             guidance: {en: "A security flaw is a mistake in software that attackers can use. People who run a system overlook their own mistakes. Look for a report by another company or another department."}
             anchors: *degree
           - id: THREAT-1l
@@ -732,7 +732,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Threats and operating states: is it defined which threats would make you switch to an emergency mode?"}
+            text: {en: "Threats and operating states: have you defined which threats would make you switch to an emergency mode?"}
             guidance: {en: "An emergency mode is, for example, running machines by hand or cutting off the internet. Ask which warning would lead to it, and who decides."}
             anchors: *degree
           - id: THREAT-2k
@@ -870,7 +870,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Cyber risk governance: is it defined who oversees the work on cyber risks and who decides?"}
+            text: {en: "Cyber risk governance: have you defined who oversees the work on cyber risks and who decides?"}
             guidance: {en: "A cyber risk is, for example, that customer data is stolen. A committee or one person can be in charge. Ask for their last decision."}
             anchors: *degree
           - id: RISK-1f
@@ -926,8 +926,8 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Risk identification method: do you search for cyber risks in a defined way?"}
-            guidance: {en: "A cyber risk is, for example, that customer data is stolen. You could search for such risks in a yearly meeting with a list of questions. Ask how it is done, and what was found last time."}
+            text: {en: "Risk identification method: do you have a defined method for identifying cyber risks?"}
+            guidance: {en: "A cyber risk is, for example, that customer data is stolen. You could identify such risks in an annual workshop with a list of questions. Ask how it is done, and what was found last time."}
             anchors: *degree
           - id: RISK-2c
             kind: practice
@@ -976,7 +976,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Scheduled risk identification: do you search for cyber risks regularly and after major changes?"}
+            text: {en: "Scheduled risk identification: do you identify cyber risks regularly and after major changes?"}
             guidance: {en: "Examples are a new system, or an attack on a similar organisation. Ask when the last new risk was added to the list."}
             anchors: *degree
           - id: RISK-2h
@@ -1062,7 +1062,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Risk ranking criteria: is it defined how you decide which cyber risks are the most serious?"}
+            text: {en: "Risk ranking criteria: do you have criteria for deciding which cyber risks are the most serious?"}
             guidance: {en: "A cyber risk is, for example, that customer data is stolen. Usual criteria are how likely something is and how much damage it would do. Apply them to two risks, and see whether you get the same result."}
             anchors: *degree
           - id: RISK-3c
@@ -1138,7 +1138,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Risk response method: is it defined how you decide what to do about a cyber risk?"}
+            text: {en: "Risk response method: do you have a defined method for deciding what to do about a cyber risk?"}
             guidance: {en: "A cyber risk is, for example, that hackers stop your operations. Ask who may accept which risk. Look for a recent decision and its reason."}
             anchors: *degree
           - id: RISK-4c
@@ -1306,7 +1306,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Deadlines for removing identities: is it defined how quickly accounts must be closed when a person leaves?"}
+            text: {en: "Deadlines for removing identities: is there a deadline for closing accounts when a person leaves?"}
             guidance: {en: "Ask for the deadline, and compare it with the last three people who left. The same applies to devices that are scrapped."}
             anchors: *degree
           - id: ACCESS-1g
@@ -1316,7 +1316,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Use of privileged credentials: do administrators use their far-reaching rights only when a task needs them?"}
+            text: {en: "Use of privileged credentials: do administrators use their privileged access only when a task needs them?"}
             guidance: {en: "Administrators can change everything in a system. Ask one of them which account they use for e-mail. It should be a separate one with ordinary rights."}
             anchors: *degree
           - id: ACCESS-1h
@@ -1327,7 +1327,7 @@ nodes:
             level: 2
             tags: [mil2]
             text: {en: "Strong authentication for risky access: does risky access need more than a password?"}
-            guidance: {en: "A second proof, such as a code from an app, stops people who have stolen a password. Look at remote access, administrators and accounts that several people share."}
+            guidance: {en: "A second factor, such as a code from an app, stops people who have stolen a password. Look at remote access, administrators and accounts that several people share."}
             anchors: *degree
           - id: ACCESS-1i
             kind: practice
@@ -1336,7 +1336,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Multi-factor authentication everywhere: does every sign-in need a second proof besides the password?"}
+            text: {en: "Multi-factor authentication everywhere: does every sign-in need a second factor as well as the password?"}
             guidance: {en: "This can be a code from an app, or a smart card. Ask which systems can't do this, and why."}
             anchors: *degree
           - id: ACCESS-1j
@@ -1458,7 +1458,7 @@ nodes:
             scale: implementation
             level: 1
             tags: [mil1]
-            text: {en: "Physical access controls: do locked doors and fences keep strangers away from important equipment?"}
+            text: {en: "Physical access controls: do locked doors and fences keep unauthorised people away from important equipment?"}
             guidance: {en: "Walk to the server room, and to a cabinet with the controls of a machine. Simple protection is enough."}
             anchors: *degree
           - id: ACCESS-3b
@@ -1656,7 +1656,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Logging requirements: is it defined what important systems must record?"}
+            text: {en: "Logging requirements: have you defined what important systems must log?"}
             guidance: {en: "An example is that every failed sign-in is recorded. Ask for the rules, and compare one system with them."}
             anchors: *degree
           - id: SITUATION-1d
@@ -1666,7 +1666,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Logging by monitoring tools: is it defined what your security software must record?"}
+            text: {en: "Logging by monitoring tools: have you defined what your security software must log?"}
             guidance: {en: "Examples are virus protection and the firewall, which filters traffic from the internet. Ask for the rules."}
             anchors: *degree
           - id: SITUATION-1e
@@ -1722,7 +1722,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Monitoring requirements: is it defined what must be watched, and how quickly someone must react?"}
+            text: {en: "Monitoring requirements: have you defined what must be monitored, and how quickly someone must respond?"}
             guidance: {en: "Ask for the rules. Then check how long it took until someone looked at the last alarm."}
             anchors: *degree
           - id: SITUATION-2d
@@ -1732,7 +1732,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Indicators of unusual activity: is it defined which signs in your systems point to an attack?"}
+            text: {en: "Indicators of unusual activity: have you defined which signs in your systems point to an attack?"}
             guidance: {en: "An example is a large amount of data leaving at night. Ask for three such signs, and whether control systems for machines are watched, too."}
             anchors: *degree
           - id: SITUATION-2e
@@ -1828,7 +1828,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Status reporting requirements: is it defined who learns what about the state of security, and how quickly?"}
+            text: {en: "Status reporting requirements: have you defined who is told what about the state of security, and how quickly?"}
             guidance: {en: "Ask for the list of recipients and the deadlines."}
             anchors: *degree
           - id: SITUATION-3e
@@ -1956,7 +1956,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Event detection criteria: is it defined what counts as suspicious in your systems?"}
+            text: {en: "Event detection criteria: have you defined what counts as suspicious in your systems?"}
             guidance: {en: "For example, one wrong password is normal, but a hundred are not. Ask for the rules."}
             anchors: *degree
           - id: RESPONSE-1c
@@ -2012,8 +2012,8 @@ nodes:
             scale: implementation
             level: 1
             tags: [mil1]
-            text: {en: "Incident criteria: is it agreed when something suspicious counts as a security incident?"}
-            guidance: {en: "An example is that customer data was seen by strangers. Ask two people who handle such cases; they should give the same answer. Informal rules are enough."}
+            text: {en: "Incident criteria: have you agreed when something suspicious counts as a security incident?"}
+            guidance: {en: "An example is unauthorised people seeing customer data. Ask two people who handle such cases; they should give the same answer. Informal rules are enough."}
             anchors: *degree
           - id: RESPONSE-2b
             kind: practice
@@ -2108,7 +2108,7 @@ nodes:
             scale: implementation
             level: 1
             tags: [mil1]
-            text: {en: "Incident responders: is it agreed who does what in a cyber attack?"}
+            text: {en: "Incident responders: have you agreed who does what in a cyber attack?"}
             guidance: {en: "Ask who leads, and who may shut down a system. An informal agreement is enough."}
             anchors: *degree
           - id: RESPONSE-3b
@@ -2158,7 +2158,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Incident communications plan: is it planned who informs whom during a cyber attack?"}
+            text: {en: "Incident communications plan: does a plan set out who informs whom during a cyber attack?"}
             guidance: {en: "Look for phone numbers, a person who speaks to the press, and a way to reach people without e-mail."}
             anchors: *degree
           - id: RESPONSE-3g
@@ -2198,7 +2198,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "External coordination: is it agreed with suppliers and the police how you would work together in a cyber attack?"}
+            text: {en: "External coordination: have you agreed with suppliers and the police how you would work together in a cyber attack?"}
             guidance: {en: "Ask for phone numbers and contracts that are ready to use. Ask who would secure evidence."}
             anchors: *degree
           - id: RESPONSE-3k
@@ -2218,7 +2218,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Incidents and operating states: is it defined when a cyber attack makes you switch to an emergency mode?"}
+            text: {en: "Incidents and operating states: have you defined when a cyber attack makes you switch to an emergency mode?"}
             guidance: {en: "An emergency mode is, for example, running machines by hand or cutting off the internet. Ask who decides."}
             anchors: *degree
       - id: RESPONSE-4
@@ -2294,7 +2294,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Recovery objectives: is it defined how quickly important systems must be restored after a failure?"}
+            text: {en: "Recovery objectives: have you defined how quickly important systems must be restored after a failure?"}
             guidance: {en: "An example is four hours for the control room. It should also be defined how much data may be lost, such as the last hour's."}
             anchors: *degree
           - id: RESPONSE-4h
@@ -2492,7 +2492,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Third-party risk identification: is it defined how you find out which risks a supplier brings?"}
+            text: {en: "Third-party risk identification: do you have a defined method for identifying the risks a supplier poses?"}
             guidance: {en: "An example is a list of questions that each supplier must answer. Ask for the answers of two suppliers."}
             anchors: *degree
           - id: THIRD-PARTIES-1d
@@ -2502,7 +2502,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Third-party priorities: is it defined which suppliers and partners matter most to you?"}
+            text: {en: "Third-party priorities: have you identified which suppliers and partners matter most to you?"}
             guidance: {en: "Ask for the first five and the reasons."}
             anchors: *degree
           - id: THIRD-PARTIES-1e
@@ -2558,7 +2558,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Third-party security requirements: is it defined what you demand of a supplier, depending on the risk it brings?"}
+            text: {en: "Third-party security requirements: have you defined what you require of a supplier, depending on the risk it poses?"}
             guidance: {en: "A company that can get into your systems should meet stricter rules than one that delivers paper. Ask for the rules for one supplier."}
             anchors: *degree
           - id: THIRD-PARTIES-2d
@@ -2629,7 +2629,7 @@ nodes:
             level: 3
             tags: [mil3]
             text: {en: "Counterfeits and tampering: when you buy equipment or software, do you make sure that it is genuine?"}
-            guidance: {en: "Fakes can contain hidden access for attackers. Ask whether you buy from authorised dealers and check deliveries."}
+            guidance: {en: "Counterfeits can contain a back door for attackers. Ask whether you buy from authorised dealers and check deliveries."}
             anchors: *degree
           - id: THIRD-PARTIES-2k
             kind: practice
@@ -2776,7 +2776,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Leavers and transfers: is it defined what must be done for security when people leave or change jobs?"}
+            text: {en: "Leavers and transfers: have you defined the security steps to take when people leave or change jobs?"}
             guidance: {en: "Take a person who changed jobs. Are the old access rights gone, and was a new background check needed?"}
             anchors: *degree
           - id: WORKFORCE-1e
@@ -2806,7 +2806,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Disciplinary process: is it defined what happens to people who break security rules?"}
+            text: {en: "Disciplinary process: have you defined what happens to people who break security rules?"}
             guidance: {en: "Ask for the steps, such as a warning, and whether employees know them."}
             anchors: *degree
       - id: WORKFORCE-2
@@ -2832,7 +2832,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Security awareness objectives: is it defined what employees should know and do about cybersecurity?"}
+            text: {en: "Security awareness objectives: have you defined what employees should know and do about cybersecurity?"}
             guidance: {en: "An example is that everyone reports suspicious e-mails. Ask for this year's goals."}
             anchors: *degree
           - id: WORKFORCE-2c
@@ -3152,7 +3152,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Security requirements for assets: is it defined how well each kind of system must be protected?"}
+            text: {en: "Security requirements for assets: have you defined how well each kind of system must be protected?"}
             guidance: {en: "Ask what applies to a new server and to the controller of a new machine."}
             anchors: *degree
           - id: ARCHITECTURE-1g
@@ -3404,7 +3404,7 @@ nodes:
             scale: implementation
             level: 2
             tags: [mil2]
-            text: {en: "Removable media: is it controlled which USB sticks and external drives may be connected?"}
+            text: {en: "Removable media: do you control which USB sticks and external drives may be connected?"}
             guidance: {en: "USB sticks can carry viruses. Ask how a technician's USB stick gets to a machine."}
             anchors: *degree
           - id: ARCHITECTURE-3h
@@ -3454,7 +3454,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Firmware control: is it controlled who may change the built-in software of devices?"}
+            text: {en: "Firmware control: do you control who may change the built-in software of devices?"}
             guidance: {en: "This software is called firmware. An attacker who changes it controls the device. Ask who may update it on a machine, and which version is installed."}
             anchors: *degree
           - id: ARCHITECTURE-3m
@@ -3550,7 +3550,7 @@ nodes:
             scale: implementation
             level: 3
             tags: [mil3]
-            text: {en: "Application security testing: if software was made specially for you, do specialists regularly search it for security flaws?"}
+            text: {en: "Application security testing: if software was made specially for you, do specialists regularly test it for security flaws?"}
             guidance: {en: "This should also happen after changes. Ask for the last test and its results."}
             anchors: *degree
       - id: ARCHITECTURE-5
@@ -3577,7 +3577,7 @@ nodes:
             level: 2
             tags: [mil2]
             text: {en: "Stored data by category: is confidential data protected wherever it is stored?"}
-            guidance: {en: "It must be defined which data this applies to, such as personnel files. Check the copies as well, such as exported lists and backups."}
+            guidance: {en: "You need to define which data this applies to, such as personnel files. Check the copies as well, such as exported lists and backups."}
             anchors: *degree
           - id: ARCHITECTURE-5c
             kind: practice
@@ -3587,7 +3587,7 @@ nodes:
             level: 2
             tags: [mil2]
             text: {en: "Data in transit by category: is confidential data protected whenever it is sent?"}
-            guidance: {en: "It must be defined which data this applies to, such as customer data. Follow it from one system to a partner."}
+            guidance: {en: "You need to define which data this applies to, such as customer data. Follow it from one system to a partner."}
             anchors: *degree
           - id: ARCHITECTURE-5d
             kind: practice
@@ -3597,7 +3597,7 @@ nodes:
             level: 2
             tags: [mil2]
             text: {en: "Encryption by category: is very confidential data always encrypted?"}
-            guidance: {en: "Encrypted data is unreadable without the right key. It must be defined which data this applies to. Check it where it is stored and when it is sent."}
+            guidance: {en: "Encrypted data is unreadable without the right key. You need to define which data this applies to. Check it where it is stored and when it is sent."}
             anchors: *degree
           - id: ARCHITECTURE-5e
             kind: practice

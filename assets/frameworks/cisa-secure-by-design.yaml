@@ -138,7 +138,7 @@ nodes:
         scale: check
         na_needs: reason
         text: {en: "Must customers who manage your product for their company sign in with more than a password from the first day?"}
-        guidance: {en: "Such people are called administrators and can change everything. A second proof, such as a code from an app, stops attackers who have stolen a password. Set up a new customer account, and see whether you can sign in with only a password."}
+        guidance: {en: "Such people are called administrators and can change everything. A second factor, such as a code from an app, stops attackers who have stolen a password. Set up a new customer account, and see whether you can sign in with only a password."}
         anchors: &check
           "no": {en: "No, or you can't prove it."}
           "partly": {en: "For some products, versions or customers. You know where it is missing."}
@@ -156,7 +156,7 @@ nodes:
         guidance: {en: "Customers shouldn't have to buy an expensive edition to be secure. The same applies to single sign-on, with which employees sign in once for all their software. Look at the price list."}
         anchors: *check
         recommendation:
-          "no": {en: "Include sign-in with a second proof, and one sign-in for all of a company's software, in every edition."}
+          "no": {en: "Include sign-in with a second factor, and one sign-in for all of a company's software, in every edition."}
           partly: {en: "List the editions in which customers pay extra for secure sign-in, and end this."}
       - id: mfa.strong
         kind: question
@@ -187,7 +187,7 @@ nodes:
     kind: goal
     ref: "2"
     text: {en: "Default passwords"}
-    guidance: {en: "No product is sold with a password that strangers can look up."}
+    guidance: {en: "No product is sold with a password that anyone can look up."}
     children:
       - id: passwords.none
         kind: question
@@ -220,7 +220,7 @@ nodes:
         scale: check
         na_needs: reason
         text: {en: "Do you help customers who use older versions to replace passwords that are the same for everyone?"}
-        guidance: {en: "Strangers can look up such passwords. Ask for a letter, a warning in the product or an update that reached these customers."}
+        guidance: {en: "Attackers can look up such passwords. Ask for a letter, a warning in the product or an update that reached these customers."}
         anchors: *check
         recommendation:
           "no": {en: "Tell customers how to replace these passwords in older versions, and show a warning in the product until they have done so."}

@@ -226,7 +226,7 @@ nodes:
             scale: goal
             level: 2
             tags: [to-2]
-            text: {en: "Is it regularly checked whether a project is on schedule?"}
+            text: {en: "Does someone regularly check whether each project is on schedule?"}
             guidance: {en: "Look at the last three checks. They should cover dates, hours and results, not only “80 percent done”."}
             anchors: *goal
             recommendation:
@@ -262,7 +262,7 @@ nodes:
         kind: area
         level: 2
         text: {en: "Supplier management"}
-        guidance: {en: "Suppliers are chosen carefully, and it is checked what they deliver."}
+        guidance: {en: "Suppliers are chosen carefully, and their deliveries are checked."}
         children:
           - id: level-2.suppliers.1
             kind: question
@@ -272,7 +272,7 @@ nodes:
             level: 2
             na_needs: reason
             tags: [to-2]
-            text: {en: "Is it decided beforehand what matters when a supplier is chosen?"}
+            text: {en: "Are selection criteria set before a supplier is chosen?"}
             guidance: {en: "Look at the last choice. What was compared, and why did this supplier win? For important deliveries, the price alone isn't enough."}
             anchors: *goal
             recommendation:
@@ -286,7 +286,7 @@ nodes:
             level: 2
             na_needs: reason
             tags: [to-2]
-            text: {en: "Is it agreed in writing what each supplier has to deliver?"}
+            text: {en: "Does a written agreement state what each supplier has to deliver?"}
             guidance: {en: "Read the contract with an important supplier. It should say what is delivered when, how it is checked, and what happens if it fails."}
             anchors: *goal
             recommendation:
@@ -639,7 +639,7 @@ nodes:
             scale: goal
             level: 3
             tags: [to-3]
-            text: {en: "Is it defined how to judge what could go wrong, and who may accept a risk?"}
+            text: {en: "Have you defined how to judge what could go wrong, and who may accept a risk?"}
             guidance: {en: "An example is that the only supplier of a part might fail. Ask how such a risk is rated, and from which point a manager has to decide."}
             anchors: *goal
             recommendation:
@@ -759,7 +759,7 @@ nodes:
             na_needs: reason
             tags: [to-3]
             text: {en: "When a solution consists of several parts, are they put together and tested step by step?"}
-            guidance: {en: "It must be agreed how the parts fit together, for example how the order system and the warehouse system exchange data. Ask for the last problem that appeared when they were combined."}
+            guidance: {en: "Teams need to agree how the parts fit together, for example how the order system and the warehouse system exchange data. Ask for the last problem that appeared when they were combined."}
             anchors: *goal
             recommendation:
               "no": {en: "List all points where parts have to fit together, name a responsible person on each side, and test them early."}
@@ -777,7 +777,7 @@ nodes:
             scale: goal
             level: 3
             tags: [to-3]
-            text: {en: "Before work begins, is it planned how the finished work will be checked?"}
+            text: {en: "Before work begins, do you plan how the finished work will be checked?"}
             guidance: {en: "For new software, for example, the plan should say what is tested, how, and what counts as good enough. It should be older than the finished work."}
             anchors: *goal
             recommendation:
@@ -1043,4 +1043,4 @@ nodes:
             anchors: *goal
             recommendation:
               "no": {en: "Plan the introduction of the next proven improvement: which teams, when and with what support."}
-              partly: {en: "Add up the effects of all improvements, and report them beside the business goals."}
+              partly: {en: "Add up the effects of all improvements, and report them alongside the business goals."}

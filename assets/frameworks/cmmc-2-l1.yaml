@@ -210,7 +210,7 @@ nodes:
     kind: dimension
     ref: PE
     text: {en: "Physical Protection"}
-    guidance: {en: "Strangers can't get to computers and other equipment."}
+    guidance: {en: "Unauthorised people can't get to computers and other equipment."}
     children:
       - id: "3.10.1"
         kind: question
@@ -220,7 +220,7 @@ nodes:
         na_needs: reason
         tags: [b.1.viii]
         text: {en: "Can only approved people enter the rooms with your computers and other equipment?"}
-        guidance: {en: "Try to enter as a stranger would. Compare the list of approved people with the keys and badges that have been handed out. Source: FAR 52.204-21 (b)(1)(viii)."}
+        guidance: {en: "Try to enter as an outsider would. Compare the list of approved people with the keys and badges that have been handed out. Source: FAR 52.204-21 (b)(1)(viii)."}
         anchors: *requirement
         recommendation:
           not-met: {en: "List who may enter which room, lock rooms that need protection, and collect keys that are no longer needed."}
@@ -339,7 +339,7 @@ nodes:
         scale: requirement
         na_needs: reason
         tags: [b.1.xv]
-        text: {en: "Are computers regularly searched for viruses, and new files checked at once?"}
+        text: {en: "Are computers regularly scanned for viruses, and are new files checked immediately?"}
         guidance: {en: "New files must be checked when they are downloaded, opened or started. Ask IT to show you both settings. A harmless test file shows whether it works. Source: FAR 52.204-21 (b)(1)(xv)."}
         anchors: *requirement
         recommendation:

@@ -331,7 +331,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Is it controlled where protected contract information (CUI) may be sent or copied?"}
+        text: {en: "Do you control where protected contract information (CUI) may be sent or copied?"}
         guidance: {en: "Ask for a drawing or table of the permitted ways, for example from engineering to a certain supplier. Then ask what blocks all other ways, such as the firewall or the e-mail filter."}
         anchors: *requirement
         recommendation:
@@ -359,7 +359,7 @@ nodes:
         guidance: {en: "Ask who can change everything in a system, and why. Within the last 12 months, someone should have checked this and removed rights."}
         anchors: *requirement
         recommendation:
-          not-met: {en: "List every account with far-reaching rights and the reason for it. Remove rights without a reason, and repeat this on fixed dates."}
+          not-met: {en: "List every privileged account and the reason for it. Remove rights without a reason, and repeat this on fixed dates."}
       - id: "3.1.6"
         kind: question
         ref: AC.L2-3.1.6
@@ -368,10 +368,10 @@ nodes:
         points: "1"
         na_needs: reason
         text: {en: "Do administrators use an ordinary account for e-mail and other everyday work?"}
-        guidance: {en: "If a virus gets into an account with far-reaching rights, it can do much more harm. Ask two administrators which account they are using right now. Their special accounts shouldn't have e-mail or web access."}
+        guidance: {en: "If a virus gets into a privileged account, it can do much more harm. Ask two administrators which account they are using right now. Their special accounts shouldn't have e-mail or web access."}
         anchors: *requirement
         recommendation:
-          not-met: {en: "Give every administrator a second account with ordinary rights, and block e-mail and web access for the account with far-reaching rights."}
+          not-met: {en: "Give every administrator a second account with ordinary rights, and block e-mail and web access for the privileged account."}
       - id: "3.1.7"
         kind: question
         ref: AC.L2-3.1.7
@@ -439,7 +439,7 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Is it controlled who connects to your systems from outside?"}
+        text: {en: "Do you control who connects to your systems from outside?"}
         guidance: {en: "Examples are employees at home and technicians from outside. Ask who may connect, in which way, and where you can see who is connected. If no one can connect from outside, this doesn't apply; give this as the reason."}
         anchors: *requirement
         recommendation:
@@ -488,7 +488,7 @@ nodes:
         points: "5"
         na_needs: reason
         text: {en: "Must every device be approved before it can use your Wi-Fi?"}
-        guidance: {en: "Ask for the rules and the list of approved devices. Search the building for unknown Wi-Fi networks with a phone. If there is no Wi-Fi, this doesn't apply."}
+        guidance: {en: "Ask for the rules and the list of approved devices. Scan the building for unknown Wi-Fi networks with a phone. If there is no Wi-Fi, this doesn't apply."}
         anchors: *requirement
         recommendation:
           not-met: {en: "Decide which Wi-Fi networks are permitted and who may use them, and remove all others."}
@@ -548,7 +548,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Is it defined whether your USB sticks may be used in other people's computers?"}
+        text: {en: "Have you defined whether your USB sticks may be used in other people's computers?"}
         guidance: {en: "Think of a stick with protected contract information (CUI) in a private or a customer's computer. Ask for the rule and its exceptions, and how employees learn about them."}
         anchors: *requirement
         recommendation:
@@ -783,7 +783,7 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Is it defined who may change systems, and are others prevented from doing so?"}
+        text: {en: "Have you defined who may change systems, and are others prevented from doing so?"}
         guidance: {en: "Ask who can enter the server room, and who can install something new on important systems. Compare both with the approved lists."}
         anchors: *requirement
         recommendation:
@@ -808,7 +808,7 @@ nodes:
         points: "5"
         na_needs: reason
         text: {en: "Is software that no one needs removed, and are unneeded connections blocked?"}
-        guidance: {en: "Ask IT to search a system for open connections (ports), and compare them with the list of what is needed. Look for outdated ones."}
+        guidance: {en: "Ask IT to scan a system for open connections (ports), and compare them with the list of what is needed. Look for outdated ones."}
         anchors: *requirement
         recommendation:
           not-met: {en: "List what each kind of system needs, block everything else, and check regularly whether something has changed."}
@@ -819,7 +819,7 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Is it controlled which software can be started on your computers?"}
+        text: {en: "Do you control which software can run on your computers?"}
         guidance: {en: "There are two ways: only listed software can start, or listed software is blocked. Ask which one applies where. Try to start something harmless that isn't permitted."}
         anchors: *requirement
         recommendation:
@@ -831,7 +831,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Is it controlled which software users may install?"}
+        text: {en: "Do you control which software users may install?"}
         guidance: {en: "Ask what they may install, and how anything else would be noticed. Compare the software on three computers."}
         anchors: *requirement
         recommendation:
@@ -877,14 +877,14 @@ nodes:
         points_partial: "3"
         na_needs: reason
         text: {en: "Do people need more than a password to sign in over the network?"}
-        guidance: {en: "A second proof is needed, such as a code from an app; a password and a PIN together aren't enough. Administrators need it at every sign-in, all others when they sign in over the network. Choose “Partially met” if it covers remote access and administrators, but not everyone else. This costs 3 points instead of 5."}
+        guidance: {en: "A second factor is needed, such as a code from an app; a password and a PIN together aren't enough. Administrators need it at every sign-in, all others when they sign in over the network. Choose “Partially met” if it covers remote access and administrators, but not everyone else. This costs 3 points instead of 5."}
         anchors: &partly
           not-met: {en: "No, or we can't prove it."}
           partly: {en: "In part, exactly as the help for this question says."}
           met: {en: "Yes, wherever this applies, and we can prove it today."}
         recommendation:
-          not-met: {en: "Require a second proof for remote access and administrators first, then from everyone who signs in over the network."}
-          partly: {en: "Require the second proof not only for remote access and administrators, but from everyone who signs in over the network."}
+          not-met: {en: "Require a second factor for remote access and administrators first, then for everyone who signs in over the network."}
+          partly: {en: "Require the second factor not only for remote access and administrators, but for everyone who signs in over the network."}
       - id: "3.5.4"
         kind: question
         ref: IA.L2-3.5.4
@@ -1048,7 +1048,7 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Is it controlled who maintains your IT equipment, and with which tools?"}
+        text: {en: "Do you control who maintains your IT equipment, and with which tools?"}
         guidance: {en: "Ask which technicians and tools are approved, how tools are checked first, and what is recorded about a visit."}
         anchors: *requirement
         recommendation:
@@ -1085,10 +1085,10 @@ nodes:
         points: "5"
         na_needs: reason
         text: {en: "When technicians maintain systems over the internet, do they need more than a password?"}
-        guidance: {en: "A second proof is needed, such as a code from an app. The connection must be closed when the work is done. Ask who opens it, and who ends it."}
+        guidance: {en: "A second factor is needed, such as a code from an app. The connection must be closed when the work is done. Ask who opens it, and who ends it."}
         anchors: *requirement
         recommendation:
-          not-met: {en: "Open the connection only for a certain task, require a second proof besides the password, and have it closed automatically."}
+          not-met: {en: "Open the connection only for a specific task, require a second factor as well as the password, and have it closed automatically."}
       - id: "3.7.6"
         kind: question
         ref: MA.L2-3.7.6
@@ -1187,7 +1187,7 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Is it controlled which USB sticks and external disks may be connected to your computers?"}
+        text: {en: "Do you control which USB sticks and external disks may be connected to your computers?"}
         guidance: {en: "With permission, plug an unknown USB stick into three computers, and see what happens. Ask for the rule and its exceptions."}
         anchors: *requirement
         recommendation:
@@ -1211,7 +1211,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Are backup copies of protected contract information (CUI) safe from strangers?"}
+        text: {en: "Are backup copies of protected contract information (CUI) protected against unauthorised access?"}
         guidance: {en: "CUI is information from US defence contracts that must be protected, such as drawings. Ask where the copies are, including online storage, who can read them, and whether they are encrypted."}
         anchors: *requirement
         recommendation:
@@ -1250,7 +1250,7 @@ nodes:
     kind: dimension
     ref: PE
     text: {en: "Physical Protection"}
-    guidance: {en: "Strangers can't enter places with protected contract information (CUI)."}
+    guidance: {en: "Unauthorised people can't enter areas that hold protected contract information (CUI)."}
     children:
       - id: "3.10.1"
         kind: question
@@ -1353,11 +1353,11 @@ nodes:
         scale: requirement
         points: "5"
         na_needs: reason
-        text: {en: "Are your systems regularly searched for security flaws?"}
-        guidance: {en: "A security flaw is a mistake in software that attackers can use. Special software searches for them. It must also do so when a new flaw becomes known. Ask for the latest result, and whether any system was left out."}
+        text: {en: "Are your systems regularly scanned for security flaws?"}
+        guidance: {en: "A security flaw is a mistake in software that attackers can use. Scanning tools can find them. It must also do so when a new flaw becomes known. Ask for the latest result, and whether any system was left out."}
         anchors: *requirement
         recommendation:
-          not-met: {en: "Have all systems searched every month, and again when a serious flaw becomes known. The software should sign in to the systems so that it sees everything."}
+          not-met: {en: "Have all systems scanned every month, and again when a serious flaw becomes known. The software should sign in to the systems so that it sees everything."}
       - id: "3.11.3"
         kind: question
         ref: RA.L2-3.11.3
@@ -1524,7 +1524,7 @@ nodes:
         points: "3"
         na_needs: reason
         text: {en: "Is protected contract information (CUI) encrypted when it is sent?"}
-        guidance: {en: "CUI is information from US defence contracts that must be protected, such as drawings. Encryption makes it unreadable on the way. Look at e-mail, websites and connections between sites. The encryption must be officially validated (FIPS, see 3.13.11). A cable that no stranger can reach doesn't need it."}
+        guidance: {en: "CUI is information from US defence contracts that must be protected, such as drawings. Encryption makes it unreadable on the way. Look at e-mail, websites and connections between sites. The encryption must be officially validated (FIPS, see 3.13.11). A cable that no unauthorised person can reach doesn't need it."}
         anchors: *requirement
         recommendation:
           not-met: {en: "List all ways in which CUI is sent, encrypt each of them, and forbid those that can't be encrypted."}
@@ -1574,7 +1574,7 @@ nodes:
         points: "1"
         na_needs: reason
         text: {en: "Can cameras and microphones in meeting rooms only be switched on by people in the room?"}
-        guidance: {en: "Otherwise, strangers could listen in. People must also see when a device is on. Look at systems that answer calls on their own."}
+        guidance: {en: "Otherwise, attackers could listen in. People must also see when a device is on. Look at systems that answer calls on their own."}
         anchors: *requirement
         recommendation:
           not-met: {en: "Make sure that these devices can't be switched on from outside, and choose ones with a light that shows when they are on."}
@@ -1585,7 +1585,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Is it controlled whether documents and websites may start small built-in programs (macros) on your computers?"}
+        text: {en: "Do you control whether documents and websites may run small built-in programs (macros) on your computers?"}
         guidance: {en: "Macros, for example in Office files, often carry viruses. As a test, open a document with a harmless macro from outside, and see what happens."}
         anchors: *requirement
         recommendation:
@@ -1621,7 +1621,7 @@ nodes:
         scale: requirement
         points: "1"
         na_needs: reason
-        text: {en: "Is protected contract information (CUI) safe from strangers where it is stored?"}
+        text: {en: "Is protected contract information (CUI) safe from unauthorised access where it is stored?"}
         guidance: {en: "CUI is information from US defence contracts that must be protected, such as drawings. Usually it is encrypted. Look at servers, computers and online storage. Other measures are possible if the system security plan describes them."}
         anchors: *requirement
         recommendation:
@@ -1691,7 +1691,7 @@ nodes:
         points: "3"
         na_needs: reason
         tags: [level-1]
-        text: {en: "Are computers regularly searched for viruses, and new files checked at once?"}
+        text: {en: "Are computers regularly scanned for viruses, and are new files checked immediately?"}
         guidance: {en: "New files must be checked when they are downloaded, opened or started. Ask IT to show both settings, and try it with a harmless test file."}
         anchors: *requirement
         recommendation:
@@ -1716,7 +1716,7 @@ nodes:
         points: "3"
         na_needs: reason
         text: {en: "Would you notice if someone used your systems for something forbidden?"}
-        guidance: {en: "It must be defined what is allowed. Ask how you would notice, for example, a sign-in at night or an unusual amount of copied data."}
+        guidance: {en: "You need to define what is allowed. Ask how you would notice, for example, a sign-in at night or an unusual amount of copied data."}
         anchors: *requirement
         recommendation:
           not-met: {en: "Write down what is forbidden, decide which signs would reveal it, and have them raise an alarm."}

@@ -158,7 +158,7 @@ nodes:
             anchors: &check
               "no": {en: "No, or you can't prove it."}
               "partly": {en: "For some teams, applications or systems. You know where it is missing."}
-              "yes": {en: "Everywhere this applies, and you can prove it today."}
+              "yes": {en: "Yes, wherever it is relevant, and you can prove it today."}
             recommendation:
               "no": {en: "Start with the application that is easiest to reach from the internet. Draw its parts, and write down the five worst ways to attack it."}
               partly: {en: "List the applications without such a document, and start with the one that is easiest to reach from the internet."}
@@ -202,7 +202,7 @@ nodes:
       - id: develop.code
         kind: topic
         text: {en: "Code"}
-        guidance: {en: "Changes are checked, it is known who made them, and the code contains no passwords."}
+        guidance: {en: "Changes are reviewed and traceable to their author, and the code contains no passwords."}
         children:
           - id: develop.code.review
             kind: question
@@ -225,10 +225,10 @@ nodes:
             na_needs: reason
             tags: [basic]
             text: {en: "Is your program code free of passwords and other secret access codes?"}
-            guidance: {en: "Anyone who reads the code could use them to get into your systems. A change that contains one should be rejected automatically. Have a developer try this with a made-up password, and ask whether older code has been searched."}
+            guidance: {en: "Anyone who reads the code could use them to get into your systems. A change that contains one should be rejected automatically. Have a developer try this with a dummy password, and ask whether older code has been scanned."}
             anchors: *check
             recommendation:
-              "no": {en: "Search all program code for passwords, replace those found, and have changes that contain one rejected."}
+              "no": {en: "Scan all program code for passwords, replace those found, and have changes that contain one rejected."}
               partly: {en: "Search the remaining code and its old versions, and replace every password that is found."}
           - id: develop.code.identity
             kind: question
@@ -248,7 +248,7 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Is each change to program code automatically searched for security flaws?"}
+            text: {en: "Is each change to program code automatically scanned for security flaws?"}
             guidance: {en: "A security flaw is a mistake in software that attackers can use. Developers should see the result at once. Open the last three changes, and ask what was found and fixed."}
             anchors: *check
             recommendation:
@@ -265,11 +265,11 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Do automatic tests check that strangers can't get at your customers' data?"}
+            text: {en: "Do automated tests check that unauthorised people can't access your customers' data?"}
             guidance: {en: "The tests should try, for example, to open another customer's data or to enter commands instead of a name. Ask for three such tests, and whether one has ever found something."}
             anchors: *check
             recommendation:
-              "no": {en: "Choose the three most harmful ways to misuse an application, and write an automatic test for each."}
+              "no": {en: "Choose the three most harmful ways to misuse an application, and write an automated test for each."}
               partly: {en: "Write such tests for the application that is easiest to reach from the internet and has none."}
           - id: develop.tests.regression
             kind: question
@@ -325,12 +325,12 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Is there only one way to put software into use, with checks that no one can skip?"}
+            text: {en: "Is there only one way to deploy software, with checks that no one can skip?"}
             guidance: {en: "This way is often called the pipeline. Ask a developer how someone could get a change to customers without the checks. Changes to the pipeline itself must be checked, too."}
             anchors: *check
             recommendation:
               "no": {en: "Have a second person approve changes to this way, and block all others."}
-              partly: {en: "List the other ways to put software into use, and first block those that reach customers."}
+              partly: {en: "List the other ways to deploy software, and first block those that reach customers."}
           - id: distribute.build.provenance
             kind: question
             ref: "DI3"
@@ -400,7 +400,7 @@ nodes:
       - id: distribute.artefacts
         kind: topic
         text: {en: "Artefacts"}
-        guidance: {en: "Finished applications are searched for security flaws, signed, and accessible only to those who need them."}
+        guidance: {en: "Finished applications are scanned for security flaws, signed, and accessible only to those who need them."}
         children:
           - id: distribute.artefacts.minimal
             kind: question
@@ -421,7 +421,7 @@ nodes:
             scale: check
             na_needs: reason
             tags: [basic]
-            text: {en: "Are finished applications searched for security flaws and viruses, even if they haven't changed for months?"}
+            text: {en: "Are finished applications scanned for security flaws and viruses, even if they haven't changed for months?"}
             guidance: {en: "New flaws become known every day. Take an application that was finished three months ago, and ask what would be found in it now."}
             anchors: *check
             recommendation:
@@ -433,7 +433,7 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Are your applications signed electronically, so that fakes are noticed?"}
+            text: {en: "Are your applications signed electronically, so that forged or altered versions are detected?"}
             guidance: {en: "The signature shows that an application comes from you and hasn't been changed. Ask where the key for signing is kept, who can use it, and what happens if it is stolen."}
             anchors: *check
             recommendation:
@@ -445,8 +445,8 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Is the place where finished applications are stored protected against strangers?"}
-            guidance: {en: "It is often called a registry. It should be recorded who uses it, and each team should get only what it needs. Ask who could replace a finished application with another one."}
+            text: {en: "Is the place where finished applications are stored protected against unauthorised access?"}
+            guidance: {en: "It is often called a registry. Its use should be logged, and each team should get only what it needs. Ask who could replace a finished application with another one."}
             anchors: *check
             recommendation:
               "no": {en: "Make sure that a released version can't be changed any more, and that no single person can replace it."}
@@ -469,7 +469,7 @@ nodes:
             scale: check
             na_needs: reason
             text: {en: "Does your cloud start only applications that carry your electronic signature?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. The signature shows that an application comes from you, so that an attacker's software can't run there. As a test, have an unsigned application started in a test system with the same settings."}
+            guidance: {en: "The signature shows that an application comes from you, so that an attacker's software can't run in your cloud. As a test, have an unsigned application started in a test system with the same settings."}
             anchors: *check
             recommendation:
               "no": {en: "First, only report applications without a signature. Once you have dealt with those, stop them from starting."}
@@ -482,7 +482,7 @@ nodes:
             na_needs: reason
             tags: [basic]
             text: {en: "Does your cloud refuse to start applications that demand more rights than they need?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. A hacked application with far-reaching rights could take over all the others. As a test, have such an application started in a test system with the same settings."}
+            guidance: {en: "A compromised application with privileged access could take over all the others. As a test, have such an application started in a test system with the same settings."}
             anchors: *check
             recommendation:
               "no": {en: "Limit the rights that new applications can ask for, and list the exceptions."}
@@ -505,11 +505,11 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Before an application is put into use, is it checked that the servers are set up correctly?"}
+            text: {en: "Before an application is deployed, do you check that the servers are configured correctly?"}
             guidance: {en: "Each server needs the right software versions, the right settings and enough free space. Ask how someone would notice if a server had been changed by hand."}
             anchors: *check
             recommendation:
-              "no": {en: "Before each new version is put into use, compare the servers automatically with their written settings."}
+              "no": {en: "Before each new version is deployed, compare the servers automatically with their written settings."}
               partly: {en: "Add this comparison for the remaining servers."}
       - id: deploy.rollout
         kind: topic
@@ -524,7 +524,7 @@ nodes:
             na_needs: reason
             tags: [basic]
             text: {en: "Would someone notice if a setting in the cloud were changed by hand?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. All settings should come from checked files. As a test, have one changed by hand in a test system, and see who notices."}
+            guidance: {en: "All settings should come from checked files. As a test, have one changed by hand in a test system, and see who notices."}
             anchors: *check
             recommendation:
               "no": {en: "Keep the settings of one application in files that a second person checks, and compare them with the real settings every day."}
@@ -602,7 +602,7 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Before an application is put into use, is it clear who is responsible for it?"}
+            text: {en: "Before an application is deployed, is it clear who is responsible for it?"}
             guidance: {en: "You should also know whom to call if it fails, and how important it is. Pick three applications at random, and ask."}
             anchors: *check
             recommendation:
@@ -627,10 +627,10 @@ nodes:
             na_needs: reason
             tags: [basic]
             text: {en: "Do people need more than a password to get into your cloud?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. Each person should have one account for everything, and no one should share it. Ask who can use the main administrator account."}
+            guidance: {en: "Each person should have one account for everything, and no one should share it. Ask who can use the main administrator account."}
             anchors: *check
             recommendation:
-              "no": {en: "Require a second proof, such as a code from an app, for all cloud accounts. Lock away the main administrator account."}
+              "no": {en: "Require a second factor, such as a code from an app, for all cloud accounts. Lock away the main administrator account."}
               partly: {en: "List the accounts that still have a password of their own, and move them to the central sign-in or delete them."}
           - id: runtime.access.review
             kind: question
@@ -640,7 +640,7 @@ nodes:
             na_needs: reason
             tags: [basic]
             text: {en: "Do people have only the rights in your cloud that they need?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. Far-reaching rights should end after a short time. Ask for a list of everyone who can change everything, and why. Ask when it was last checked."}
+            guidance: {en: "Privileged access should expire after a short time. Ask for a list of everyone who can change everything, and why. Ask when it was last checked."}
             anchors: *check
             recommendation:
               "no": {en: "List everyone with administrator rights, remove those without a reason, and set a date for the next review."}
@@ -652,7 +652,7 @@ nodes:
             scale: check
             na_needs: reason
             text: {en: "Do applications in your cloud prove to each other who they are?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. If applications simply trust each other, a hacked one could pretend to be another and ask for its data. Ask developers which applications have to prove who they are."}
+            guidance: {en: "If applications simply trust each other, a hacked one could pretend to be another and ask for its data. Ask developers which applications have to prove who they are."}
             anchors: *check
             recommendation:
               "no": {en: "Give each application its own identity, and start with two that have to prove it to each other."}
@@ -664,7 +664,7 @@ nodes:
             scale: check
             na_needs: reason
             text: {en: "Are the passwords and keys of applications changed regularly?"}
-            guidance: {en: "Applications need passwords and keys to use other systems. Ask for the oldest password in use, and for the last one that was changed because strangers had learned it. All of them should be in a protected store, where people can't read them."}
+            guidance: {en: "Applications need passwords and keys to use other systems. Ask for the oldest password in use, and for the last one that was changed because it had been exposed. All of them should be in a protected store, where people can't read them."}
             anchors: *check
             recommendation:
               "no": {en: "List all these passwords and keys by age, replace the oldest one, and have it changed automatically in future."}
@@ -739,7 +739,7 @@ nodes:
       - id: runtime.storage
         kind: topic
         text: {en: "Storage"}
-        guidance: {en: "Data is unreadable to strangers and can be restored."}
+        guidance: {en: "Data is unreadable to unauthorised people and can be restored."}
         children:
           - id: runtime.storage.encrypted
             kind: question
@@ -802,7 +802,7 @@ nodes:
             assessable: true
             scale: check
             na_needs: reason
-            text: {en: "Are applications in use regularly searched for new security flaws?"}
+            text: {en: "Are running applications regularly scanned for new security flaws?"}
             guidance: {en: "A security flaw is a mistake in software that attackers can use. Flaws must also be fixed by a deadline. Ask how many applications have had a serious one for more than a month."}
             anchors: *check
             recommendation:
@@ -815,7 +815,7 @@ nodes:
             scale: check
             na_needs: reason
             text: {en: "Are the records of what happens in your cloud kept where administrators can't change them?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. Its records show who did what. Ask whether administrators could delete the traces of their own actions."}
+            guidance: {en: "The cloud provider's logs show who did what. Ask whether administrators could delete the traces of their own actions."}
             anchors: *check
             recommendation:
               "no": {en: "Send these records to a separate account where administrators can only read them."}
@@ -827,7 +827,7 @@ nodes:
             scale: check
             na_needs: reason
             text: {en: "Within the last year, have you practised what to do if your cloud is attacked?"}
-            guidance: {en: "The cloud is computers that you rent over the internet. Ask for the date, the notes, and one thing that was improved afterwards."}
+            guidance: {en: "Ask for the date, the notes, and one thing that was improved afterwards."}
             anchors: *check
             recommendation:
               "no": {en: "Spend two hours with development and operations talking through an example: a thief has the access code to your cloud."}

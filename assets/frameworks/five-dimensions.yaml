@@ -5,7 +5,7 @@ version: "1"
 title: {en: "Five dimensions, three tiers", de: "Fünf Dimensionen, drei Stufen"}
 purpose:
   en: "Shows where a security programme stands and what to do next. It covers sites, people, information and technology, and is written for department heads as well as specialists. Each level describes an observable fact and builds on the level below; choose the highest one that fully applies. Five dimensions lead to one of three tiers: Early-Stage, Strategic or Optimized. Each question takes about a minute."
-  de: "Zeigt, wie gut eine Organisation vor Angriffen, Diebstahl und Sabotage geschützt ist und was als Nächstes zu tun ist. Es umfasst Standorte, Personal, Informationen und Technik und richtet sich an Abteilungsleitungen ebenso wie an Fachleute. Jeder Reifegrad beschreibt eine beobachtbare Tatsache und baut auf dem vorherigen auf; zu wählen ist der höchste, der vollständig zutrifft. Fünf Dimensionen führen zu einer von drei Stufen: Frühphase, Strategisch oder Optimiert. Jede Frage dauert etwa eine Minute."
+  de: "Zeigt, wie gut eine Organisation vor Angriffen, Diebstahl und Sabotage geschützt ist und was als Nächstes zu tun ist. Das Modell umfasst Standorte, Personal, Informationen und Technik und richtet sich an Abteilungsleitungen ebenso wie an Fachleute. Jeder Reifegrad beschreibt eine beobachtbare Tatsache und baut auf dem vorherigen auf; zu wählen ist der höchste, der vollständig zutrifft. Fünf Dimensionen führen zu einer von drei Stufen: Frühphase, Strategisch oder Optimiert. Jede Frage dauert etwa eine Minute."
 publisher: "Muster"
 licence: "MIT OR Apache-2.0"
 copyright: "The Muster authors"
@@ -104,7 +104,7 @@ ladders:
 cadence:
   - nodes: [processes.exercises]
     every_days: 365
-    text: {en: "Run an incident exercise", de: "Einen schweren Vorfall üben"}
+    text: {en: "Run an incident exercise", de: "Eine Notfallübung durchführen"}
   - nodes: [technology.backup]
     every_days: 365
     text:
@@ -147,7 +147,7 @@ benchmarks:
   - node: processes.incident-response
     text:
       en: "UK businesses with a formal incident response plan"
-      de: "Britische Unternehmen mit einem förmlichen Plan für Sicherheitsvorfälle"
+      de: "Britische Unternehmen mit einem formellen Plan für Sicherheitsvorfälle"
     figure: "25"
     unit: percent
     n: 2112
@@ -206,7 +206,7 @@ benchmarks:
   - node: technology.detection
     text:
       en: "Intrusions first detected by the organisation itself"
-      de: "Einbrüche in Systeme, die die Organisation selbst zuerst erkannt hat"
+      de: "Angriffe auf Systeme, die die Organisation selbst zuerst erkannt hat"
     figure: "52"
     unit: percent
     source: "Mandiant (Google Cloud), M-Trends"
@@ -310,7 +310,7 @@ nodes:
             en: "The accountable person has a named deputy. Within the last 12 months they have stopped or delayed at least one project for security reasons, or attached conditions to it."
             de: "Für die verantwortliche Person ist eine Stellvertretung benannt. In den letzten 12 Monaten hat sie mindestens ein Vorhaben aus Sicherheitsgründen gestoppt, verschoben oder mit Auflagen versehen."
           level5:
-            en: "Every year, top management reviews what the accountable person may decide and to whom they report. It has changed this after a reorganisation, a new site or an incident."
+            en: "Every year, top management reviews what the accountable person may decide and to whom they report. It has made changes after a reorganisation, a new site or an incident."
             de: "Die Geschäftsleitung prüft jedes Jahr, was die verantwortliche Person entscheiden darf und an wen sie berichtet. Nach einer Umstrukturierung, einem neuen Standort oder einem Vorfall hat sie dies angepasst."
         recommendation:
           level1:
@@ -385,8 +385,8 @@ nodes:
             en: "Security has its own budget for people, tools and services. It is set before the year begins and managed by the person accountable for security."
             de: "Sicherheit hat ein eigenes Budget für Personal, Werkzeuge und Dienstleistungen. Es steht vor Jahresbeginn fest und wird von der für Sicherheit verantwortlichen Person verwaltet."
           level4:
-            en: "Anyone who asks for money says which risk it reduces. Spending is compared with the budget at least twice a year."
-            de: "Wer Geld beantragt, nennt das Risiko, das damit kleiner wird. Die Ausgaben werden mindestens zweimal im Jahr mit dem Budget verglichen."
+            en: "Every funding request states which risk it reduces. Spending is compared with the budget at least twice a year."
+            de: "Jeder Budgetantrag nennt das Risiko, das damit verringert wird. Die Ausgaben werden mindestens zweimal im Jahr mit dem Budget verglichen."
           level5:
             en: "The organisation reviews what its security spending has achieved, and has moved money from less effective measures to better ones. It also holds a reserve for emergencies."
             de: "Die Organisation prüft, was die Sicherheitsausgaben bewirkt haben, und hat Mittel von weniger wirksamen zu besseren Maßnahmen verschoben. Für Notfälle gibt es eine Reserve."
@@ -401,7 +401,7 @@ nodes:
             en: "Require every larger request to state which risk it reduces and by how much. Review spending at least twice a year."
             de: "Für jede größere Ausgabe angeben lassen, welches Risiko sie um wie viel verringert. Die Ausgaben mindestens zweimal im Jahr prüfen."
           level4:
-            en: "Review the three largest items once a year, and decide whether to keep, change or stop each of them. Set aside a reserve that can be released within a day."
+            en: "Review the three largest items once a year, and decide whether to keep, change or stop each one. Set aside a reserve that can be released within a day."
             de: "Einmal im Jahr für die drei größten Posten entscheiden, ob sie bleiben, sich ändern oder entfallen. Eine Reserve bilden, die innerhalb eines Tages verfügbar ist."
       - id: leadership.risk-acceptance
         kind: question
@@ -410,7 +410,7 @@ nodes:
         scale: level
         tags: [short]
         text:
-          en: "Is it defined who may accept a security risk?"
+          en: "Has the organisation defined who may accept a security risk?"
           de: "Ist festgelegt, wer Risiken durch Angriffe, Diebstahl oder Ausfälle in Kauf nehmen darf?"
         guidance:
           en: "Accepting a risk means knowing about it and living with it, for example keeping an old machine that no longer gets security updates. Ask for the last three such decisions: who made them, and until when do they apply?"
@@ -429,8 +429,8 @@ nodes:
             en: "Top management has set limits that everyone understands, such as days of downtime, money lost or danger to people. Every accepted risk has an end date, and someone checks these dates."
             de: "Die Geschäftsleitung hat verständliche Grenzen gesetzt, etwa Ausfalltage, Schadenshöhe oder Gefahr für Menschen. Jedes akzeptierte Risiko hat ein Enddatum, und die Termine werden überwacht."
           level5:
-            en: "At least once a year, the risk limits are compared with what really happened or almost happened. They are then confirmed or changed in writing."
-            de: "Mindestens einmal im Jahr werden die Grenzen mit dem verglichen, was tatsächlich geschehen oder beinahe geschehen ist. Danach werden sie schriftlich bestätigt oder geändert."
+            en: "At least once a year, the risk limits are compared with actual incidents and near misses. They are then confirmed or changed in writing."
+            de: "Mindestens einmal im Jahr werden die Grenzen mit tatsächlichen Vorfällen und Beinahe-Vorfällen verglichen. Danach werden sie schriftlich bestätigt oder geändert."
         recommendation:
           level1:
             en: "Start a register of accepted risks: what the risk is, who accepts it and until when. Begin with the three best-known risks."
@@ -461,7 +461,7 @@ nodes:
             en: "Top management discusses security only after an incident or a negative headline."
             de: "Die Geschäftsleitung spricht nur nach einem Vorfall oder einer negativen Schlagzeile über Sicherheit."
           level2:
-            en: "About once a year, top management is shown a security report or presentation, but decides nothing."
+            en: "About once a year, top management receives a security report or presentation, but makes no decisions."
             de: "Die Geschäftsleitung bekommt etwa einmal im Jahr einen Sicherheitsbericht oder eine Präsentation, entscheidet aber nichts."
           level3:
             en: "Security is a regular agenda item at least every six months, with a written report in advance and minutes."
@@ -477,7 +477,7 @@ nodes:
             en: "Ask for 20 minutes at the next meeting. Present the three largest risks and one decision that is needed."
             de: "Um 20 Minuten in der nächsten Sitzung bitten. Die drei größten Risiken und eine anstehende Entscheidung vorstellen."
           level2:
-            en: "Agree two fixed dates a year, and send a report of no more than two pages a week in advance."
+            en: "Agree two fixed dates a year, and a week before each, send a report of no more than two pages."
             de: "Zwei feste Termine im Jahr vereinbaren und eine Woche vorher einen Bericht von höchstens zwei Seiten versenden."
           level3:
             en: "Move to quarterly meetings, and end each one with decisions that have a responsible person and a date."
@@ -581,7 +581,7 @@ nodes:
             en: "It depends on who happens to answer the phone."
             de: "Es hängt davon ab, wer gerade ans Telefon geht."
           level2:
-            en: "Key people know each other's private numbers, but it isn't defined who may decide what."
+            en: "Key people know each other's private numbers, but no one has defined who may decide what."
             de: "Schlüsselpersonen haben gegenseitig ihre privaten Nummern. Es ist aber nicht festgelegt, wer was entscheiden darf."
           level3:
             en: "A written call list names who decides, who stands in for them, how to reach them, and what each of them may decide alone."
@@ -624,14 +624,14 @@ nodes:
             en: "Individual employees know some of the requirements. Customer questionnaires are answered case by case."
             de: "Einzelne Beschäftigte kennen einen Teil der Anforderungen. Fragebögen von Kunden werden von Fall zu Fall beantwortet."
           level3:
-            en: "One list covers all security requirements from laws, contracts and insurance. A person is responsible for each, and the list is reviewed at least once a year."
+            en: "One list covers all security requirements from laws, contracts and insurance. Each has an owner, and the list is reviewed at least once a year."
             de: "Eine Liste enthält alle Sicherheitsanforderungen aus Gesetzen, Verträgen und Versicherungen. Für jede ist eine Person zuständig, und die Liste wird mindestens einmal im Jahr überprüft."
           level4:
             en: "All requirements are listed, each with a responsible person. Within the last two years, an independent party has checked the organisation's security, and top management has decided what to do about the results."
             de: "Alle Anforderungen sind erfasst, jeweils mit zuständiger Person. In den letzten zwei Jahren hat eine unabhängige Stelle die Sicherheit der Organisation geprüft, und die Geschäftsleitung hat über die Ergebnisse entschieden."
           level5:
             en: "New laws and customer requirements are known before they take effect. Independent checks also cover areas that the organisation believes are in good order."
-            de: "Neue Gesetze und Kundenanforderungen sind bekannt, bevor sie gelten. Unabhängig geprüft werden auch Bereiche, die als gut geschützt gelten."
+            de: "Neue Gesetze und Kundenanforderungen sind bekannt, bevor sie gelten. Unabhängig geprüft werden auch Bereiche, die die Organisation für gut geschützt hält."
         recommendation:
           level1:
             en: "Ask legal, sales and the person who arranges insurance for every security requirement they know, and put them all in one list."
@@ -640,7 +640,7 @@ nodes:
             en: "Assign a responsible person to each requirement, and mark those that aren't met today."
             de: "Für jede Anforderung eine Zuständigkeit festlegen und die heute nicht erfüllten markieren."
           level3:
-            en: "Have outsiders check the organisation's security, or at least the area with the highest risk, and present the results to top management."
+            en: "Commission an independent review of the organisation's security, or at least of the area with the highest risk, and present the results to top management."
             de: "Den Schutz der Organisation oder zumindest den Bereich mit dem höchsten Risiko unabhängig prüfen lassen und der Geschäftsleitung die Ergebnisse vorstellen."
           level4:
             en: "Make one person responsible for monitoring upcoming laws and customer requirements. Choose the area you consider strongest for the next independent review."
@@ -672,7 +672,7 @@ nodes:
         tags: [short]
         text:
           en: "Is someone named for every security task, such as watching alarms?"
-          de: "Ist für jede Aufgabe zum Schutz der Organisation, etwa Alarme überwachen, jemand benannt?"
+          de: "Ist für jede Aufgabe zum Schutz der Organisation, etwa die Überwachung von Alarmen, jemand benannt?"
         guidance:
           en: "Pick ten tasks, such as granting access, monitoring alerts, checking suppliers, issuing keys and badges, or notifying the authorities of a data leak. Ask who is responsible for each."
           de: "Zehn Aufgaben herausgreifen, etwa Zugriffsrechte vergeben, Alarme überwachen, die IT-Sicherheit von Lieferanten prüfen, Schlüssel und Ausweise ausgeben oder nach einem Datenleck die Behörden informieren. Für jede nach der zuständigen Person fragen."
@@ -694,7 +694,7 @@ nodes:
             de: "Die Aufgabenliste umfasst alle Standorte und externen Dienstleister. Bei Personalwechseln oder Umstrukturierungen wird sie innerhalb weniger Tage aktualisiert."
         recommendation:
           level1:
-            en: "List the ten most important security tasks with a name beside each, and tell top management which ones have no name."
+            en: "List the ten most important security tasks with an owner for each, and tell top management which ones have none."
             de: "Die zehn wichtigsten Sicherheitsaufgaben mit je einem Namen auflisten und der Geschäftsleitung zeigen, wo der Name fehlt."
           level2:
             en: "Complete the list for all tasks, and have each person or team confirm theirs."
@@ -720,12 +720,12 @@ nodes:
         anchors:
           level1:
             en: "No working time is reserved for security. It is done when other work allows."
-            de: "Für Sicherheit ist keine Arbeitszeit reserviert. Sie wird erledigt, wenn andere Arbeit es zulässt."
+            de: "Für Sicherheit ist keine Arbeitszeit reserviert. Die Aufgaben werden erledigt, wenn das Tagesgeschäft es zulässt."
           level2:
             en: "Some employees have time for security on paper. In most weeks, their other work comes first."
             de: "Einige Beschäftigte haben auf dem Papier Zeit für Sicherheit, in den meisten Wochen geht das Tagesgeschäft vor."
           level3:
-            en: "The time needed for security has been estimated and compared with the time available. People have fixed hours for it, and top management knows how much is missing."
+            en: "The time needed for security has been estimated and compared with the time available. People have fixed hours for it, and top management knows the shortfall."
             de: "Der Zeitbedarf ist geschätzt und mit der verfügbaren Zeit verglichen. Für Sicherheitsaufgaben sind feste Stunden eingeplant, und die Geschäftsleitung weiß, wie viel Zeit fehlt."
           level4:
             en: "The security workload is reviewed every quarter. When it grows, tasks are dropped or people are added."
@@ -739,7 +739,7 @@ nodes:
             de: "Für die ein bis zwei Personen mit dem größten Anteil an der Sicherheitsarbeit feste Tage reservieren und freihalten."
           level2:
             en: "Estimate next year's security work in person-days, compare it with the available time, and report the shortfall."
-            de: "Den Aufwand des nächsten Jahres in Personentagen schätzen, mit der verfügbaren Zeit vergleichen und die Lücke berichten."
+            de: "Den Aufwand des nächsten Jahres in Personentagen schätzen, mit der verfügbaren Zeit vergleichen und über die Lücke berichten."
           level3:
             en: "Review the workload every quarter, and decide openly what won't be done."
             de: "Die Auslastung vierteljährlich prüfen und offen entscheiden, was nicht erledigt wird."
@@ -756,13 +756,13 @@ nodes:
           de: "Haben die Personen, die die Organisation vor Angriffen schützen, das nötige Wissen?"
         guidance:
           en: "Examples are IT administrators and guards. Ask two of them where they feel unsure. Ask for an overview of who can do what, and for last year's training records."
-          de: "Das sind zum Beispiel die IT-Administration und der Wachdienst. Zwei von ihnen fragen, wo sie sich unsicher fühlen. Nach einer Übersicht fragen, wer was kann, und nach den Schulungen des letzten Jahres."
+          de: "Das sind zum Beispiel IT-Fachkräfte und der Wachdienst. Zwei von ihnen fragen, wo sie sich unsicher fühlen. Nach einer Übersicht fragen, wer was kann, und nach den Schulungen des letzten Jahres."
         anchors:
           level1:
             en: "People learn on the job. Missing skills have never been assessed."
             de: "Gelernt wird bei der Arbeit. Fehlende Fähigkeiten wurden nie ermittelt."
           level2:
-            en: "Some people have taken courses of their own choice. What they still lack has never been written down."
+            en: "Some people have taken courses of their own choice. Their remaining skills gaps have never been documented."
             de: "Einige Personen haben selbst gewählte Kurse besucht. Was ihnen noch fehlt, ist nirgends festgehalten."
           level3:
             en: "The skills required for each role are documented and compared with existing skills. Each person has an annual training plan and follows it."
@@ -837,7 +837,7 @@ nodes:
           de: "Lernen alle Beschäftigten, wie sie die Organisation vor Angriffen schützen?"
         guidance:
           en: "Examples are recognising fraudulent e-mails and not letting strangers into the building. Ask a recent joiner and a warehouse or production worker what they were taught, and check how many attended."
-          de: "Beispiele: betrügerische E-Mails erkennen, keine Fremden ins Gebäude lassen. Eine neue Person und eine aus Lager oder Produktion fragen, was sie gelernt hat, und prüfen, wie viele teilgenommen haben."
+          de: "Beispiele: betrügerische E-Mails erkennen, keine Fremden ins Gebäude lassen. Eine neu eingestellte Person und eine aus Lager oder Produktion fragen, was sie gelernt haben, und prüfen, wie viele teilgenommen haben."
         anchors:
           level1:
             en: "There is no training. New employees learn from colleagues."
@@ -849,11 +849,11 @@ nodes:
             en: "All employees, including temporary staff, are trained when they join and every year after that. The content relates to their work, and absences are followed up."
             de: "Alle Beschäftigten, auch befristete, werden beim Eintritt und danach jährlich geschult. Die Inhalte beziehen sich auf ihre Arbeit, und versäumte Schulungen werden nachgeholt."
           level4:
-            en: "The organisation measures whether training changes behaviour. For example, it sends harmless fake phishing e-mails and counts who reports them. Teams see their own results."
-            de: "Es wird gemessen, ob die Schulung das Verhalten ändert. Zum Beispiel werden harmlose, nachgestellte Betrugs-Mails verschickt und die Meldungen gezählt. Die Teams sehen ihre eigenen Ergebnisse."
+            en: "The organisation measures whether training changes behaviour. For example, it sends simulated phishing e-mails and counts who reports them. Teams see their own results."
+            de: "Es wird gemessen, ob die Schulung das Verhalten ändert. Zum Beispiel werden simulierte Phishing-Mails verschickt und die Meldungen gezählt. Die Teams sehen ihre eigenen Ergebnisse."
           level5:
-            en: "Training is updated within weeks of a real incident. People whom attackers target most, such as the payments team, learn more, and employees outside the security team help to teach."
-            de: "Schulungen werden innerhalb weniger Wochen nach einem echten Vorfall angepasst. Besonders gefährdete Gruppen, etwa die Buchhaltung, lernen mehr, und Beschäftigte außerhalb des Sicherheitsteams schulen mit."
+            en: "Training is updated within weeks of a real incident. People whom attackers target most, such as the payments team, get extra training, and employees outside the security team help to deliver it."
+            de: "Schulungen werden innerhalb weniger Wochen nach einem echten Vorfall angepasst. Besonders gefährdete Gruppen, etwa die Buchhaltung, werden zusätzlich geschult, und Beschäftigte außerhalb des Sicherheitsteams schulen mit."
         recommendation:
           level1:
             en: "Give every new employee a 30-minute introduction on the first day: what matters, and whom to ask."
@@ -866,7 +866,7 @@ nodes:
             de: "Zwei wichtige Verhaltensweisen auswählen und vor und nach der Schulung messen."
           level4:
             en: "Include real incidents in the training within a month. Run separate sessions for finance, assistants, reception, administrators and senior managers."
-            de: "Echte Vorfälle innerhalb eines Monats in die Schulung aufnehmen. Eigene Termine für Finanzen, Assistenz, Empfang, Administration und Führungskräfte anbieten."
+            de: "Echte Vorfälle innerhalb eines Monats in die Schulung aufnehmen. Eigene Termine für Finanzen, Assistenz, Empfang, IT und Führungskräfte anbieten."
       - id: staffing.on-call
         kind: question
         ref: S6
@@ -876,7 +876,7 @@ nodes:
           en: "Is someone available for security problems outside working hours?"
           de: "Ist außerhalb der Arbeitszeit jemand für Sicherheitsvorfälle erreichbar?"
         guidance:
-          en: "Think of a burglar alarm or a cyber attack on the first day of a long weekend. Ask who would react. Check the on-call rota, and ask the people on it what they may decide."
+          en: "Think of a burglar alarm or a cyber attack on the first day of a long weekend. Ask who would respond. Check the on-call rota, and ask the people on it what they may decide."
           de: "Beispiel: ein Einbruchalarm oder ein Hackerangriff am ersten Tag eines langen Wochenendes. Fragen, wer reagieren würde. Den Bereitschaftsplan ansehen und die Eingeteilten fragen, was sie entscheiden dürfen."
         anchors:
           level1:
@@ -929,11 +929,11 @@ nodes:
             en: "Every larger department or site has a named security contact with allocated time. The contacts have been briefed and meet at least twice a year."
             de: "Jede größere Abteilung und jeder größere Standort hat eine benannte Kontaktperson mit festem Zeitanteil. Die Kontaktpersonen sind eingewiesen und treffen sich mindestens zweimal im Jahr."
           level4:
-            en: "Security contacts pass on risks and ideas from their departments, and it is recorded what became of each."
+            en: "Security contacts pass on risks and ideas from their departments, and the outcome of each is recorded."
             de: "Die Kontaktpersonen für Sicherheit melden Risiken und Vorschläge aus ihren Abteilungen, und es ist festgehalten, was daraus geworden ist."
           level5:
             en: "Security contacts train their colleagues, or test for themselves whether doors, devices and rules protect their department. This work counts in their performance reviews, and successors are ready."
-            de: "Die Kontaktpersonen schulen ihre Abteilung oder testen selbst, ob Türen, Geräte und Regeln sie schützen. Diese Arbeit zählt in der Beurteilung, und die Nachfolge ist geregelt."
+            de: "Die Kontaktpersonen schulen ihre Abteilung oder testen selbst, ob Türen, Geräte und Regeln sie schützen. Diese Arbeit fließt in ihre Beurteilung ein, und die Nachfolge ist geregelt."
         recommendation:
           level1:
             en: "Find one volunteer in each of the three most important departments, and meet them for an hour."
@@ -961,7 +961,7 @@ nodes:
           de: "Drei ehemalige Beschäftigte und eine Person auswählen, die die Abteilung gewechselt hat. Prüfen, was aus ihren Benutzerkonten, Ausweisen, Schlüsseln und Geräten geworden ist."
         anchors:
           level1:
-            en: "Accounts and keys are issued on request. After an employee leaves, access often remains until it is noticed by chance."
+            en: "Accounts and keys are issued on request. After an employee leaves, access often remains until someone happens to notice."
             de: "Konten und Schlüssel werden auf Anfrage ausgegeben. Nach einem Austritt bestehen Zugänge oft weiter, bis es zufällig auffällt."
           level2:
             en: "Managers usually report leavers informally. Employees who change departments tend to keep their old access rights."
@@ -1010,10 +1010,10 @@ nodes:
             en: "Every external worker has a responsible internal contact, has signed the security rules and was briefed before starting. Access has an end date."
             de: "Alle Externen haben eine zuständige interne Kontaktperson, haben die Sicherheitsregeln unterschrieben und wurden vor Beginn eingewiesen. Ihre Zugänge sind befristet."
           level4:
-            en: "Internal contacts check the list of external staff at least quarterly. The companies they work for prove that these people have been checked and trained."
+            en: "Internal contacts check the list of external staff at least quarterly. The companies they work for provide evidence that these people have been vetted and trained."
             de: "Die internen Kontaktpersonen prüfen die Liste der Externen mindestens vierteljährlich. Die beauftragten Firmen weisen nach, dass ihr Personal überprüft und geschult ist."
           level5:
-            en: "The most important of these companies take part in exercises and report incidents. The organisation could continue to work if one of them stopped its service tomorrow."
+            en: "The most important of these companies take part in exercises and report incidents. The organisation could continue to work if one of them withdrew its service tomorrow."
             de: "Die wichtigsten beauftragten Firmen nehmen an Übungen teil und melden Vorfälle. Die Organisation könnte weiterarbeiten, wenn eine von ihnen morgen ausfiele."
         recommendation:
           level1:
@@ -1023,7 +1023,7 @@ nodes:
             en: "Give each person written rules and an access end date before they start."
             de: "Allen Externen vor Beginn schriftliche Regeln geben und ihre Zugänge befristen."
           level3:
-            en: "Review the list every quarter, and ask the companies that send these people for proof that they have been checked and trained."
+            en: "Review the list every quarter, and ask the contractors for evidence that their staff have been vetted and trained."
             de: "Die Liste vierteljährlich prüfen und von den beauftragten Firmen Nachweise verlangen, dass ihr Personal überprüft und geschult ist."
           level4:
             en: "Invite the most important of these companies to your exercises, and prepare a replacement for each."
@@ -1038,7 +1038,7 @@ nodes:
           en: "In the last three months, how much of your security work was preparation rather than reacting to problems?"
           de: "Wie viel der eigenen Arbeit zum Schutz vor Angriffen war in den letzten drei Monaten Vorbereitung statt Reaktion auf Probleme?"
         guidance:
-          en: "Preparation means planning, training, building and testing. Reacting means alarms, incidents, urgent requests and repairs. Give a rough percentage. It isn't scored, but it is interesting how it changes from review to review."
+          en: "Preparation means planning, training, building and testing. Reacting means alarms, incidents, urgent requests and repairs. Give a rough percentage. It isn't scored, but the trend from review to review is informative."
           de: "Vorbereitung heißt planen, schulen, aufbauen und testen. Reaktion heißt Alarme, Vorfälle, dringende Anfragen und Reparaturen. Ein grober Prozentwert genügt. Er wird nicht bewertet; aufschlussreich ist, wie er sich von Mal zu Mal ändert."
   - id: processes
     kind: dimension
@@ -1066,7 +1066,7 @@ nodes:
             en: "Some policies exist, but several are outdated or copied from elsewhere, and few employees have read them."
             de: "Es gibt einige Regeln. Mehrere sind veraltet oder von anderswo übernommen, und nur wenige Beschäftigte haben sie gelesen."
           level3:
-            en: "Short, current policies cover the main topics. For each, a person is responsible and top management has approved it, and all employees can find them."
+            en: "Short, current policies cover the main topics. Each has an owner and is approved by top management, and all employees can find them."
             de: "Kurze, aktuelle Regeln decken die wichtigsten Themen ab. Für jede ist eine Person zuständig, die Geschäftsleitung hat sie genehmigt, und alle Beschäftigten können sie finden."
           level4:
             en: "The organisation checks whether its policies are followed. Exceptions are approved in writing and have an end date. Every policy is reviewed at least every two years."
@@ -1097,7 +1097,7 @@ nodes:
           en: "Does the organisation assess its security risks and act on them?"
           de: "Bewertet die Organisation ihre Sicherheitsrisiken, und handelt sie danach?"
         guidance:
-          en: "A security risk is, for example, that hackers stop the warehouse system, or that goods are stolen. Pick two from the organisation's list: who is responsible, what has been done, and when was the risk last reviewed?"
+          en: "Examples of security risks are attackers shutting down the warehouse system, or theft of goods. Pick two from the organisation's list: who is responsible, what has been done, and when was the risk last reviewed?"
           de: "Ein Sicherheitsrisiko ist zum Beispiel, dass Hacker die Lagersoftware lahmlegen oder Ware gestohlen wird. Zwei aus der Liste herausgreifen: Wer ist zuständig, was wurde getan, wann wurden sie zuletzt überprüft?"
         anchors:
           level1:
@@ -1107,13 +1107,13 @@ nodes:
             en: "Risks were assessed once, or for a single project or audit. The list hasn't been updated since."
             de: "Risiken wurden einmal bewertet, oder nur für ein einzelnes Projekt oder Audit. Die Liste wurde seither nicht aktualisiert."
           level3:
-            en: "Risks to sites, people and information, including those from suppliers, are assessed at least once a year with a defined method. For each, a responsible person is named and it is decided what to do."
-            de: "Risiken für Standorte, Personal und Informationen, auch durch Lieferanten, werden mindestens einmal im Jahr nach einer festgelegten Methode bewertet. Für jedes ist eine Person zuständig und entschieden, was geschieht."
+            en: "Risks to sites, people and information, including those from suppliers, are assessed at least once a year with a defined method. Each risk has a named owner and an agreed response."
+            de: "Risiken für Standorte, Personal und Informationen, auch durch Lieferanten, werden mindestens einmal im Jahr nach einer festgelegten Methode bewertet. Für jedes Risiko sind eine zuständige Person und das weitere Vorgehen festgelegt."
           level4:
             en: "Every quarter, someone checks whether the agreed measures have been taken. New projects, sites or threats lead to a new assessment."
             de: "Jedes Quartal wird geprüft, ob die beschlossenen Maßnahmen umgesetzt sind. Neue Projekte, Standorte oder Bedrohungen führen zu einer neuen Bewertung."
           level5:
-            en: "The estimates are compared with what really happened. Major risks are expressed in money or days of downtime, and these figures have changed decisions."
+            en: "Risk estimates are compared with actual events. Major risks are expressed in money or days of downtime, and these figures have changed decisions."
             de: "Die Schätzungen werden mit dem verglichen, was tatsächlich geschehen ist. Große Risiken sind in Geld oder Ausfalltagen beziffert, und diese Zahlen haben Entscheidungen verändert."
         recommendation:
           level1:
@@ -1148,11 +1148,11 @@ nodes:
             en: "Separate lists cover some things, such as laptops or keys. Different people keep them, and the lists aren't compared with each other."
             de: "Einzelne Listen erfassen einen Teil, etwa Laptops oder Schlüssel. Verschiedene Personen führen sie, und sie werden nicht miteinander abgeglichen."
           level3:
-            en: "One inventory covers systems, important information, sites and external services. It says who is responsible for each and how badly the organisation needs it."
-            de: "Ein Inventar umfasst Systeme, wichtige Informationen, Standorte und externe Dienste. Zu jedem Eintrag steht, wer zuständig ist und wie dringend er gebraucht wird."
+            en: "One inventory covers systems, important information, sites and external services. It shows who owns each item and how critical it is."
+            de: "Ein Inventar umfasst Systeme, wichtige Informationen, Standorte und externe Dienste. Zu jedem Eintrag steht, wer zuständig ist und wie kritisch er ist."
           level4:
-            en: "At least quarterly, the inventory is compared with what is really there. The network is searched automatically, or people walk through the sites. Differences are resolved."
-            de: "Mindestens vierteljährlich wird das Inventar mit dem verglichen, was tatsächlich da ist. Dazu wird das Netzwerk automatisch durchsucht, oder es gibt Rundgänge. Abweichungen werden geklärt."
+            en: "At least quarterly, the inventory is checked against what actually exists. This is done by automated network scans or site inspections. Differences are resolved."
+            de: "Mindestens vierteljährlich wird das Inventar mit dem verglichen, was tatsächlich da ist. Dazu dienen automatisierte Netzwerkscans oder Begehungen. Abweichungen werden geklärt."
           level5:
             en: "New items are added before they are used, and the inventory shows what depends on what. Purchasing and the people who handle incidents work with it."
             de: "Neues wird vor der Nutzung eingetragen, und das Inventar zeigt, was wovon abhängt. Der Einkauf und die Verantwortlichen für Sicherheitsvorfälle arbeiten damit."
@@ -1164,11 +1164,11 @@ nodes:
             en: "Merge the separate lists, add who is responsible for each entry and how important it is, and have one person look after the inventory."
             de: "Die einzelnen Listen zusammenführen, zuständige Person und Wichtigkeit ergänzen und eine Person mit der Pflege des Inventars beauftragen."
           level3:
-            en: "Every quarter, compare the inventory with an automatic search of the network, with supplier invoices and with what you see at the sites."
-            de: "Das Inventar vierteljährlich mit einer automatischen Suche im Netzwerk, mit Lieferantenrechnungen und bei einem Rundgang abgleichen."
+            en: "Every quarter, compare the inventory with an automated network scan, supplier invoices and what you see at the sites."
+            de: "Das Inventar vierteljährlich mit einem automatisierten Netzwerkscan, mit Lieferantenrechnungen und bei einem Rundgang abgleichen."
           level4:
-            en: "Require an entry in the inventory before anything is bought or used, and record which systems need each other."
-            de: "Vor jedem Kauf und jeder Inbetriebnahme einen Eintrag im Inventar verlangen und festhalten, welche Systeme einander brauchen."
+            en: "Require an entry in the inventory before anything is bought or used, and record which systems depend on each other."
+            de: "Vor jedem Kauf und jeder Inbetriebnahme einen Eintrag im Inventar verlangen und festhalten, welche Systeme voneinander abhängen."
       - id: processes.change
         kind: question
         ref: P4
@@ -1191,10 +1191,10 @@ nodes:
             en: "Larger projects and changes require a short, documented security check before they start and again before they go live."
             de: "Größere Projekte und Änderungen brauchen vor dem Start und vor der Inbetriebnahme eine kurze, dokumentierte Sicherheitsprüfung."
           level4:
-            en: "If a change was urgent, its security is checked afterwards. Skipped checks are counted. For every major change, it is prepared how to undo it."
-            de: "War eine Änderung dringend, wird ihre Sicherheit nachträglich geprüft. Ausgelassene Prüfungen werden gezählt. Für jede größere Änderung ist vorbereitet, wie sie sich rückgängig machen lässt."
+            en: "If a change was urgent, its security is checked afterwards. Skipped checks are counted. Every major change has a rollback plan."
+            de: "War eine Änderung dringend, wird ihre Sicherheit nachträglich geprüft. Ausgelassene Prüfungen werden gezählt. Für jede größere Änderung gibt es einen Rückfallplan."
           level5:
-            en: "Routine changes follow a procedure that was once checked and approved, so they need no check of their own. This procedure has been improved after failed changes."
+            en: "Routine changes follow a procedure that has been reviewed and approved in advance, so they need no separate check. This procedure has been improved after failed changes."
             de: "Routineänderungen folgen einem Ablauf, der einmal geprüft und genehmigt wurde, und brauchen keine eigene Prüfung. Dieser Ablauf wurde nach misslungenen Änderungen verbessert."
         recommendation:
           level1:
@@ -1204,8 +1204,8 @@ nodes:
             en: "Make the security check a condition for starting and for going live, and keep the results."
             de: "Die Sicherheitsprüfung zur Bedingung für Start und Inbetriebnahme machen und die Ergebnisse aufbewahren."
           level3:
-            en: "Count changes that bypassed the check, check urgent changes afterwards, and require a plan for undoing each change."
-            de: "Änderungen ohne Prüfung zählen, dringende Änderungen nachträglich prüfen und einen Plan zum Rückgängigmachen verlangen."
+            en: "Count changes that bypassed the check, check urgent changes afterwards, and require a rollback plan for each change."
+            de: "Änderungen ohne Prüfung zählen, dringende Änderungen nachträglich prüfen und einen Rückfallplan verlangen."
           level4:
             en: "Publish approved procedures for common changes, so that most of them need no meeting."
             de: "Genehmigte Verfahren für häufige Änderungen veröffentlichen, damit die meisten ohne Besprechung auskommen."
@@ -1225,29 +1225,29 @@ nodes:
             en: "Vulnerabilities are discovered by chance. Whether they are fixed depends on who hears of them."
             de: "Schwachstellen werden zufällig entdeckt. Ob sie behoben werden, hängt davon ab, wer davon erfährt."
           level2:
-            en: "Now and then, systems or sites are checked, but the results stay in reports."
+            en: "Systems or sites are checked occasionally, but the findings aren't acted on."
             de: "Ab und zu werden Systeme oder Gebäude überprüft, die Ergebnisse bleiben aber in Berichten."
           level3:
-            en: "Special software and regular inspections look for vulnerabilities. For each, it is decided how serious it is, who fixes it and by when. Outsiders can report vulnerabilities to a published address."
-            de: "Regelmäßig suchen Programme und Rundgänge nach Schwachstellen. Für jede ist festgelegt, wie schwer sie wiegt und wer sie bis wann behebt. Außenstehende können Schwachstellen an eine veröffentlichte Adresse melden."
+            en: "Regular scans and inspections identify vulnerabilities. Each one is given a severity, an owner and a deadline. Outsiders can report vulnerabilities to a published address."
+            de: "Schwachstellen werden durch regelmäßige Scans und Begehungen ermittelt. Für jede ist festgelegt, wie schwer sie wiegt und wer sie bis wann behebt. Außenstehende können Schwachstellen an eine veröffentlichte Adresse melden."
           level4:
             en: "The managers responsible are told about overdue vulnerabilities. The time to fix is measured, separately for serious and minor ones."
             de: "Die zuständigen Führungskräfte erfahren von überfälligen Schwachstellen. Die Zeit bis zur Behebung wird gemessen, getrennt nach schweren und leichten."
           level5:
-            en: "The organisation removes causes, so that the same kind of vulnerability doesn't come back. Vulnerabilities that attackers already use at other organisations are fixed first."
+            en: "The organisation addresses root causes, so that the same kind of vulnerability doesn't come back. Vulnerabilities that attackers are already exploiting elsewhere are fixed first."
             de: "Die Ursachen werden beseitigt, damit dieselbe Art von Schwachstelle nicht wiederkehrt. Schwachstellen, die Angreifer bei anderen Organisationen bereits ausnutzen, werden zuerst behoben."
         recommendation:
           level1:
             en: "Start one list with the ten most serious vulnerabilities, each with a name and a date."
             de: "Eine Liste mit den zehn schwersten Schwachstellen beginnen, jeweils mit Zuständigkeit und Termin."
           level2:
-            en: "Set dates for searching systems and inspecting sites, set shorter deadlines for serious vulnerabilities, and publish an address for reports."
-            de: "Termine für die Suche in Systemen und für Rundgänge festlegen, für schwere Schwachstellen kürzere Fristen setzen und eine Adresse für Meldungen veröffentlichen."
+            en: "Schedule system scans and site inspections, set shorter deadlines for serious vulnerabilities, and publish an address for reports."
+            de: "Termine für Schwachstellenscans und Begehungen festlegen, für schwere Schwachstellen kürzere Fristen setzen und eine Adresse für Meldungen veröffentlichen."
           level3:
             en: "Show overdue vulnerabilities to the manager responsible every month, and measure the time to fix."
             de: "Den zuständigen Führungskräften monatlich ihre überfälligen Schwachstellen zeigen und die Zeit bis zur Behebung messen."
           level4:
-            en: "Find and remove the causes of the most frequent kinds of vulnerability. Follow public lists of those that attackers already use."
+            en: "Find and remove the causes of the most frequent kinds of vulnerability. Follow public lists of those that attackers are already exploiting."
             de: "Die Ursachen der häufigsten Schwachstellen finden und beseitigen. Öffentliche Listen von Schwachstellen verfolgen, die Angreifer bereits ausnutzen."
       - id: processes.incident-response
         kind: question
@@ -1259,7 +1259,7 @@ nodes:
           en: "Do the people involved follow a plan when a security incident occurs?"
           de: "Gehen die Beteiligten bei einem Sicherheitsvorfall nach einem Plan vor?"
         guidance:
-          en: "A security incident is, for example, a cyber attack, a data leak or a break-in. Go through the last real one: who noticed it, who led the response, and who was informed? Ask to see the plan on paper."
+          en: "Examples of security incidents are a cyber attack, a data leak or a break-in. Go through the last real one: who noticed it, who led the response, and who was informed? Ask to see the plan on paper."
           de: "Ein Sicherheitsvorfall ist zum Beispiel ein Hackerangriff, ein Datenleck oder ein Einbruch. Den letzten durchgehen: Wer hat ihn bemerkt, wer hat die Leitung übernommen, wer wurde informiert? Nach dem Plan auf Papier fragen."
         anchors:
           level1:
@@ -1270,10 +1270,10 @@ nodes:
             de: "Für einige Arten von Vorfällen gibt es Dokumente oder eingespielte Abläufe, die meisten Beteiligten kennen sie aber nicht."
           level3:
             en: "A current plan says who leads, who does what, what to do first, and by when authorities must be told. Everyone involved knows it and can read it without the network."
-            de: "Ein aktueller Plan sagt, wer leitet, wer was tut, was zuerst zu tun ist und bis wann Behörden zu informieren sind. Alle Beteiligten kennen ihn und können ihn ohne das Netzwerk lesen."
+            de: "Ein aktueller Plan legt fest, wer leitet, wer was tut, was zuerst zu tun ist und bis wann Behörden zu informieren sind. Alle Beteiligten kennen ihn und können ihn ohne das Netzwerk lesen."
           level4:
-            en: "Every incident is recorded with times and decisions, and authorities were informed on time. External help is under contract, for example IT investigators, lawyers and press officers."
-            de: "Jeder Vorfall ist mit Zeiten und Entscheidungen dokumentiert, und Behörden wurden fristgerecht informiert. Externe Hilfe ist vertraglich gesichert, etwa für IT-Spurensicherung, Rechtsberatung und Pressearbeit."
+            en: "Every incident is recorded with times and decisions, and authorities were informed on time. External help is under contract, for example forensic investigators, lawyers and PR advisers."
+            de: "Jeder Vorfall ist mit Zeiten und Entscheidungen dokumentiert, und Behörden wurden fristgerecht informiert. Externe Hilfe ist vertraglich gesichert, etwa für IT-Forensik, Rechtsberatung und Pressearbeit."
           level5:
             en: "There are separate plans for the likeliest incidents, such as ransomware. They are tested and updated as threats change, and include customers and suppliers."
             de: "Für die wahrscheinlichsten Vorfälle, etwa Erpressungssoftware, gibt es eigene Pläne. Sie werden getestet, an neue Bedrohungen angepasst und beziehen Kunden und Lieferanten ein."
@@ -1351,7 +1351,7 @@ nodes:
             en: "Some suppliers receive a questionnaire or a contract clause, but the answers aren't followed up."
             de: "Einige Lieferanten erhalten einen Fragebogen oder eine Vertragsklausel, die Antworten werden aber nicht weiterverfolgt."
           level3:
-            en: "It is decided which suppliers matter most. These are checked before a contract is signed. Contracts cover security duties, reporting of incidents and how to end the contract."
+            en: "The organisation has identified its most important suppliers. These are checked before a contract is signed. Contracts cover security duties, reporting of incidents and how to end the contract."
             de: "Es ist festgelegt, welche Lieferanten am wichtigsten sind. Sie werden vor Vertragsabschluss geprüft. Verträge regeln Pflichten zur Informationssicherheit, die Meldung von Vorfällen und den Ausstieg."
           level4:
             en: "The most important suppliers are checked again at least once a year. They have to show evidence, and open issues are followed up."
@@ -1394,11 +1394,11 @@ nodes:
             en: "At least once a year, managers confirm their employees' access to important systems, data and rooms. Rights that are no longer needed are removed."
             de: "Mindestens einmal im Jahr bestätigen Führungskräfte die Rechte ihrer Beschäftigten für wichtige Systeme, Daten und Räume. Nicht mehr benötigte Rechte werden entzogen."
           level4:
-            en: "Far-reaching rights, such as administrator accounts, master keys and approval of payments, are reviewed at least quarterly. It is recorded which were removed."
-            de: "Weitreichende Rechte wie Administratorkonten, Generalschlüssel und Zahlungsfreigaben werden mindestens vierteljährlich überprüft. Entzogene Rechte sind dokumentiert."
+            en: "Privileged access rights, such as administrator accounts, master keys and approval of payments, are reviewed at least quarterly. Removals are recorded."
+            de: "Privilegierte Rechte wie Administratorkonten, Generalschlüssel und Zahlungsfreigaben werden mindestens vierteljährlich überprüft. Entzogene Rechte sind dokumentiert."
           level5:
-            en: "Unused rights are found automatically and expire. So are combinations that invite fraud, such as creating a supplier and paying its invoices. Far-reaching rights are granted only for as long as they are needed."
-            de: "Ungenutzte Rechte werden automatisch erkannt und laufen ab, ebenso Kombinationen, die Betrug erleichtern, etwa Lieferanten anlegen und deren Rechnungen bezahlen. Weitreichende Rechte gelten nur so lange, wie sie gebraucht werden."
+            en: "Unused rights are detected automatically and expire. The same applies to combinations that invite fraud, such as creating a supplier and paying its invoices. Privileged access is granted only for as long as it is needed."
+            de: "Ungenutzte Rechte werden automatisch erkannt und laufen ab, ebenso Kombinationen, die Betrug erleichtern, etwa Lieferanten anlegen und deren Rechnungen bezahlen. Privilegierte Rechte gelten nur so lange, wie sie gebraucht werden."
         recommendation:
           level1:
             en: "Start with the most important system and the master keys, and go through the access lists with the people responsible."
@@ -1421,7 +1421,7 @@ nodes:
           en: "Could the organisation keep operating without a key system, a site or many of its staff?"
           de: "Könnte die Organisation ohne ein wichtiges System, einen Standort oder viele Beschäftigte weiterarbeiten?"
         guidance:
-          en: "Ask a department how it would work for three days without its main system or its building. Ask which department should be able to work again first, and who decided that."
+          en: "Ask a department how it would work for three days without its main system or its building. Ask which department should be back at work first, and who decided that."
           de: "Eine Abteilung fragen, wie sie drei Tage ohne ihr wichtigstes System oder ihr Gebäude arbeiten würde. Fragen, welche Abteilung zuerst wieder arbeitsfähig sein soll und wer das entschieden hat."
         anchors:
           level1:
@@ -1431,10 +1431,10 @@ nodes:
             en: "Some departments have ideas or old plans, but these haven't been coordinated."
             de: "Einige Abteilungen haben Ideen oder alte Pläne, diese sind aber nicht aufeinander abgestimmt."
           level3:
-            en: "For each vital activity, it is known how long it may be down at most, and how work continues until then. It is decided what is restored first."
+            en: "For each critical activity, the organisation knows the longest tolerable outage and how work continues in the meantime. The order of recovery has been agreed."
             de: "Für jede unverzichtbare Tätigkeit ist bekannt, wie lange sie höchstens ausfallen darf und wie bis dahin gearbeitet wird. Es ist festgelegt, was zuerst wieder laufen muss."
           level4:
-            en: "Within the last 12 months, at least parts of these plans have been tested. It was measured how long recovery took, and whether that was fast enough."
+            en: "Within the last 12 months, at least parts of these plans have been tested. Recovery was timed and compared with the target."
             de: "In den letzten 12 Monaten wurden diese Pläne zumindest teilweise getestet. Gemessen wurde, wie lange es dauerte, bis alles wieder lief, und ob das schnell genug war."
           level5:
             en: "The affected departments have rehearsed the complete loss of a main system or site. The results have influenced what the organisation buys and builds."
@@ -1444,10 +1444,10 @@ nodes:
             en: "Ask the five most important departments how long they could stop working, and what they would need first."
             de: "Die fünf wichtigsten Abteilungen fragen, wie lange ihre Arbeit ruhen könnte und was sie zuerst bräuchten."
           level2:
-            en: "Agree with top management what must work again first, and write a short plan for each vital activity."
+            en: "Agree with top management what must be restored first, and write a short plan for each critical activity."
             de: "Mit der Geschäftsleitung festlegen, was zuerst wieder laufen muss, und für jede unverzichtbare Tätigkeit einen kurzen Plan schreiben."
           level3:
-            en: "Test part of one plan every quarter, and check whether the work could go on again soon enough."
+            en: "Test part of one plan every quarter, and check whether work could resume soon enough."
             de: "Vierteljährlich einen Teil eines Plans testen und prüfen, ob die Arbeit schnell genug wieder läuft."
           level4:
             en: "Rehearse the complete loss of one main system or site with the departments affected, and use the results to plan investment."
@@ -1462,8 +1462,8 @@ nodes:
           en: "What event last caught you unprepared, and what has changed since?"
           de: "Auf welchen Sicherheitsvorfall oder Ausfall war zuletzt niemand vorbereitet, und was hat sich seither geändert?"
         guidance:
-          en: "It may be a cyber attack, a break-in, something that almost went wrong, an audit, or the loss of a key person or supplier. Answer in a few sentences. It isn't scored."
-          de: "Gemeint ist etwa ein Hackerangriff, ein Einbruch, etwas, das beinahe schiefgegangen wäre, ein Audit oder der Verlust einer Schlüsselperson oder eines Lieferanten. Wenige Sätze genügen. Die Antwort wird nicht bewertet."
+          en: "It may be a cyber attack, a break-in, a near miss, an audit, or the loss of a key person or supplier. Answer in a few sentences. It isn't scored."
+          de: "Gemeint ist etwa ein Hackerangriff, ein Einbruch, ein Beinahe-Vorfall, ein Audit oder der Verlust einer Schlüsselperson oder eines Lieferanten. Wenige Sätze genügen. Die Antwort wird nicht bewertet."
   - id: technology
     kind: dimension
     text: {en: "Technology", de: "Technik"}
@@ -1481,37 +1481,37 @@ nodes:
           en: "Do people need more than a password to sign in to IT systems?"
           de: "Braucht die Anmeldung an IT-Systemen mehr als ein Passwort?"
         guidance:
-          en: "A second proof, such as a code from an app or a security key, stops an attacker who has stolen a password. This is called multi-factor authentication. Ask where a password alone is enough: e-mail, remote access, administration?"
-          de: "Ein zweiter Nachweis, etwa ein Code aus einer App oder ein Sicherheitsschlüssel, hält Angreifer mit gestohlenem Passwort auf. Das heißt Mehr-Faktor-Authentisierung. Fragen, wo ein Passwort allein genügt: E-Mail, Fernzugriff, Administration?"
+          en: "A second factor, such as a code from an app or a security key, stops an attacker who has stolen a password. This is called multi-factor authentication. Ask where a password alone is enough: e-mail, remote access, administration?"
+          de: "Ein zweiter Faktor, etwa ein Code aus einer App oder ein Sicherheitsschlüssel, hält Angreifer mit gestohlenem Passwort auf. Das heißt Mehr-Faktor-Authentisierung. Fragen, wo ein Passwort allein genügt: E-Mail, Fernzugriff, Administratorkonten?"
         anchors:
           level1:
             en: "A user name and password are enough everywhere, and some accounts are shared."
             de: "Benutzername und Passwort genügen überall, und einige Konten werden gemeinsam genutzt."
           level2:
-            en: "In some places, such as remote access, a second proof is needed. Exceptions are numerous or unknown."
-            de: "An einigen Stellen ist ein zweiter Nachweis nötig, etwa beim Fernzugriff. Ausnahmen sind zahlreich oder unbekannt."
+            en: "A second factor is required in some places, such as remote access. Exceptions are numerous or unknown."
+            de: "An einigen Stellen ist ein zweiter Faktor nötig, etwa beim Fernzugriff. Ausnahmen sind zahlreich oder unbekannt."
           level3:
-            en: "Administrators, and everyone who signs in from the internet, need a second proof. Accounts aren't shared, and the reasons for exceptions are written down."
-            de: "Für die Administration und für alles, was aus dem Internet erreichbar ist, ist ein zweiter Nachweis Pflicht. Jede Person hat ihr eigenes Konto, und Ausnahmen sind schriftlich begründet."
+            en: "Administrators, and everyone who signs in from the internet, need a second factor. Accounts aren't shared, and the reasons for exceptions are written down."
+            de: "Für Administratorkonten und für alles, was aus dem Internet erreichbar ist, ist ein zweiter Faktor Pflicht. Jede Person hat ihr eigenes Konto, und Ausnahmen sind schriftlich begründet."
           level4:
-            en: "It is measured for how many users and systems a second proof is needed. Important applications share one central sign-in, and administrators use separate accounts for this work."
-            de: "Es wird gemessen, für wie viele Personen und Systeme ein zweiter Nachweis nötig ist. Wichtige Anwendungen nutzen eine zentrale Anmeldung, und für die Administration gibt es getrennte Konten."
+            en: "The organisation tracks how many users and systems are covered by a second factor. Important applications share one central sign-in, and administrators use separate accounts for this work."
+            de: "Die Organisation erfasst, für wie viele Personen und Systeme ein zweiter Faktor Pflicht ist. Wichtige Anwendungen nutzen eine zentrale Anmeldung, und für administrative Aufgaben gibt es getrennte Konten."
           level5:
-            en: "Everyone with far-reaching rights signs in with a method that is safe even on fake websites, such as a passkey or security key. Unusual sign-ins are blocked automatically, and passwords are being phased out."
-            de: "Alle Personen mit weitreichenden Rechten melden sich mit einem Verfahren an, das auch auf gefälschten Websites schützt, etwa mit Passkey oder Sicherheitsschlüssel. Ungewöhnliche Anmeldungen werden automatisch blockiert, und Passwörter werden schrittweise abgeschafft."
+            en: "Everyone with privileged access signs in with a method that is safe even on fake websites, such as a passkey or security key. Unusual sign-ins are blocked automatically, and passwords are being phased out."
+            de: "Alle Personen mit privilegierten Rechten melden sich mit einem Verfahren an, das auch auf gefälschten Websites schützt, etwa mit Passkey oder Sicherheitsschlüssel. Ungewöhnliche Anmeldungen werden automatisch blockiert, und Passwörter werden schrittweise abgeschafft."
         recommendation:
           level1:
-            en: "This month, require a second proof besides the password from administrators and for remote access."
-            de: "Noch in diesem Monat für Administration und Fernzugriff einen zweiten Nachweis neben dem Passwort verlangen."
+            en: "This month, require a second factor as well as the password for administrators and remote access."
+            de: "Noch in diesem Monat für Administratorkonten und Fernzugriff einen zweiten Faktor neben dem Passwort verlangen."
           level2:
-            en: "Require the second proof also for e-mail and everything that can be reached from the internet. Replace shared accounts, and list the exceptions."
-            de: "Den zweiten Nachweis auch für E-Mail und alles aus dem Internet Erreichbare verlangen. Gemeinsam genutzte Konten ersetzen und Ausnahmen auflisten."
+            en: "Extend the second factor to e-mail and everything that can be reached from the internet. Replace shared accounts, and list the exceptions."
+            de: "Den zweiten Faktor auch für E-Mail und alles aus dem Internet Erreichbare verlangen. Gemeinsam genutzte Konten ersetzen und Ausnahmen auflisten."
           level3:
-            en: "Connect important applications to a central sign-in service, give administrators separate accounts, and count how many users need a second proof."
-            de: "Wichtige Anwendungen an einen zentralen Anmeldedienst anbinden, getrennte Administratorkonten einführen und zählen, für wie viele Personen ein zweiter Nachweis nötig ist."
+            en: "Connect important applications to a central sign-in service, give administrators separate accounts, and track how many users are covered by a second factor."
+            de: "Wichtige Anwendungen an einen zentralen Anmeldedienst anbinden, getrennte Administratorkonten einführen und zählen, für wie viele Personen ein zweiter Faktor nötig ist."
           level4:
-            en: "Give everyone with far-reaching rights a passkey or security key, and block unusual sign-ins automatically."
-            de: "Alle Personen mit weitreichenden Rechten mit Passkeys oder Sicherheitsschlüsseln ausstatten und ungewöhnliche Anmeldungen automatisch blockieren."
+            en: "Give everyone with privileged access a passkey or security key, and block unusual sign-ins automatically."
+            de: "Alle Personen mit privilegierten Rechten mit Passkeys oder Sicherheitsschlüsseln ausstatten und ungewöhnliche Anmeldungen automatisch blockieren."
       - id: technology.devices
         kind: question
         ref: T2
@@ -1522,10 +1522,10 @@ nodes:
           de: "Sind Computer, Telefone und Server vor Schadsoftware geschützt?"
         guidance:
           en: "Malware is software that does harm, such as viruses. Pick five devices at random: does IT manage and monitor them, and are they encrypted? Ask about private devices used for work."
-          de: "Schadsoftware sind zum Beispiel Viren. Fünf Geräte zufällig auswählen: Werden sie von der IT verwaltet und überwacht, und sind sie verschlüsselt? Nach beruflich genutzten Privatgeräten fragen."
+          de: "Zu Schadsoftware zählen zum Beispiel Viren. Fünf Geräte zufällig auswählen: Werden sie von der IT verwaltet und überwacht, und sind sie verschlüsselt? Nach beruflich genutzten Privatgeräten fragen."
         anchors:
           level1:
-            en: "Devices are set up individually. It isn't known which of them are protected."
+            en: "Devices are set up individually. No one knows which of them are protected."
             de: "Geräte werden einzeln eingerichtet. Es ist nicht bekannt, welche davon geschützt sind."
           level2:
             en: "Most devices have malware protection, but its alerts are checked only when a user complains."
@@ -1534,7 +1534,7 @@ nodes:
             en: "All of the organisation's devices are centrally managed, and their malware protection reports to one place. Portable devices are encrypted."
             de: "Alle Geräte der Organisation sind zentral verwaltet, und ihr Schutz vor Schadsoftware meldet an eine zentrale Stelle. Tragbare Geräte sind verschlüsselt."
           level4:
-            en: "It is measured how many devices are protected, and alerts are handled within agreed times. Devices that don't meet the requirements can't reach important systems."
+            en: "The organisation tracks how many devices are protected, and alerts are handled within agreed times. Devices that don't meet the requirements can't reach important systems."
             de: "Es wird gemessen, wie viele Geräte geschützt sind, und Meldungen werden innerhalb vereinbarter Zeiten bearbeitet. Geräte, die die Anforderungen nicht erfüllen, erreichen keine wichtigen Systeme."
           level5:
             en: "A suspicious device can be cut off from the network within minutes at any hour. The most important systems run only approved software, and specialists have tested their protection with real attack methods."
@@ -1562,7 +1562,7 @@ nodes:
           de: "Ist das übrige Netzwerk geschützt, wenn ein Computer gehackt wird?"
         guidance:
           en: "Ask whether an office computer can reach backups, machines, cameras or another site. Ask what visitors and maintenance technicians can reach."
-          de: "Fragen, ob von einem Bürocomputer aus Backups, Maschinen, Kameras oder ein anderer Standort erreichbar sind. Fragen, was Besuch und Wartungspersonal erreichen können."
+          de: "Fragen, ob von einem Bürocomputer aus Backups, Maschinen, Kameras oder ein anderer Standort erreichbar sind. Fragen, was Gäste und Wartungspersonal erreichen können."
         anchors:
           level1:
             en: "All devices share one network and can reach each other."
@@ -1571,18 +1571,18 @@ nodes:
             en: "Guests or individual areas are separated, but there is no complete overview of which connections are possible."
             de: "Gäste oder einzelne Bereiche sind getrennt, es gibt aber keinen vollständigen Überblick über die möglichen Verbindungen."
           level3:
-            en: "The network is divided into separate areas, such as offices, servers, machines, guests and administration. Only necessary connections between them are allowed."
-            de: "Das Netzwerk ist in getrennte Bereiche geteilt, etwa Büros, Server, Maschinen, Gäste und Administration. Zwischen ihnen sind nur notwendige Verbindungen erlaubt."
+            en: "The network is divided into segments, such as offices, servers, machines, guests and administration. Only necessary connections between them are allowed."
+            de: "Das Netzwerk ist in getrennte Bereiche geteilt, etwa Büros, Server, Maschinen, Gäste und Systemverwaltung. Zwischen ihnen sind nur notwendige Verbindungen erlaubt."
           level4:
-            en: "The rules between network areas are reviewed at least once a year. All remote access goes through one controlled point, and the organisation checks regularly which of its systems can be reached from the internet."
+            en: "The rules between network segments are reviewed at least once a year. All remote access goes through one controlled point, and the organisation checks regularly which of its systems can be reached from the internet."
             de: "Die Regeln zwischen den Netzwerkbereichen werden mindestens einmal im Jahr überprüft. Alle Fernzugriffe laufen über einen kontrollierten Zugang, und es wird regelmäßig geprüft, welche Systeme aus dem Internet erreichbar sind."
           level5:
-            en: "Being in the building isn't enough: each access depends on the person and the device. Attempts to move to another network area trigger an alarm, and this has been tested."
+            en: "Being in the building isn't enough: access always depends on the user and the device. Attempts to move to another network segment trigger an alarm, and this has been tested."
             de: "Im Gebäude zu sein genügt nicht: Jeder Zugriff hängt von Person und Gerät ab. Versuche, in einen anderen Netzwerkbereich zu gelangen, lösen einen Alarm aus; das wurde getestet."
         recommendation:
           level1:
             en: "Separate guests from the network, and make sure office computers can't reach backups or administration."
-            de: "Gäste vom Netzwerk trennen und dafür sorgen, dass Bürocomputer weder Backups noch Administration erreichen."
+            de: "Gäste vom Netzwerk trennen und dafür sorgen, dass Bürocomputer weder Backups noch Systemverwaltung erreichen."
           level2:
             en: "Draw the network on one page, divide it by use, and allow only necessary connections."
             de: "Das Netzwerk auf einer Seite skizzieren, nach Nutzung aufteilen und nur notwendige Verbindungen erlauben."
@@ -1612,17 +1612,17 @@ nodes:
             en: "Some systems record events or send alerts, but these aren't reviewed regularly."
             de: "Einige Systeme zeichnen Ereignisse auf oder senden Alarme, diese werden aber nicht regelmäßig ausgewertet."
           level3:
-            en: "Important systems, sign-ins and entrances record what happens and send it to one place, where it is kept for a set time. Alarms are handled during working hours."
-            de: "Wichtige Systeme, Anmeldungen und Eingänge zeichnen auf, was geschieht, und senden es an eine zentrale Stelle. Dort bleibt es für eine festgelegte Zeit gespeichert. Alarme werden während der Arbeitszeit bearbeitet."
+            en: "Logs from important systems, sign-ins and entrances are collected centrally and kept for a set period. Alarms are handled during working hours."
+            de: "Protokolle wichtiger Systeme, Anmeldungen und Eingänge werden zentral gesammelt und für eine festgelegte Zeit aufbewahrt. Alarme werden während der Arbeitszeit bearbeitet."
           level4:
-            en: "Alarms are watched around the clock, in-house or by a provider, with agreed response times. The number of false alarms is being reduced."
-            de: "Alarme werden rund um die Uhr überwacht, intern oder durch einen Dienstleister, mit vereinbarten Reaktionszeiten. Es wird daran gearbeitet, dass es weniger Fehlalarme gibt."
+            en: "Alarms are monitored around the clock, in-house or by a provider, with agreed response times. The number of false alarms is being reduced."
+            de: "Alarme werden rund um die Uhr überwacht, intern oder durch einen Dienstleister, mit vereinbarten Reaktionszeiten. Die Zahl der Fehlalarme wird gezielt gesenkt."
           level5:
-            en: "At least twice a year, specialists test whether known methods of attack would be noticed, and what wasn't noticed is corrected. They also search for intruders without waiting for an alarm."
-            de: "Mindestens zweimal im Jahr testen Fachleute, ob bekannte Angriffsmethoden bemerkt würden. Was unbemerkt blieb, wird nachgebessert. Sie suchen auch ohne Alarm nach Eindringlingen."
+            en: "At least twice a year, specialists test whether known attack techniques would be detected, and any gaps are closed. They also search for intruders without waiting for an alarm."
+            de: "Mindestens zweimal im Jahr testen Fachleute, ob bekannte Angriffsmethoden bemerkt würden. Lücken in der Erkennung werden geschlossen. Sie suchen auch ohne Alarm nach Eindringlingen."
         recommendation:
           level1:
-            en: "Collect records (logs) of sign-ins, e-mail and remote access in one place, and review them every week."
+            en: "Collect logs of sign-ins, e-mail and remote access in one place, and review them every week."
             de: "Aufzeichnungen (Logs) über Anmeldungen, E-Mail und Fernzugriff an einer Stelle sammeln und wöchentlich durchsehen."
           level2:
             en: "List what must be detected, connect the relevant systems and entrances, and name a person who handles alerts each working day."
@@ -1631,7 +1631,7 @@ nodes:
             en: "Arrange monitoring around the clock with agreed response times, and eliminate the ten most frequent false alarms."
             de: "Eine Überwachung rund um die Uhr mit Reaktionszeiten vereinbaren und die zehn häufigsten Fehlalarme beseitigen."
           level4:
-            en: "Have known methods of attack tried out, note which ones were noticed, and deal with the others one by one."
+            en: "Have known attack techniques simulated, note which ones were detected, and close the gaps one by one."
             de: "Bekannte Angriffsmethoden nachstellen lassen, festhalten, welche bemerkt wurden, und bei den übrigen nacheinander nachbessern."
       - id: technology.backup
         kind: question
@@ -1647,7 +1647,7 @@ nodes:
           de: "Beispiel: Erpressungssoftware macht alle Dateien unlesbar. Fragen, wann zuletzt ein ganzes System aus einem Backup (einer Sicherungskopie) wiederhergestellt wurde und wie lange das dauerte. Fragen, ob sich die Backups mit einem gestohlenen Administratorpasswort löschen ließen."
         anchors:
           level1:
-            en: "Important data has no backup, or it isn't known whether it has one."
+            en: "Important data has no backup, or no one knows whether it does."
             de: "Für wichtige Daten gibt es kein Backup, oder es ist nicht bekannt, ob es eines gibt."
           level2:
             en: "Backups run, but restores have been tested only with individual files, if at all."
@@ -1683,7 +1683,7 @@ nodes:
           en: "Are security updates installed quickly?"
           de: "Werden Sicherheitsupdates schnell installiert?"
         guidance:
-          en: "Security updates correct mistakes in software that attackers could use. Ask what share of systems has all urgent ones, and which system in use is the oldest. Include phones, network devices, machines and cameras."
+          en: "Security updates fix software flaws that attackers could exploit. Ask what share of systems has all urgent ones, and which system in use is the oldest. Include phones, network devices, machines and cameras."
           de: "Sicherheitsupdates beheben Fehler in Software, die Angreifer ausnutzen könnten. Fragen, welcher Anteil der Systeme alle dringenden Updates hat und welches das älteste ist. Auch Telefone, Netzwerkgeräte, Maschinen und Kameras ansehen."
         anchors:
           level1:
@@ -1693,13 +1693,13 @@ nodes:
             en: "Most computers update automatically, but servers, network devices and special equipment are months behind."
             de: "Die meisten Computer aktualisieren sich automatisch. Server, Netzwerkgeräte und Spezialgeräte sind Monate im Rückstand."
           level3:
-            en: "For every type of system, it is defined how quickly updates must be installed. Systems that no longer receive updates are listed and separated from the rest of the network."
+            en: "Every type of system has a deadline for installing updates. Systems that no longer receive updates are listed and separated from the rest of the network."
             de: "Für alle Arten von Systemen ist festgelegt, wie schnell Updates installiert werden müssen. Systeme, die keine Updates mehr erhalten, sind erfasst und vom übrigen Netzwerk getrennt."
           level4:
-            en: "Each month, it is measured how many updates were installed on time. Systems that can be reached from the internet get urgent updates within days."
+            en: "The number of updates installed on time is measured every month. Systems that can be reached from the internet get urgent updates within days."
             de: "Jeden Monat wird gemessen, wie viele Updates rechtzeitig installiert wurden. Aus dem Internet erreichbare Systeme erhalten dringende Updates innerhalb weniger Tage."
           level5:
-            en: "If attackers already use a flaw at other organisations, the update is installed within two days at any time of year, or the system is taken off the network. Outdated systems are retired on a fixed date."
+            en: "If attackers are already exploiting a flaw elsewhere, the update is installed within two days at any time of year, or the system is taken off the network. Outdated systems are retired on a fixed date."
             de: "Nutzen Angreifer eine Lücke bei anderen Organisationen bereits aus, ist das Update auch in der Urlaubszeit innerhalb von zwei Tagen installiert, oder das System ist vom Netz getrennt. Veraltete Systeme werden zu einem festen Termin außer Betrieb genommen."
         recommendation:
           level1:
@@ -1712,7 +1712,7 @@ nodes:
             en: "Measure every month how many systems meet the deadlines, and start with those that can be reached from the internet."
             de: "Monatlich messen, wie viele Systeme die Fristen einhalten, und mit den aus dem Internet erreichbaren beginnen."
           level4:
-            en: "Define how to install an update within two days if attackers already use a flaw, and test this once. Set a date on which each old system will be switched off."
+            en: "Define how to install an update within two days if a flaw is already being exploited, and test this once. Set a date on which each old system will be switched off."
             de: "Festlegen, wie ein Update innerhalb von zwei Tagen installiert wird, wenn Angreifer eine Lücke bereits ausnutzen, und das einmal testen. Für jedes alte System einen Termin zum Abschalten bestimmen."
       - id: technology.configuration
         kind: question
@@ -1720,10 +1720,10 @@ nodes:
         assessable: true
         scale: level
         text:
-          en: "Are all computers and cloud services set up so that attackers have a hard time?"
-          de: "Sind alle Computer und Cloud-Dienste so eingestellt, dass Angreifer es schwer haben?"
+          en: "Are all computers and cloud services configured securely?"
+          de: "Sind alle Computer und Cloud-Dienste sicher konfiguriert?"
         guidance:
-          en: "Examples are changed default passwords and switched-off functions that nobody needs. Ask for the written rules for a laptop, a server and a cloud service, and compare one of each with them."
+          en: "Examples are changing default passwords and disabling unnecessary functions. Ask for the written rules for a laptop, a server and a cloud service, and compare one of each with them."
           de: "Dazu gehört, Standardpasswörter zu ändern und unnötige Funktionen abzuschalten. Nach den schriftlichen Vorgaben für Laptop, Server und Cloud-Dienst fragen und je ein Beispiel damit vergleichen."
         anchors:
           level1:
@@ -1736,10 +1736,10 @@ nodes:
             en: "Written rules say which settings are secure for the common types of system and cloud service. New systems are set up accordingly, and default passwords are changed."
             de: "Für die üblichen Arten von Systemen und Cloud-Diensten ist schriftlich festgelegt, welche Einstellungen sicher sind. Neue Systeme werden danach eingerichtet und Standardpasswörter geändert."
           level4:
-            en: "At least quarterly, the settings are compared with the written rules, automatically or with samples. Each difference is corrected or approved."
+            en: "At least quarterly, the settings are compared with the written rules, automatically or by sampling. Each deviation is corrected or approved."
             de: "Mindestens vierteljährlich werden die Einstellungen mit den Vorgaben verglichen, automatisch oder in Stichproben. Jede Abweichung wird korrigiert oder genehmigt."
           level5:
-            en: "Systems are set up automatically from tested templates, and wrong settings are corrected automatically. When new methods of attack appear, the templates are updated within weeks."
+            en: "Systems are set up automatically from tested templates, and misconfigurations are corrected automatically. When new attack techniques appear, the templates are updated within weeks."
             de: "Systeme werden automatisch nach geprüften Vorlagen eingerichtet, und falsche Einstellungen werden automatisch korrigiert. Bei neuen Angriffsmethoden werden die Vorlagen innerhalb weniger Wochen angepasst."
         recommendation:
           level1:
@@ -1749,10 +1749,10 @@ nodes:
             en: "Use a public guide to secure settings to write rules for your three most common types of system."
             de: "Mit Hilfe eines öffentlichen Leitfadens für sichere Einstellungen Vorgaben für die drei häufigsten Arten von Systemen schreiben."
           level3:
-            en: "Compare systems with these rules every quarter, and correct or approve each difference."
+            en: "Compare systems with these rules every quarter, and correct or approve each deviation."
             de: "Systeme vierteljährlich mit diesen Vorgaben vergleichen und jede Abweichung korrigieren oder genehmigen."
           level4:
-            en: "Set up systems automatically from tested templates, and have wrong settings corrected automatically."
+            en: "Set up systems automatically from tested templates, and have misconfigurations corrected automatically."
             de: "Systeme automatisch nach geprüften Vorlagen einrichten und falsche Einstellungen automatisch korrigieren lassen."
       - id: technology.data
         kind: question
@@ -1767,7 +1767,7 @@ nodes:
           de: "Eine Abteilung fragen, wo ihre vertraulichsten Informationen liegen, wer sie sehen kann und wie sie versendet und vernichtet werden. Auch an Papier denken und an private Online-Speicher, die Beschäftigte für die Arbeit nutzen."
         anchors:
           level1:
-            en: "It isn't defined which information is confidential. Employees store it wherever they like."
+            en: "The organisation hasn't defined which information is confidential. Employees store it wherever they like."
             de: "Es ist nicht festgelegt, welche Informationen vertraulich sind. Beschäftigte speichern sie, wo sie möchten."
           level2:
             en: "Employees judge for themselves what is confidential. They share it in folders and by e-mail, and many people have access."
@@ -1789,7 +1789,7 @@ nodes:
             en: "Define three classes with one page of rules. Name responsible people, and restrict access to the most sensitive class."
             de: "Drei Klassen mit Regeln auf einer Seite festlegen. Zuständige benennen und den Zugriff auf die sensibelste Klasse einschränken."
           level3:
-            en: "Search once a year for sensitive data in the wrong place, and delete data that has passed its retention date."
+            en: "Scan once a year for sensitive data in the wrong place, and delete data that has passed its retention date."
             de: "Einmal im Jahr nach sensiblen Daten am falschen Ort suchen und Daten nach Ablauf der Aufbewahrungsfrist löschen."
           level4:
             en: "Monitor how the most sensitive data can leave the organisation, and decide who is able to decrypt it."
@@ -1803,7 +1803,7 @@ nodes:
           en: "Is the security of new software checked before it is used?"
           de: "Wird geprüft, ob neue Software sicher ist, bevor sie genutzt wird?"
         guidance:
-          en: "This covers software that is bought, subscribed to or developed in-house, also spreadsheets with macros and websites. Ask who checked the software that was introduced last. Ask where applications keep the passwords that they use themselves."
+          en: "This covers software that is bought, subscribed to or developed in-house, including websites and spreadsheets with macros. Ask who checked the most recently introduced software. Ask where applications keep the passwords that they use themselves."
           de: "Das gilt für gekaufte, abonnierte und selbst entwickelte Software, auch für Tabellen mit Makros und Websites. Fragen, wer die zuletzt eingeführte Software geprüft hat. Fragen, wo Programme die Passwörter speichern, die sie selbst benutzen."
         anchors:
           level1:
@@ -1813,14 +1813,14 @@ nodes:
             en: "A few developers or buyers think of security on their own initiative. Passwords can be read in program code or documents."
             de: "Einzelne achten bei Entwicklung oder Einkauf von sich aus auf Sicherheit. Passwörter sind im Programmcode oder in Dokumenten lesbar."
           level3:
-            en: "Rules apply to developing and buying software. A second person checks each change, passwords are stored securely, it is known which ready-made components from other developers the software contains, and it is tested before it is used."
-            de: "Für Entwicklung und Einkauf von Software gelten Regeln. Eine zweite Person prüft jede Änderung, Passwörter sind sicher gespeichert, es ist bekannt, welche fertigen Bausteine anderer Entwickler enthalten sind, und vor der Einführung wird getestet."
+            en: "Rules apply to developing and buying software. A second person reviews each change, passwords are stored securely, third-party components are known, and software is tested before use."
+            de: "Für Entwicklung und Einkauf von Software gelten Regeln. Eine zweite Person prüft jede Änderung, Passwörter sind sicher gespeichert, die enthaltenen Fremdkomponenten sind bekannt, und vor der Einführung wird getestet."
           level4:
             en: "Every software change is checked for security problems automatically, and there are deadlines for fixing them. Cloud services are set up with a checklist."
             de: "Jede Softwareänderung wird automatisch auf Sicherheitslücken geprüft, und für deren Behebung gelten Fristen. Cloud-Dienste werden anhand einer Checkliste eingerichtet."
           level5:
-            en: "Before development begins, the team considers how the software could be attacked. Outsiders test important applications every year. Each version comes with a list of the ready-made components in it."
-            de: "Schon vor der Entwicklung wird überlegt, wie die Software angegriffen werden könnte. Außenstehende testen wichtige Anwendungen jedes Jahr. Zu jeder Version gibt es eine Liste der enthaltenen fertigen Bausteine."
+            en: "Before development begins, the team considers how the software could be attacked. External specialists test important applications every year. Each version comes with a list of its third-party components."
+            de: "Schon vor der Entwicklung wird überlegt, wie die Software angegriffen werden könnte. Externe Fachleute testen wichtige Anwendungen jedes Jahr. Zu jeder Version gibt es eine Liste der enthaltenen Fremdkomponenten."
         recommendation:
           level1:
             en: "List the software you develop and subscribe to, and remove passwords from program code and documents."
@@ -1840,27 +1840,27 @@ nodes:
         assessable: true
         scale: level
         text:
-          en: "Are buildings and machinery protected against people who aren't allowed there?"
+          en: "Are buildings and machinery protected against unauthorised access?"
           de: "Sind Gebäude und Maschinen vor Unbefugten geschützt?"
         guidance:
           en: "Walk through a site and look at doors, visitors, server rooms, machinery, cameras and access for technicians. Ask who can control machinery or building systems remotely."
           de: "Bei einem Rundgang auf Türen, Besuch, Serverräume, Maschinen, Kameras und den Zugang für Wartungspersonal achten. Fragen, wer Maschinen oder Gebäudetechnik aus der Ferne steuern kann."
         anchors:
           level1:
-            en: "Doors are often left open, and visitors move around freely. It isn't known who can access machinery or building controls."
-            de: "Türen stehen oft offen, und Besuch bewegt sich frei. Es ist nicht bekannt, wer Zugang zu Anlagen oder Gebäudesteuerung hat."
+            en: "Doors are often left open, and visitors move around freely. No one knows who can access machinery or building controls."
+            de: "Türen stehen oft offen, und Gäste bewegen sich frei. Es ist nicht bekannt, wer Zugang zu Anlagen oder Gebäudesteuerung hat."
           level2:
             en: "Some areas have locks, badges or cameras. Lost badges and access for technicians are handled informally."
             de: "Einige Bereiche haben Schlösser, Ausweisleser oder Kameras. Verlorene Ausweise und der Zugang für Wartungspersonal werden formlos gehandhabt."
           level3:
-            en: "It is defined who may enter which areas. Employees have their own badge or key, entry is recorded, and visitors are escorted. Each remote connection to machinery or building systems is approved."
-            de: "Es ist festgelegt, wer welche Bereiche betreten darf. Beschäftigte haben eigene Ausweise oder Schlüssel, der Zutritt wird aufgezeichnet, und Besuch wird begleitet. Jeder Fernzugriff auf Maschinen oder Gebäudetechnik wird genehmigt."
+            en: "Rules define who may enter which areas. Employees have their own badge or key, entry is recorded, and visitors are escorted. Each remote connection to machinery or building systems is approved."
+            de: "Es ist festgelegt, wer welche Bereiche betreten darf. Beschäftigte haben eigene Ausweise oder Schlüssel, der Zutritt wird aufgezeichnet, und Gäste werden begleitet. Jeder Fernzugriff auf Maschinen oder Gebäudetechnik wird genehmigt."
           level4:
-            en: "Someone regularly checks who may enter and who did, and the response time to alarms is known. Control systems that could injure people if manipulated are listed and separated from other networks."
-            de: "Es wird regelmäßig geprüft, wer Zutritt hat und wer da war, und die Reaktionszeit bei Alarmen ist bekannt. Steuerungen, deren Manipulation Menschen verletzen könnte, sind erfasst und von anderen Netzen getrennt."
+            en: "Entry rights and entry logs are reviewed regularly, and the response time to alarms is known. Control systems that could injure people if manipulated are listed and separated from other networks."
+            de: "Es wird regelmäßig geprüft, wer Zutritt hat und wer ihn genutzt hat, und die Reaktionszeit bei Alarmen ist bekannt. Steuerungen, deren Manipulation Menschen verletzen könnte, sind erfasst und von anderen Netzen getrennt."
           level5:
             en: "Testers have tried to break in on the organisation's behalf, and the weak points they found are fixed. Employees have practised running machinery by hand or stopping it safely."
-            de: "Im Auftrag der Organisation wurde ein Einbruch versucht, und die gefundenen Schwachstellen sind behoben. Beschäftigte haben geübt, Maschinen von Hand zu betreiben oder sicher abzuschalten."
+            de: "Beauftragte Fachleute haben versucht, in die Gebäude einzudringen, und die gefundenen Schwachstellen sind behoben. Beschäftigte haben geübt, Maschinen von Hand zu betreiben oder sicher abzuschalten."
         recommendation:
           level1:
             en: "Walk through the sites with the managers responsible, fix the five weakest points, and register all visitors."
@@ -1869,11 +1869,11 @@ nodes:
             en: "Define security zones, introduce individual badges or keys, and disable permanent remote access for service companies."
             de: "Sicherheitszonen festlegen, persönliche Ausweise oder Schlüssel einführen und dauerhafte Fernzugänge von Servicefirmen abschalten."
           level3:
-            en: "Every six months, check who may enter and who did, measure the response to alarms, and separate control systems from the office network."
-            de: "Halbjährlich überprüfen, wer Zutritt hat und wer da war, die Reaktion auf Alarme messen und Steuerungen vom Büronetz trennen."
+            en: "Every six months, review entry rights and entry logs, measure the response to alarms, and separate control systems from the office network."
+            de: "Halbjährlich überprüfen, wer Zutritt hat und wer ihn genutzt hat, die Reaktion auf Alarme messen und Steuerungen vom Büronetz trennen."
           level4:
-            en: "Commission a break-in test, and practise running or safely stopping the most important machinery by hand."
-            de: "Einen Einbruchstest beauftragen und üben, die wichtigste Anlage von Hand zu betreiben oder sicher abzuschalten."
+            en: "Commission a physical penetration test, and practise running or safely stopping the most important machinery by hand."
+            de: "Einen physischen Penetrationstest beauftragen und üben, die wichtigste Anlage von Hand zu betreiben oder sicher abzuschalten."
       - id: technology.one-wish
         kind: question
         ref: T11
@@ -1882,7 +1882,7 @@ nodes:
         tags: [open]
         text:
           en: "Which system, device or door would you replace or switch off first to improve security, and what prevents it?"
-          de: "Welches System, Gerät oder welche Tür sollte zum Schutz vor Angriffen zuerst ersetzt oder abgeschaltet werden, und was steht dem im Weg?"
+          de: "Welches System, welches Gerät oder welche Tür sollte zum Schutz vor Angriffen zuerst ersetzt oder abgeschaltet werden, und was steht dem im Weg?"
         guidance:
           en: "Think of what you use in your own work. One or two sentences are enough. It isn't scored."
           de: "Gemeint ist etwas aus der eigenen Arbeit. Ein bis zwei Sätze genügen. Die Antwort wird nicht bewertet."
@@ -1900,39 +1900,39 @@ nodes:
         scale: level
         tags: [short]
         text:
-          en: "Do figures show whether the organisation is well protected?"
+          en: "Do metrics show whether the organisation is well protected?"
           de: "Zeigen Kennzahlen, wie gut die Organisation vor Angriffen geschützt ist?"
         guidance:
-          en: "An example is the share of computers with all security updates. Ask for these figures and for the last decision based on one. Ask who checks that they are right."
+          en: "An example is the share of computers with all security updates. Ask for these metrics and for the last decision based on one. Ask who checks that they are accurate."
           de: "Beispiel: der Anteil der Computer mit allen Sicherheitsupdates. Nach den Kennzahlen und der letzten darauf gestützten Entscheidung fragen. Fragen, wer prüft, ob die Zahlen stimmen."
         anchors:
           level1:
-            en: "There are no figures. People judge by their impressions."
+            en: "There are no metrics. People rely on their impressions."
             de: "Es gibt keine Kennzahlen. Eingeschätzt wird nach Gefühl."
           level2:
             en: "Tools produce some figures, such as the number of blocked e-mails, but no decision is based on them."
             de: "Werkzeuge liefern einige Zahlen, etwa blockierte E-Mails. Für Entscheidungen werden sie nicht genutzt."
           level3:
-            en: "Between five and fifteen figures cover people, processes and technology. For each, it is defined where it comes from, who collects it and when, and which value to reach."
+            en: "Between five and fifteen metrics cover people, processes and technology. Each has a defined source, a target, and a person who collects it at set times."
             de: "Fünf bis fünfzehn Kennzahlen decken Personal, Prozesse und Technik ab. Für jede ist festgelegt, woher sie stammt, wer sie wann erhebt und welcher Wert erreicht werden soll."
           level4:
-            en: "For each figure, a limit is set at which something must be done. At least one has led to a decision within the last six months."
+            en: "Each metric has a threshold that triggers action. At least one has led to a decision within the last six months."
             de: "Für jede Kennzahl gibt es einen Grenzwert, ab dem gehandelt wird. Mindestens eine hat in den letzten sechs Monaten zu einer Entscheidung geführt."
           level5:
-            en: "The figures are checked for accuracy, and those of little use have been dropped. Some give early warning, such as the number of overdue updates."
+            en: "The metrics are checked for accuracy, and those of little use have been dropped. Some give early warning, such as the number of overdue updates."
             de: "Kennzahlen werden auf Richtigkeit geprüft, und wenig nützliche wurden gestrichen. Einige dienen als Frühwarnung, etwa die Zahl überfälliger Updates."
         recommendation:
           level1:
-            en: "Choose three figures you can collect today, such as the share of devices with current updates, the share of trained employees, and the number of leavers' accounts still active."
+            en: "Choose three metrics you can collect today, such as the share of devices with current updates, the share of trained employees, and the number of leavers' accounts still active."
             de: "Drei heute schon verfügbare Kennzahlen auswählen, etwa den Anteil aktueller Geräte, den Anteil geschulter Beschäftigter und die Zahl noch aktiver Konten ehemaliger Beschäftigter."
           level2:
-            en: "Define up to 15 figures across all five dimensions, each with a source, a responsible person and a target."
+            en: "Define up to 15 metrics across all five dimensions, each with a source, a responsible person and a target."
             de: "Bis zu 15 Kennzahlen über alle fünf Dimensionen festlegen, jede mit Quelle, Zuständigkeit und Zielwert."
           level3:
-            en: "Set a limit for each figure, and agree in advance what happens when it is crossed."
+            en: "Set a threshold for each metric, and agree in advance what happens when it is crossed."
             de: "Für jede Kennzahl einen Grenzwert festlegen und vorab vereinbaren, was bei Überschreitung geschieht."
           level4:
-            en: "Check the accuracy of two figures every quarter, drop one that isn't used, and add one that gives early warning."
+            en: "Check the accuracy of two metrics every quarter, drop one that isn't used, and add one that gives early warning."
             de: "Vierteljährlich zwei Kennzahlen auf Richtigkeit prüfen, eine ungenutzte streichen und eine zur Frühwarnung ergänzen."
       - id: measurement.reporting
         kind: question
@@ -2034,13 +2034,13 @@ nodes:
             en: "Some findings are fixed, but there is no complete list."
             de: "Einzelne Mängel werden behoben, es gibt aber keine vollständige Liste."
           level3:
-            en: "All findings are in one list that says who fixes them, by when and in which order. The list is reviewed at least quarterly."
-            de: "Alle Mängel stehen in einer Liste, die sagt, wer sie bis wann und in welcher Reihenfolge behebt. Die Liste wird mindestens vierteljährlich geprüft."
+            en: "All findings are in one list, each with an owner, a deadline and a priority. The list is reviewed at least quarterly."
+            de: "Alle Mängel stehen mit Zuständigkeit, Frist und Priorität in einer Liste. Die Liste wird mindestens vierteljährlich geprüft."
           level4:
             en: "Only a senior manager may extend a deadline, and proof is needed before a finding counts as fixed. The share fixed on time is known."
             de: "Nur die übergeordnete Leitung darf eine Frist verlängern, und ein Mangel gilt erst mit Nachweis als behoben. Es ist bekannt, wie viele Mängel fristgerecht behoben werden."
           level5:
-            en: "If the same finding comes back, its cause is found and removed. Audits mostly report problems that the organisation already knew."
+            en: "If the same finding comes back, its cause is found and removed. Audits mostly report problems that the organisation already knew about."
             de: "Kehrt ein Mangel wieder, wird die Ursache gesucht und beseitigt. Audits nennen überwiegend Mängel, die die Organisation schon selbst erkannt hat."
         recommendation:
           level1:
@@ -2077,7 +2077,7 @@ nodes:
             en: "At least every two years, the organisation's security is assessed against a recognised standard. Top management knows the result."
             de: "Mindestens alle zwei Jahre wird der Schutz der Organisation anhand eines anerkannten Standards bewertet. Die Geschäftsleitung kennt das Ergebnis."
           level4:
-            en: "At least once a year, the organisation's own figures are compared with those of similar organisations or published studies. It is noted where the comparison doesn't hold."
+            en: "At least once a year, the organisation's own figures are compared with those of similar organisations or published studies. The limits of the comparison are noted."
             de: "Mindestens einmal im Jahr werden eigene Kennzahlen mit denen ähnlicher Organisationen oder mit veröffentlichten Studien verglichen. Dabei ist vermerkt, wo der Vergleich hinkt."
           level5:
             en: "The organisation regularly exchanges figures or experience with others. As a result, it has started or stopped doing something."
@@ -2117,8 +2117,8 @@ nodes:
             en: "Within a month of every serious incident and every exercise, a written review names the causes and says who improves what by when."
             de: "Auf jeden schweren Vorfall und jede Übung folgt innerhalb eines Monats eine schriftliche Auswertung. Sie nennt die Ursachen und wer was bis wann verbessert."
           level4:
-            en: "Incidents that almost happened are reviewed too, and agreed actions are tracked until they are done. Reviews look for causes, not for someone to blame."
-            de: "Auch was beinahe geschehen wäre, wird ausgewertet, und vereinbarte Maßnahmen werden bis zur Umsetzung verfolgt. Gesucht werden Ursachen, nicht Schuldige."
+            en: "Near misses are reviewed too, and agreed actions are tracked until they are done. Reviews look for causes, not for someone to blame."
+            de: "Auch Beinahe-Vorfälle werden ausgewertet, und vereinbarte Maßnahmen werden bis zur Umsetzung verfolgt. Gesucht werden Ursachen, nicht Schuldige."
           level5:
             en: "Lessons are shared across departments and sites, and incidents at other organisations are reviewed too. Repeat incidents with the same cause have become rare."
             de: "Erkenntnisse werden über Abteilungen und Standorte hinweg geteilt, und auch Vorfälle anderer Organisationen werden ausgewertet. Wiederholungen mit derselben Ursache sind selten geworden."
@@ -2130,7 +2130,7 @@ nodes:
             en: "Require a written review within a month of every serious incident and exercise."
             de: "Für jeden schweren Vorfall und jede Übung innerhalb eines Monats eine schriftliche Auswertung verlangen."
           level3:
-            en: "Also review incidents that almost happened, and track agreed actions until each is complete."
+            en: "Also review near misses, and track agreed actions until each is complete."
             de: "Auch Beinahe-Vorfälle auswerten und vereinbarte Maßnahmen bis zur Umsetzung verfolgen."
           level4:
             en: "Share every review across sites, and discuss one incident from another organisation each quarter."
@@ -2141,10 +2141,10 @@ nodes:
         assessable: true
         scale: level
         text:
-          en: "Is it measured how long the organisation takes to deal with security incidents?"
+          en: "Does the organisation measure how long it takes to deal with security incidents?"
           de: "Wird gemessen, wie lange die Organisation braucht, um Sicherheitsvorfälle zu bewältigen?"
         guidance:
-          en: "Three times matter: until the incident, such as a cyber attack, is noticed, until it is stopped, and until everything works again. Ask for them for the most recent incidents."
+          en: "Three intervals matter: the time to detect an incident such as a cyber attack, the time to contain it, and the time to recover. Ask for them for the most recent incidents."
           de: "Drei Zeiten zählen: bis ein Vorfall, etwa ein Hackerangriff, bemerkt ist, bis er gestoppt ist und bis alles wieder läuft. Nach diesen Zeiten für die letzten Vorfälle fragen."
         anchors:
           level1:
@@ -2154,17 +2154,17 @@ nodes:
             en: "For a few major incidents, the times can be reconstructed from memory."
             de: "Bei wenigen großen Vorfällen lassen sich die Zeiten aus der Erinnerung rekonstruieren."
           level3:
-            en: "For every incident, it is recorded when it began, was noticed, was stopped and was over. Target times are set, shorter for serious incidents."
+            en: "The record of every incident shows when it began and when it was detected, contained and resolved. Target times are set, shorter for serious incidents."
             de: "Zu jedem Vorfall ist festgehalten, wann er begann, bemerkt, gestoppt und behoben wurde. Es gibt Zielzeiten, kürzere für schwere Vorfälle."
           level4:
-            en: "The times are reviewed at least quarterly, and it is explained why a target was missed. Exercises are timed as well."
+            en: "The times are reviewed at least quarterly, and missed targets are explained. Exercises are timed as well."
             de: "Die Zeiten werden mindestens vierteljährlich ausgewertet, und es wird begründet, warum ein Ziel verfehlt wurde. Auch bei Übungen wird die Zeit gemessen."
           level5:
-            en: "It is known how the times have changed over two years, and which measures made them shorter. The targets follow from how long the departments can wait."
+            en: "The organisation knows how the times have changed over two years, and which measures shortened them. The targets are based on how much downtime the departments can tolerate."
             de: "Es ist bekannt, wie sich die Zeiten über zwei Jahre entwickelt haben und welche Maßnahmen sie verkürzt haben. Die Ziele richten sich danach, wie lange die Abteilungen warten können."
         recommendation:
           level1:
-            en: "For the next incident, however small, write down when it began, was noticed, was stopped and was over."
+            en: "For the next incident, however small, record when it began and when it was detected, contained and resolved."
             de: "Beim nächsten Vorfall, auch einem kleinen, aufschreiben, wann er begann, bemerkt, gestoppt und behoben wurde."
           level2:
             en: "Set target times, shorter ones for serious incidents, and record the times of all incidents in one list."
@@ -2185,7 +2185,7 @@ nodes:
           en: "Does the organisation set itself measurable security goals?"
           de: "Setzt sich die Organisation messbare Ziele für IT- und Unternehmenssicherheit?"
         guidance:
-          en: "An example is to install urgent updates within five days instead of twenty. Ask for this year's goals and how far they have been reached. Ask what was done when a goal was at risk."
+          en: "An example is to install urgent updates within five days instead of twenty. Ask for this year's goals and the progress made on each. Ask what was done when a goal was at risk."
           de: "Beispiel: dringende Updates in fünf statt zwanzig Tagen installieren. Nach den Zielen des Jahres und dem aktuellen Stand fragen. Fragen, was bei einem gefährdeten Ziel unternommen wurde."
         anchors:
           level1:
@@ -2195,8 +2195,8 @@ nodes:
             en: "There are general goals, but it isn't possible to tell whether they have been met."
             de: "Es gibt allgemeine Ziele. Ob sie erreicht wurden, lässt sich nicht feststellen."
           level3:
-            en: "Each annual goal says where the organisation stands, what it wants to reach, by when and who is responsible. Everyone who has to contribute knows the goals."
-            de: "Jedes Jahresziel sagt, wo die Organisation steht, was sie bis wann erreichen will und wer zuständig ist. Alle, die dazu beitragen müssen, kennen die Ziele."
+            en: "Each annual goal has a baseline, a target, a deadline and an owner. Everyone who has to contribute knows the goals."
+            de: "Jedes Jahresziel nennt Ausgangswert, Zielwert, Termin und zuständige Person. Alle, die dazu beitragen müssen, kennen die Ziele."
           level4:
             en: "Progress towards the goals is reviewed every quarter. A goal at risk leads to support, extra funding or a revised plan."
             de: "Der Fortschritt bei den Zielen wird vierteljährlich geprüft. Ist ein Ziel gefährdet, gibt es Unterstützung, zusätzliche Mittel oder einen geänderten Plan."
@@ -2224,7 +2224,7 @@ nodes:
         tags: [open]
         text:
           en: "What would you like to know about our security that no one can tell you today?"
-          de: "Was wäre über den Schutz unserer Organisation vor Angriffen wissenswert, kann heute aber niemand beantworten?"
+          de: "Welche Frage zum Schutz unserer Organisation vor Angriffen kann heute niemand beantworten?"
         guidance:
           en: "One question is enough. It isn't scored, but the answers show what to measure next."
           de: "Eine Frage genügt. Sie wird nicht bewertet; die Antworten zeigen, was als Nächstes gemessen werden sollte."

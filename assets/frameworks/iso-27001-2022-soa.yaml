@@ -140,7 +140,7 @@ nodes:
         guidance: {en: "Security here means protecting information and IT. Examples are rules on passwords, private devices and visitors. Ask for three of them. Check who approved them, when they were last reviewed, and whether employees can find them."}
         anchors: &status
           not-implemented: {en: "We don't do this. It may have been discussed, but no one has been asked to do it by a certain date."}
-          planned: {en: "It is agreed who will do this and by when, but nothing works yet."}
+          planned: {en: "An owner and a deadline have been agreed, but nothing is in place yet."}
           partly: {en: "We do part of this, or do it only in some departments, sites or systems. Also choose this if it works but you can't prove it."}
           implemented: {en: "We do this wherever it is needed, and can prove it, for example with a record or a document."}
         recommendation: &next
@@ -254,7 +254,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Information classification: is it defined which information is confidential and which isn't?"}
+        text: {en: "Information classification: have you defined which information is confidential and which isn't?"}
         guidance: {en: "Many organisations use classes such as public, internal and confidential. Give the same document to two departments, and see whether they choose the same class."}
         anchors: *status
         recommendation: *next
@@ -284,7 +284,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Access rules: is it defined who may use which information, systems and rooms?"}
+        text: {en: "Access rules: have you defined who may use which information, systems and rooms?"}
         guidance: {en: "Ask for the rules. Then take one system and one room, and check whether only the permitted people can get in."}
         anchors: *status
         recommendation: *next
@@ -550,7 +550,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Consequences of violations: is it defined what happens to employees who break the security rules on purpose?"}
+        text: {en: "Consequences of violations: have you defined what happens to employees who break the security rules on purpose?"}
         guidance: {en: "An example is copying customer data for a competitor. Ask HR for the steps, from a warning to dismissal, and whether employees know them."}
         anchors: *status
         recommendation: *next
@@ -616,7 +616,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Entry control: do locked doors, badges or reception staff keep strangers out of protected areas?"}
+        text: {en: "Entry control: do locked doors, badges or reception staff keep unauthorised people out of protected areas?"}
         guidance: {en: "Try the doors, including the delivery entrance. Ask whether visitors are recorded."}
         anchors: *status
         recommendation: *next
@@ -676,7 +676,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Equipment placement: does IT equipment stand where heat, water, dust and strangers can't harm it?"}
+        text: {en: "Equipment placement: is IT equipment placed where heat, water, dust and unauthorised people can't harm it?"}
         guidance: {en: "Look for servers, network devices and printers in corridors, under water pipes or in hot rooms."}
         anchors: *status
         recommendation: *next
@@ -793,7 +793,7 @@ nodes:
         scale: implementation
         na_needs: reason
         text: {en: "Sign-in security: do important systems ask for more than a password?"}
-        guidance: {en: "A second proof, such as a code from an app, stops people who have stolen a password. Look at e-mail, remote access and administrator accounts."}
+        guidance: {en: "A second factor, such as a code from an app, stops people who have stolen a password. Look at e-mail, remote access and administrator accounts."}
         anchors: *status
         recommendation: *next
       - id: A.8.6
@@ -802,7 +802,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Capacity planning: is it noticed in time when an IT system is getting full or too slow?"}
+        text: {en: "Capacity planning: do you notice in time when an IT system is running out of space or slowing down?"}
         guidance: {en: "Examples are storage space and the internet connection. Ask which system will reach its limit next, and what is planned."}
         anchors: *status
         recommendation: *next
@@ -952,7 +952,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Network service requirements: is it agreed with providers how secure and reliable internet and site connections must be?"}
+        text: {en: "Network service requirements: have you agreed with providers how secure and reliable internet and site connections must be?"}
         guidance: {en: "Look at the contracts, and ask whether someone checks that providers keep to them. Include networks that the organisation runs itself."}
         anchors: *status
         recommendation: *next
@@ -982,7 +982,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Encryption and keys: is it defined which data must be encrypted?"}
+        text: {en: "Encryption and keys: have you defined which data must be encrypted?"}
         guidance: {en: "Encrypted data is unreadable without the right key. Check one laptop, one connection and one backup copy against the rules. Ask who keeps the keys, so that they are neither stolen nor lost."}
         anchors: *status
         recommendation: *next
@@ -1082,7 +1082,7 @@ nodes:
         assessable: true
         scale: implementation
         na_needs: reason
-        text: {en: "Audits of live systems: is it agreed beforehand what auditors and testers may do in systems that are in use?"}
+        text: {en: "Audits of live systems: do you agree in advance what auditors and testers may do on them?"}
         guidance: {en: "Otherwise a test can stop daily work. Ask what was agreed before the last audit or test: when, on which systems, and whom to call if something breaks."}
         anchors: *status
         recommendation: *next

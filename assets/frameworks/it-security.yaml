@@ -246,7 +246,7 @@ nodes:
             en: "The accountable person has a budget. Every quarter, they report figures from every site to top management. Open decisions have due dates."
             de: "Die verantwortliche Person hat ein Budget. Sie berichtet der Geschäftsleitung vierteljährlich Zahlen aus allen Standorten. Offene Entscheidungen haben Fristen."
           level5:
-            en: "Within the last year, it was checked whether the person still has the right tasks and reports to the right manager, for example after an incident or a new site. Plant managers have IT security goals of their own."
+            en: "Within the last year, the person's responsibilities and reporting line have been reviewed, for example after an incident or the opening of a new site. Plant managers have IT security goals of their own."
             de: "Im letzten Jahr wurde geprüft, ob die Person noch die richtigen Aufgaben hat und an die richtige Stelle berichtet, etwa nach einem Vorfall oder einem neuen Standort. Werksleitungen haben eigene Ziele für die IT-Sicherheit."
         recommendation:
           level1:
@@ -408,7 +408,7 @@ nodes:
             en: "Large IT providers sign a general clause on IT security. Machine builders don't."
             de: "Große IT-Dienstleister unterschreiben eine allgemeine Klausel zur IT-Sicherheit. Maschinenbauer tun das nicht."
           level3:
-            en: "It is decided which suppliers matter most. Their contracts cover IT security, reporting of incidents and access to systems. Orders for new machines include written IT security requirements."
+            en: "The organisation has identified its most important suppliers. Their contracts cover IT security, reporting of incidents and access to systems. Orders for new machines include written IT security requirements."
             de: "Es ist festgelegt, welche Lieferanten am wichtigsten sind. Ihre Verträge regeln IT-Sicherheit, Meldung von Vorfällen und Zugriff auf Systeme. Bestellungen neuer Maschinen enthalten schriftliche Anforderungen an die IT-Sicherheit."
           level4:
             en: "The most important suppliers are checked every year. New machines are accepted only after their IT security has been tested."
@@ -589,8 +589,8 @@ nodes:
             en: "New projects, security flaws and incidents lead to a new assessment. The person responsible for a risk reports every quarter."
             de: "Neue Projekte, Sicherheitslücken und Vorfälle führen zu einer neuen Bewertung. Wer für ein Risiko verantwortlich ist, berichtet vierteljährlich."
           level5:
-            en: "Assessments are compared with what really happened or almost happened. For the largest risks, the lowest and highest possible costs are estimated, and this has changed decisions."
-            de: "Bewertungen werden mit dem verglichen, was tatsächlich oder beinahe geschehen ist. Für die größten Risiken ist geschätzt, was sie mindestens und höchstens kosten würden, und das hat Entscheidungen verändert."
+            en: "Assessments are compared with actual incidents and near misses. For the largest risks, the lowest and highest possible costs are estimated, and this has changed decisions."
+            de: "Bewertungen werden mit tatsächlichen Vorfällen und Beinahe-Vorfällen verglichen. Für die größten Risiken ist geschätzt, was sie mindestens und höchstens kosten würden, und das hat Entscheidungen verändert."
         recommendation:
           level1:
             en: "Spend two hours with production, IT and finance, and list the ten events that would stop operations or injure people."
@@ -667,10 +667,10 @@ nodes:
             en: "Manufacturers' warnings are read now and then for office systems, and not at all for machines."
             de: "Warnungen der Hersteller werden für Bürosysteme gelegentlich gelesen, für Maschinen gar nicht."
           level3:
-            en: "Warnings are followed for all systems in use. Special software searches for flaws, except where this could disturb a machine. Each serious flaw has a responsible person and a due date. A machine that can't be updated is protected in another way, such as a separate network."
+            en: "Warnings are followed for all systems in use. Systems are scanned for flaws, except where this could disrupt a machine. Each serious flaw has a responsible person and a due date. A machine that can't be updated is protected in another way, such as a separate network."
             de: "Warnungen werden für alle genutzten Systeme verfolgt. Eine Software sucht nach Lücken, außer wo das Maschinen stören könnte. Jede schwere Lücke hat eine verantwortliche Person und eine Frist. Lässt sich eine Maschine nicht aktualisieren, wird sie auf andere Weise geschützt, etwa durch ein getrenntes Netz."
           level4:
-            en: "The more serious a flaw, the shorter the deadline. For each site, it is measured whether deadlines are met. A flaw that attackers already use at other companies is handled like an incident."
+            en: "The more serious a flaw, the shorter the deadline. The organisation tracks whether each site meets the deadlines. A flaw that attackers already use at other companies is handled like an incident."
             de: "Je schwerer die Lücke, desto kürzer die Frist. Für jeden Standort wird gemessen, ob Fristen eingehalten werden. Lücken, die Angreifer bei anderen Unternehmen bereits ausnutzen, werden wie ein Vorfall behandelt."
           level5:
             en: "Causes are removed: systems that are too old are replaced, and production lines have planned times for updates. For two years, the number of flaws that stay open for long has been falling."
@@ -680,7 +680,7 @@ nodes:
             en: "Subscribe to the security warnings of your most important manufacturers, and decide who reads them."
             de: "Die Sicherheitshinweise der wichtigsten Hersteller abonnieren und festlegen, wer sie liest."
           level2:
-            en: "Have software search office and server networks for flaws every month. For machines, compare the versions of the controllers with the manufacturers' warnings."
+            en: "Scan office and server networks for flaws every month. For machines, compare the versions of the controllers with the manufacturers' warnings."
             de: "Büro- und Servernetze monatlich mit einer Software nach Lücken durchsuchen. Bei Maschinen die Versionen der Steuerungen mit den Warnungen der Hersteller vergleichen."
           level3:
             en: "Agree deadlines, shorter ones for serious flaws, and measure for each site whether they are met."
@@ -709,10 +709,10 @@ nodes:
             en: "IT has its own view of what is important. The departments haven't been asked."
             de: "Die IT hat eine eigene Einschätzung, was wichtig ist. Die Abteilungen wurden nicht gefragt."
           level3:
-            en: "For all important work, it is agreed with the departments how long systems may be down and how much data may be lost. A list shows which systems the work depends on."
+            en: "For all important activities, the departments have agreed how long systems may be down and how much data may be lost. A list shows which systems the work depends on."
             de: "Für alle wichtigen Tätigkeiten ist mit den Abteilungen vereinbart, wie lange Systeme ausfallen und wie viele Daten verloren gehen dürfen. Es ist schriftlich festgehalten, welche Systeme dafür nötig sind."
           level4:
-            en: "These times are compared with how long a restore took in tests. If it takes too long, it is decided what to do."
+            en: "These times are compared with how long a restore took in tests. If it takes too long, corrective action is agreed."
             de: "Diese Zeiten werden damit verglichen, wie lange die Wiederherstellung in Tests gedauert hat. Dauert sie zu lange, wird entschieden, was zu tun ist."
           level5:
             en: "The times are reviewed after every major change and every real outage. They determine where money goes and what is restored first."
@@ -755,11 +755,11 @@ nodes:
             en: "Passwords are the only protection, and some are shared. Rights are added but never removed."
             de: "Passwörter sind der einzige Schutz, und einige werden gemeinsam genutzt. Neue Rechte kommen hinzu, alte bleiben bestehen."
           level2:
-            en: "Some services ask for a second proof besides the password, such as a code from an app. Administrators use their everyday account for administration."
-            de: "Einige Dienste verlangen neben dem Passwort einen zweiten Nachweis, etwa einen Code aus einer App. Wer Systeme verwaltet, nutzt dafür das alltägliche Konto."
+            en: "Some services ask for a second factor as well as the password, such as a code from an app. Administrators use their everyday account for administration."
+            de: "Einige Dienste verlangen neben dem Passwort einen zweiten Faktor, etwa einen Code aus einer App. Wer Systeme verwaltet, nutzt dafür das alltägliche Konto."
           level3:
-            en: "Remote access and administration always need a second proof, and administrators have a separate account for this work. Rights depend on the job and are reviewed once a year."
-            de: "Fernzugriff und Administration brauchen immer einen zweiten Nachweis, und für die Administration gibt es getrennte Konten. Rechte richten sich nach der Aufgabe und werden jährlich überprüft."
+            en: "Remote access and administration always need a second factor, and administrators have a separate account for this work. Rights depend on the job and are reviewed once a year."
+            de: "Fernzugriffe und administrative Zugriffe erfordern immer einen zweiten Faktor, und für administrative Aufgaben gibt es getrennte Konten. Rechte richten sich nach der Aufgabe und werden jährlich überprüft."
           level4:
             en: "One account opens all systems, and leavers lose it on the same day. Rights are reviewed every six months, and unusual sign-ins are investigated."
             de: "Ein Konto gilt für alle Systeme, und wer geht, verliert es am selben Tag. Rechte werden halbjährlich überprüft, und ungewöhnlichen Anmeldungen wird nachgegangen."
@@ -768,11 +768,11 @@ nodes:
             de: "Auch eine gefälschte Website kann die Anmeldung nicht stehlen, weil sie einen Sicherheitsschlüssel oder Passkey verlangt. Administratorrechte gelten nur für wenige Stunden, und ungenutzte Rechte laufen automatisch ab."
         recommendation:
           level1:
-            en: "For email and remote access, require a second proof besides the password from everyone."
-            de: "Bei E-Mail und Fernzugriff von allen einen zweiten Nachweis neben dem Passwort verlangen."
+            en: "For email and remote access, require everyone to use a second factor as well as the password."
+            de: "Bei E-Mail und Fernzugriff von allen einen zweiten Faktor neben dem Passwort verlangen."
           level2:
             en: "Give administrators separate accounts, and define roles that are reviewed once a year."
-            de: "Für die Administration getrennte Konten einführen und Rollen festlegen, die jährlich überprüft werden."
+            de: "Getrennte Administratorkonten einführen und Rollen festlegen, die jährlich überprüft werden."
           level3:
             en: "Connect the remaining systems to central sign-in, and have accounts closed automatically as soon as HR records that someone has left."
             de: "Die übrigen Systeme an die zentrale Anmeldung anbinden und Konten automatisch schließen lassen, sobald die Personalabteilung einen Austritt einträgt."
@@ -803,7 +803,7 @@ nodes:
             en: "Operators can run a machine but not reprogram it. Default passwords have been changed wherever possible. The IT department manages the computers used for programming, and key switches on controllers prevent changes."
             de: "Wer eine Maschine bedient, kann sie nicht umprogrammieren. Standardpasswörter sind geändert, wo immer es geht. Die IT verwaltet die Computer zum Programmieren, und Schlüsselschalter an den Steuerungen verhindern Änderungen."
           level4:
-            en: "For every program change, it is known who made it, and the program is compared with an approved copy. Leavers and service providers lose access on their last day."
+            en: "Every program change can be traced to a person, and the program is compared with an approved copy. Leavers and service providers lose access on their last day."
             de: "Bei jeder Programmänderung ist bekannt, von wem sie stammt, und das Programm wird mit einer freigegebenen Kopie verglichen. Ehemalige Beschäftigte und Dienstleister haben ab ihrem letzten Tag keinen Zugriff mehr."
           level5:
             en: "Unapproved program changes trigger an alarm, and only people on shift with the right training have access. Machines without passwords are protected in another way, such as a locked cabinet."
@@ -829,8 +829,8 @@ nodes:
         tags: [it]
         na_needs: reason
         text:
-          en: "Are all laptops, servers and phones set up so that attackers have a hard time?"
-          de: "Sind alle Laptops, Server und Smartphones so eingestellt, dass Angreifer es schwer haben?"
+          en: "Are all laptops, servers and phones configured securely?"
+          de: "Sind alle Laptops, Server und Smartphones sicher konfiguriert?"
         guidance:
           en: "Take three devices from different sites. Are they encrypted and protected against viruses? When were they last updated? Can users install whatever they like?"
           de: "Drei Geräte verschiedener Standorte auswählen. Sind sie verschlüsselt und vor Viren geschützt? Wann wurden sie zuletzt aktualisiert? Können Beschäftigte installieren, was sie wollen?"
@@ -853,7 +853,7 @@ nodes:
         recommendation:
           level1:
             en: "Bring laptops under central management, starting with those of administrators and finance."
-            de: "Laptops zentral verwalten, beginnend mit denen aus IT-Administration und Finanzabteilung."
+            de: "Laptops zentral verwalten, beginnend mit denen aus IT und Finanzabteilung."
           level2:
             en: "Encrypt and protect all devices, including servers, and remove users' administrator rights."
             de: "Alle Geräte einschließlich der Server verschlüsseln und schützen und im Alltag Administratorrechte entziehen."
@@ -887,7 +887,7 @@ nodes:
             en: "Offices, servers, production and guests have separate networks. Between offices and production, only listed connections are allowed, and they pass through a checkpoint in between."
             de: "Büros, Server, Produktion und Gäste haben getrennte Netze. Zwischen Büros und Produktion sind nur aufgelistete Verbindungen erlaubt, und diese laufen über eine Kontrollstelle dazwischen."
           level4:
-            en: "For each allowed connection, it is known who needs it and until when, and the list is reviewed once a year. Production lines are separated from each other, and blocked connections are examined."
+            en: "Each permitted connection has a known user and end date, and the list is reviewed once a year. Production lines are separated from each other, and blocked connections are examined."
             de: "Für jede erlaubte Verbindung ist bekannt, wer sie bis wann braucht, und die Liste wird jährlich überprüft. Auch Produktionslinien sind voneinander getrennt, und blockierte Verbindungen werden untersucht."
           level5:
             en: "Testers regularly try to get from one network into another. A plant can be disconnected and keep producing, and this has been practised."
@@ -926,10 +926,10 @@ nodes:
             en: "Employees use one protected way in. Service providers still use their own routers and software."
             de: "Beschäftigte nutzen einen geschützten Zugang. Dienstleister haben weiterhin eigene Router und Software."
           level3:
-            en: "Everyone comes in through one central entrance, with a personal account and a second proof besides the password. The plant opens the connection for each maintenance job."
-            de: "Alle kommen über einen zentralen Zugang, mit persönlichem Konto und einem zweiten Nachweis neben dem Passwort. Das Werk öffnet die Verbindung für jede Wartung einzeln."
+            en: "Everyone connects through one central gateway, with a personal account, a password and a second factor. The plant opens the connection for each maintenance job."
+            de: "Alle verbinden sich über einen zentralen Zugang, mit persönlichem Konto und einem zweiten Faktor neben dem Passwort. Das Werk öffnet die Verbindung für jede Wartung einzeln."
           level4:
-            en: "Sessions are recorded, and limited to an agreed time and machine. Every six months, the organisation searches for unknown ways in. Accounts unused for 60 days are closed."
+            en: "Sessions are recorded, and limited to an agreed time and machine. Every six months, the organisation checks for unknown access points. Accounts unused for 60 days are closed."
             de: "Sitzungen werden aufgezeichnet und sind auf eine vereinbarte Zeit und Maschine begrenzt. Halbjährlich wird nach unbekannten Zugängen gesucht, und seit 60 Tagen ungenutzte Konten werden geschlossen."
           level5:
             en: "Access is opened for a single job, after the technician's computer has been checked. Some of the recordings are reviewed, and no permanent connections remain."
@@ -939,8 +939,8 @@ nodes:
             en: "List all remote access points with each plant, and switch off those without a responsible person."
             de: "Mit jedem Werk alle Fernzugänge auflisten und diejenigen ohne verantwortliche Person abschalten."
           level2:
-            en: "Let all employees and service providers come in through one central entrance that asks for a second proof besides the password. Open the connection for each maintenance job separately."
-            de: "Für alle Beschäftigten und Dienstleister einen zentralen Zugang mit einem zweiten Nachweis neben dem Passwort einführen und die Verbindung für jede Wartung einzeln öffnen."
+            en: "Route all employees and service providers through one central gateway that requires a second factor as well as the password. Open the connection for each maintenance job separately."
+            de: "Für alle Beschäftigten und Dienstleister einen zentralen Zugang mit einem zweiten Faktor neben dem Passwort einführen und die Verbindung für jede Wartung einzeln öffnen."
           level3:
             en: "Record service providers' sessions, limit them to the machine concerned, and search for unknown access points."
             de: "Sitzungen von Dienstleistern aufzeichnen, auf die betroffene Maschine begrenzen und nach unbekannten Zugängen suchen."
@@ -958,7 +958,7 @@ nodes:
           en: "Do computers and machines get security updates on time, or other protection if that isn't possible?"
           de: "Erhalten Computer und Maschinen rechtzeitig Sicherheitsupdates oder, wo das nicht geht, einen anderen Schutz?"
         guidance:
-          en: "Security updates correct mistakes in software that attackers could use. Look at the oldest server and the oldest computer on a machine. When will they be replaced, and what protects them until then?"
+          en: "Security updates fix software flaws that attackers could exploit. Look at the oldest server and the oldest computer on a machine. When will they be replaced, and what protects them until then?"
           de: "Sicherheitsupdates beheben Fehler in Software, die Angreifer ausnutzen könnten. Den ältesten Server und den ältesten Computer an einer Maschine ansehen. Wann werden sie ersetzt, und was schützt sie bis dahin?"
         anchors:
           level1:
@@ -968,10 +968,10 @@ nodes:
             en: "Office computers update automatically. Servers are updated irregularly, machines never."
             de: "Bürorechner aktualisieren sich automatisch. Server werden unregelmäßig aktualisiert, Maschinen nie."
           level3:
-            en: "Offices and servers have deadlines for updates. In production, tested updates are installed when machines stand still as planned. Outdated systems are cut off from other networks, and it is planned who replaces them and when."
+            en: "Offices and servers have deadlines for updates. In production, tested updates are installed when machines stand still as planned. Outdated systems are cut off from other networks, and a plan sets out who replaces them and when."
             de: "Für Büros und Server gelten Fristen. In der Produktion werden getestete Updates zu geplanten Stillstandszeiten installiert. Veraltete Systeme sind von anderen Netzen getrennt, und es ist geplant, wer sie wann ersetzt."
           level4:
-            en: "For each site, it is measured how many updates were on time. Urgent updates go faster. The protection of outdated systems is tested every year."
+            en: "The organisation tracks how many updates each site installed on time. Urgent updates go faster. The protection of outdated systems is tested every year."
             de: "Für jeden Standort wird gemessen, wie viele Updates rechtzeitig waren. Dringende Updates gehen schneller. Der Schutz veralteter Systeme wird jährlich getestet."
           level5:
             en: "Replacing old technology is planned and budgeted years ahead. Sellers of machines must provide updates for as long as the machine is used. Fewer updates are overdue each year."
@@ -998,7 +998,7 @@ nodes:
         na_needs: reason
         text:
           en: "Are USB sticks and laptops checked for viruses before they are connected to a machine?"
-          de: "Werden USB-Sticks und Laptops auf Viren geprüft, bevor sie an eine Maschine kommen?"
+          de: "Werden USB-Sticks und Laptops auf Viren geprüft, bevor sie an eine Maschine angeschlossen werden?"
         guidance:
           en: "Watch a technician load a new program. Is there a station that checks USB sticks, a laptop on loan from the plant, or a locked port?"
           de: "Beobachten, wie eine Servicekraft ein neues Programm lädt. Gibt es eine Station, die USB-Sticks prüft, einen Leihlaptop des Werks oder einen gesperrten Anschluss?"
@@ -1008,10 +1008,10 @@ nodes:
             de: "Jeder USB-Stick und jeder Laptop kann angeschlossen werden."
           level2:
             en: "Connecting unchecked devices is forbidden. The rule is broken daily, because there is no other way to transfer files."
-            de: "Der Anschluss ungeprüfter Geräte ist verboten. Im Alltag wird das Verbot umgangen, weil es keinen anderen Weg für Dateien gibt."
+            de: "Der Anschluss ungeprüfter Geräte ist verboten. Im Alltag wird das Verbot umgangen, weil es keinen anderen Übertragungsweg gibt."
           level3:
             en: "Every plant has loan laptops and a station that checks USB sticks, or another safe way to transfer files. Unused ports are locked, and technicians are told the rules at the gate."
-            de: "Jedes Werk hat Leihlaptops und eine Station, die USB-Sticks prüft, oder einen anderen sicheren Weg für Dateien. Ungenutzte Anschlüsse sind gesperrt, und Servicekräfte erfahren die Regeln am Werkstor."
+            de: "Jedes Werk hat Leihlaptops und eine Station, die USB-Sticks prüft, oder einen anderen sicheren Übertragungsweg. Ungenutzte Anschlüsse sind gesperrt, und Servicekräfte erfahren die Regeln am Werkstor."
           level4:
             en: "Every check is recorded, and the stations get new virus definitions every day. Viruses found are reported and examined."
             de: "Jede Prüfung wird festgehalten, und die Stationen erhalten täglich neue Virenkennungen. Gefundene Viren werden gemeldet und untersucht."
@@ -1043,7 +1043,7 @@ nodes:
           de: "Sind Beschäftigte vor betrügerischen E-Mails und Webseiten geschützt?"
         guidance:
           en: "Ask how many such emails were blocked last month, how many arrived, and how many employees reported. Ask whether an outsider can send an email that seems to come from your organisation."
-          de: "Fragen, wie viele solche E-Mails im letzten Monat blockiert wurden, wie viele ankamen und wie viele Beschäftigte gemeldet haben. Fragen, ob Fremde eine E-Mail senden können, die von der eigenen Organisation zu kommen scheint."
+          de: "Fragen, wie viele solche E-Mails im letzten Monat blockiert wurden, wie viele ankamen und wie viele Beschäftigte gemeldet haben. Fragen, ob Angreifer eine E-Mail senden können, die von der eigenen Organisation zu kommen scheint."
         anchors:
           level1:
             en: "Only the provider's standard filter is in place. Anyone can send emails in your organisation's name."
@@ -1053,7 +1053,7 @@ nodes:
             de: "E-Mail- und Webfilter sind eingeschaltet, aber niemand pflegt sie. Gefälschte Absender werden nur teilweise blockiert."
           level3:
             en: "Attachments and links are scanned, and programs hidden in Office files (macros) are blocked. Emails that outsiders send in your organisation's name are rejected. Employees can report a message with one click."
-            de: "Anhänge und Links werden geprüft, und in Office-Dateien versteckte Programme (Makros) sind blockiert. E-Mails, die Fremde im Namen der Organisation senden, werden abgewiesen. Beschäftigte können Nachrichten mit einem Klick melden."
+            de: "Anhänge und Links werden geprüft, und in Office-Dateien versteckte Programme (Makros) sind blockiert. E-Mails, die Unbefugte im Namen der Organisation senden, werden abgewiesen. Beschäftigte können Nachrichten mit einem Klick melden."
           level4:
             en: "Reports are answered within one working day, and reported messages are removed from all mailboxes. Settings are reviewed every quarter."
             de: "Meldungen werden innerhalb eines Arbeitstags beantwortet, und gemeldete Nachrichten werden aus allen Postfächern entfernt. Die Einstellungen werden vierteljährlich überprüft."
@@ -1097,7 +1097,7 @@ nodes:
             en: "All important systems are backed up, including machine programs and settings. One copy can't be reached or changed with normal administrator rights, and restores are tested at every site once a year."
             de: "Alle wichtigen Systeme sind gesichert, auch Maschinenprogramme und Einstellungen. Eine Kopie ist mit normalen Administratorrechten weder erreichbar noch änderbar, und die Wiederherstellung wird an jedem Standort jährlich getestet."
           level4:
-            en: "It is measured whether a restore is as fast as the departments need, and it is defined what is restored first. Failed backups are fixed on the same day."
+            en: "Restore times are measured against what the departments need, and the order of recovery is defined. Failed backups are fixed on the same day."
             de: "Es wird gemessen, ob die Wiederherstellung so schnell geht, wie die Abteilungen es brauchen, und es ist festgelegt, was zuerst kommt. Fehlgeschlagene Backups werden am selben Tag nachgeholt."
           level5:
             en: "A whole site, including production and the systems needed to sign in, has been restored in an exercise. Technology or plans were changed as a result."
@@ -1139,7 +1139,7 @@ nodes:
             en: "Records from sign-in, servers, firewalls and important production systems are collected in one place. The most likely attacks trigger an alarm, which is examined on working days."
             de: "Aufzeichnungen von Anmeldung, Servern, Firewalls und wichtigen Produktionssystemen werden an einer Stelle gesammelt. Die wahrscheinlichsten Angriffe lösen einen Alarm aus, der an Arbeitstagen geprüft wird."
           level4:
-            en: "Alarms are watched around the clock, in-house or by a service provider. This includes the plant networks, and response times are measured."
+            en: "Alarms are monitored around the clock, in-house or by a service provider. This includes the plant networks, and response times are measured."
             de: "Alarme werden rund um die Uhr überwacht, intern oder durch einen Dienstleister. Das gilt auch für die Werksnetze, und Reaktionszeiten werden gemessen."
           level5:
             en: "Specialists regularly simulate attacks on offices and plants. If an attack goes unnoticed, an alarm is added. There are fewer and fewer false alarms."
@@ -1186,7 +1186,7 @@ nodes:
             de: "Die IT hat einen Plan. Die Werke kennen ihn nicht oder kommen darin nicht vor."
           level3:
             en: "A short plan says for each site who does what, what to do first and whom to call. It exists on paper, and all shifts have been told about it."
-            de: "Ein kurzer Plan sagt für jeden Standort, wer was tut, was zuerst zu tun ist und wer anzurufen ist. Er liegt auf Papier vor, und alle Schichten kennen ihn."
+            de: "Ein kurzer Plan legt für jeden Standort fest, wer was tut, was zuerst zu tun ist und wer anzurufen ist. Er liegt auf Papier vor, und alle Schichten kennen ihn."
           level4:
             en: "The plan has step-by-step instructions for the most likely cases, such as blackmail, stolen accounts and manipulated machines. It is reviewed every year, and its phone numbers are tested every six months."
             de: "Der Plan enthält Schritt-für-Schritt-Anleitungen für die wahrscheinlichsten Fälle, etwa Erpressung, gestohlene Konten und manipulierte Maschinen. Er wird jährlich überprüft, und seine Telefonnummern werden halbjährlich getestet."
@@ -1275,7 +1275,7 @@ nodes:
             en: "A crisis team can meet within an hour, even if phones and email are down, and records its decisions. In an exercise, systems were really disconnected."
             de: "Ein Krisenstab kann innerhalb einer Stunde zusammenkommen, auch wenn Telefon und E-Mail ausfallen, und hält seine Entscheidungen fest. In einer Übung wurden Systeme wirklich getrennt."
           level5:
-            en: "After each incident, it is checked whether decisions were fast enough and right. As a result, more can now be decided on site."
+            en: "After each incident, the organisation reviews whether decisions were fast enough and right. As a result, more can now be decided on site."
             de: "Nach jedem Vorfall wird geprüft, ob schnell genug und richtig entschieden wurde. Dadurch kann heute mehr vor Ort entschieden werden."
         recommendation:
           level1:
@@ -1357,7 +1357,7 @@ nodes:
             en: "For each important job, written instructions say how to work without IT and in which order systems restart. Forms, spare equipment and phone numbers are at hand."
             de: "Für jede wichtige Tätigkeit ist schriftlich festgehalten, wie ohne IT gearbeitet wird und in welcher Reihenfolge Systeme neu starten. Formulare, Ersatzgeräte und Telefonnummern liegen bereit."
           level4:
-            en: "At least once a year, one site tests working without IT and restarting. It is compared how long this took and how long it may take."
+            en: "At least once a year, one site tests working without IT and restarting. The time taken is compared with the time allowed."
             de: "Mindestens jährlich testet ein Standort das Arbeiten ohne IT und den Neustart. Verglichen wird, wie lange das dauerte und wie lange es dauern darf."
           level5:
             en: "Test results have changed technology, stocks or contracts. A clean restart after an attack has been practised, including the decision on which systems are free of viruses."
@@ -1389,7 +1389,7 @@ nodes:
           en: "Many countries require a report to the authorities within days or hours. Ask for the list of these duties and for a prepared letter to customers. Who may speak to the press?"
           de: "Behörden müssen oft innerhalb von Tagen oder Stunden informiert werden. Nach der Liste dieser Meldepflichten und nach einem vorbereiteten Schreiben an Kunden fragen. Wer darf mit der Presse sprechen?"
         anchors:
-          level1: {en: "It isn't known who must be informed.", de: "Es ist nicht bekannt, wer informiert werden muss."}
+          level1: {en: "No one knows who must be informed.", de: "Es ist nicht bekannt, wer informiert werden muss."}
           level2:
             en: "Data protection reports are covered. Customers, authorities, insurers and employees aren't considered."
             de: "Datenschutzmeldungen sind geregelt. Kunden, Behörden, Versicherungen und Beschäftigte sind nicht berücksichtigt."
@@ -1449,11 +1449,11 @@ nodes:
             en: "More than 90% of employees take part at every site, and their understanding is tested. Training uses the organisation's own incidents."
             de: "An jedem Standort nehmen mehr als 90 Prozent teil, und das Verständnis wird geprüft. Die Schulung nutzt eigene Vorfälle als Beispiele."
           level5:
-            en: "It is measured how people behave: do they report fake emails, or click on them? Do they let strangers in? The differences between sites are becoming smaller, and training that doesn't help is dropped."
+            en: "The organisation measures how people behave: do they report phishing emails, or click on them? Do they let strangers in? The differences between sites are becoming smaller, and training that doesn't help is dropped."
             de: "Gemessen wird das Verhalten: Melden Beschäftigte gefälschte E-Mails, oder klicken sie darauf? Lassen sie Fremde ins Gebäude? Die Unterschiede zwischen den Standorten werden kleiner, und Schulungen ohne Wirkung entfallen."
         recommendation:
           level1:
-            en: "Spend 20 minutes of a team meeting on reporting, passwords, USB sticks and strangers."
+            en: "Spend 20 minutes of a team meeting on reporting, passwords, USB sticks and unknown visitors."
             de: "In einer Teambesprechung 20 Minuten über Meldewege, Passwörter, USB-Sticks und Unbekannte sprechen."
           level2:
             en: "Make a short version for shift workers in their languages, and repeat it every year."
@@ -1488,7 +1488,7 @@ nodes:
             en: "Attacks are simulated at least twice a year, including phone calls and false payment orders. Employees who fall for one get an explanation on the spot, without blame."
             de: "Mindestens zweimal im Jahr werden Angriffe nachgestellt, auch Anrufe und falsche Zahlungsanweisungen. Wer darauf hereinfällt, erhält sofort eine Erklärung, ohne Vorwürfe."
           level4:
-            en: "It is counted how many fell for a test and how many reported it, and teams discuss the results. People whom fraudsters target most, such as accounting, get their own training."
+            en: "The organisation counts how many people fell for a test and how many reported it, and teams discuss the results. People whom fraudsters target most, such as accounting, get their own training."
             de: "Gezählt wird, wie viele auf einen Test hereinfallen und wie viele ihn melden, und Teams besprechen die Ergebnisse. Besonders gefährdete Gruppen, etwa die Buchhaltung, erhalten eigene Schulungen."
           level5:
             en: "Employees report quickly enough to protect others, and tests use tricks that are common in the sector. Procedures have been changed so that a single mistake does little harm."
@@ -1502,7 +1502,7 @@ nodes:
             de: "Zweimal im Jahr Simulationen durchführen und Fehler erklären, statt jemanden bloßzustellen."
           level3:
             en: "Train accounting, reception and administrators on attacks aimed at them, and count how many report a test."
-            de: "Buchhaltung, Empfang und Administration zu Angriffen schulen, die auf sie zielen, und zählen, wie viele einen Test melden."
+            de: "Buchhaltung, Empfang und IT zu Angriffen schulen, die auf sie zielen, und zählen, wie viele einen Test melden."
           level4:
             en: "Change the processes in which a single mistake can still do serious harm."
             de: "Abläufe ändern, in denen ein einzelner Fehler noch schweren Schaden anrichten kann."
@@ -1530,7 +1530,7 @@ nodes:
             en: "A list says what people in each IT and production role need to know about IT security. Each person has a training plan with time and budget."
             de: "Eine Liste nennt für jede Aufgabe in IT und Produktionstechnik das nötige Wissen über IT-Sicherheit. Alle Beschäftigten in diesen Bereichen haben einen Schulungsplan mit Zeit und Budget."
           level4:
-            en: "For each site, it is known what people still have to learn, and deputies are trained. They practise on test systems."
+            en: "The organisation knows the training needs of each site, and deputies are trained. They practise on test systems."
             de: "Für jeden Standort ist bekannt, was noch gelernt werden muss, und Vertretungen sind geschult. Geübt wird an Testsystemen."
           level5:
             en: "Training is planned before new technology arrives, and employees teach each other across sites. When a specialist leaves, others can take over the work."
@@ -1560,7 +1560,7 @@ nodes:
           de: "Wissen Geschäftsleitung und Werksleitungen, wofür sie bei der IT-Sicherheit verantwortlich sind?"
         guidance:
           en: "Ask a plant manager what they would decide in the first hour of a cyber attack, and what could do the most harm to their plant. Many countries require such training for top management by law."
-          de: "Eine Werksleitung fragen, was sie in der ersten Stunde eines Hackerangriffs entscheiden würde und was ihrem Werk am meisten schaden könnte. In vielen Ländern sind solche Schulungen für die Geschäftsleitung gesetzlich vorgeschrieben."
+          de: "Eine Werksleitung fragen, was sie in der ersten Stunde eines Hackerangriffs entscheiden würde und was ihrem Werk am meisten schaden könnte. In vielen Ländern sind Schulungen zur IT-Sicherheit für die Geschäftsleitung gesetzlich vorgeschrieben."
         anchors:
           level1:
             en: "Managers see IT security as a matter for technicians."
@@ -1570,13 +1570,13 @@ nodes:
             de: "Die Geschäftsleitung hat einmal einen Vortrag gehört. Die Werksleitungen waren nicht dabei."
           level3:
             en: "Top management and plant managers are trained every year in their duties, decisions and risks."
-            de: "Geschäftsleitung und Werksleitungen werden jährlich zu Pflichten, Entscheidungen und ihren Risiken geschult."
+            de: "Geschäftsleitung und Werksleitungen werden jährlich zu ihren Pflichten, zu Entscheidungen und zu den Risiken in ihrem Bereich geschult."
           level4:
             en: "Managers take part in exercises, ask for figures on IT security in their meetings and visibly follow the rules themselves."
             de: "Führungskräfte nehmen an Übungen teil, fragen in ihren Besprechungen nach Zahlen zur IT-Sicherheit und halten sich sichtbar selbst an die Regeln."
           level5:
             en: "Managers raise IT security in projects and purchases on their own initiative. It counts in their performance review."
-            de: "Führungskräfte sprechen IT-Sicherheit in Projekten und beim Einkauf von sich aus an. Sie zählt in ihrer Leistungsbeurteilung."
+            de: "Führungskräfte sprechen IT-Sicherheit in Projekten und beim Einkauf von sich aus an. Das Thema fließt in ihre Leistungsbeurteilung ein."
         recommendation:
           level1:
             en: "Brief management for one hour on duties, liability, the five highest risks and the first decisions in an incident."
@@ -1705,7 +1705,7 @@ nodes:
             en: "All sites collect the same few figures, each with a target, and report them at least quarterly."
             de: "Alle Standorte erheben dieselben wenigen Kennzahlen mit Zielwerten und berichten sie mindestens vierteljährlich."
           level4:
-            en: "When a target is missed, it is decided what to do and by when. Someone checks that the figures are right."
+            en: "When a target is missed, an action and a deadline are agreed. Someone checks that the figures are right."
             de: "Wird ein Ziel verfehlt, wird entschieden, was bis wann zu tun ist. Es wird geprüft, ob die Zahlen stimmen."
           level5:
             en: "The figures go back two years and have given early warning of problems. Those that didn't help have been dropped."
@@ -1745,9 +1745,9 @@ nodes:
             de: "Nur Kunden, Versicherungen oder externe Prüfer sehen sie sich an, und das meist auf dem Papier."
           level3:
             en: "A yearly plan says what is checked and by whom. It covers all topics of IT security, and each site at least every three years."
-            de: "Ein Jahresplan sagt, was von wem geprüft wird. Er umfasst alle Themen der IT-Sicherheit und jeden Standort mindestens alle drei Jahre."
+            de: "Ein Jahresplan legt fest, was von wem geprüft wird. Er umfasst alle Themen der IT-Sicherheit und jeden Standort mindestens alle drei Jahre."
           level4:
-            en: "Audits include samples, site visits and technical tests. For each problem found, a person and a due date are named, and it is followed up until it is fixed."
+            en: "Audits include samples, site visits and technical tests. Each finding has an owner and a due date, and is tracked until it is fixed."
             de: "Audits umfassen Stichproben, Begehungen und technische Tests. Für jeden gefundenen Mangel sind eine Person und eine Frist benannt, und er wird bis zur Behebung verfolgt."
           level5:
             en: "Auditors look where risks are highest or problems were found before, and sites audit each other. The same problem is rarely found twice."
@@ -1786,7 +1786,7 @@ nodes:
             en: "There was a single test, because a customer or insurer asked for it."
             de: "Es gab einen einzigen Test, weil ein Kunde oder eine Versicherung ihn verlangte."
           level3:
-            en: "At least once a year, experts test all systems that can be reached from the internet and one other important area, which changes each time. Rules keep production running, and it is planned how to fix what they find."
+            en: "At least once a year, experts test all systems that can be reached from the internet and one other important area, which changes each time. Rules keep production running, and there is a plan for fixing the findings."
             de: "Mindestens jährlich testen Fachleute alle Systeme, die aus dem Internet erreichbar sind, und einen weiteren wichtigen Bereich, der jedes Mal wechselt. Regeln schützen die Produktion vor Ausfällen, und es ist geplant, wie das Gefundene behoben wird."
           level4:
             en: "What was found is fixed on time and tested again. The tests also show whether an attack is noticed. Production is tested on a copy or while it stands still."
@@ -1831,8 +1831,8 @@ nodes:
             en: "Within a month of each incident, a report says what caused it and what has to change. All sites get a summary."
             de: "Innerhalb eines Monats nach jedem Vorfall hält ein Bericht fest, was die Ursache war und was sich ändern muss. Alle Standorte erhalten eine Zusammenfassung."
           level4:
-            en: "The organisation also learns from incidents that almost happened and from those at other companies. Every site that could be affected makes the changes."
-            de: "Die Organisation lernt auch aus dem, was beinahe geschehen wäre, und aus Vorfällen bei anderen Unternehmen. Jeder Standort, den es treffen könnte, setzt die Änderungen um."
+            en: "The organisation also learns from near misses and from incidents at other companies. Every site that could be affected makes the changes."
+            de: "Die Organisation lernt auch aus Beinahe-Vorfällen und aus Vorfällen bei anderen Unternehmen. Jeder Standort, den es treffen könnte, setzt die Änderungen um."
           level5:
             en: "The incidents of several years are compared, and the same cause rarely occurs again. The organisation shares what it learned with others in the sector."
             de: "Die Vorfälle mehrerer Jahre werden verglichen, und dieselbe Ursache tritt selten erneut auf. Die Organisation teilt Erkenntnisse mit anderen in der Branche."
@@ -1871,13 +1871,13 @@ nodes:
             de: "Es gibt eine Projektliste ohne Prioritäten, Budget oder Termine."
           level3:
             en: "A plan for one to three years says what to improve at each site, who does it, by when and with what money. It starts with the highest risks."
-            de: "Ein Plan für ein bis drei Jahre sagt, was an jedem Standort besser werden soll, wer es bis wann erledigt und was es kostet. Er beginnt bei den höchsten Risiken."
+            de: "Ein Plan für ein bis drei Jahre legt fest, was an jedem Standort besser werden soll, wer es bis wann erledigt und was es kostet. Er beginnt bei den höchsten Risiken."
           level4:
             en: "Progress is reviewed every quarter, and delays lead to a decision. Sites compare their progress."
             de: "Der Fortschritt wird vierteljährlich überprüft, und Verzögerungen führen zu einer Entscheidung. Standorte vergleichen ihren Fortschritt."
           level5:
-            en: "It is measured whether completed improvements have helped, and the plan is changed accordingly. Once a target is reached, a higher one is set."
-            de: "Es wird gemessen, ob umgesetzte Verbesserungen geholfen haben, und der Plan entsprechend angepasst. Ist ein Ziel erreicht, wird es höher gesetzt."
+            en: "The effect of completed improvements is measured, and the plan is adjusted accordingly. Once a target is reached, a higher one is set."
+            de: "Die Wirkung umgesetzter Verbesserungen wird gemessen und der Plan entsprechend angepasst. Ist ein Ziel erreicht, wird es höher gesetzt."
         recommendation:
           level1:
             en: "Choose the three most effective actions from this assessment, and give each a responsible person and a due date."
@@ -1915,7 +1915,7 @@ nodes:
             en: "The organisation belongs to a sector or regional security group, and warnings are read and passed on. It has compared itself with a recognised standard."
             de: "Die Organisation gehört einem IT-Sicherheitsnetzwerk der Branche oder Region an, und Warnungen werden gelesen und weitergegeben. Sie hat sich mit einem anerkannten Standard verglichen."
           level4:
-            en: "Every one to two years, each site is compared with a recognised standard. Within days of a warning, it is known which systems are affected."
+            en: "Every one to two years, each site is compared with a recognised standard. Within days of a warning, the organisation knows which systems are affected."
             de: "Alle ein bis zwei Jahre wird jeder Standort mit einem anerkannten Standard verglichen. Innerhalb weniger Tage nach einer Warnung ist bekannt, welche Systeme betroffen sind."
           level5:
             en: "The organisation passes on its own experience, and tries new technology at one site before all get it. Comparisons with others have changed its goals."

@@ -134,7 +134,7 @@ cadence:
     text: {en: "Update the risk assessment", de: "Risikobewertung aktualisieren"}
   - nodes: [ID.IM-02]
     every_days: 365
-    text: {en: "Run an incident exercise", de: "Einen schweren Vorfall üben"}
+    text: {en: "Run an incident exercise", de: "Eine Notfallübung durchführen"}
   - nodes: [PR.AA-05]
     every_days: 365
     text: {en: "Review access rights", de: "Zugriffsrechte überprüfen"}
@@ -531,9 +531,9 @@ nodes:
                 de: "Geschäftsleitung und Sicherheitsteam sind sich einig, was am wichtigsten ist. Die meisten Abteilungen haben davon nichts erfahren."
               repeatable:
                 en: "An approved document says what must be protected first, and why. Every department knows it, and it is reviewed at least once a year."
-                de: "Ein freigegebenes Dokument sagt, was warum zuerst zu schützen ist. Alle Abteilungen kennen es, und es wird mindestens jährlich überprüft."
+                de: "Ein freigegebenes Dokument legt fest, was warum zuerst zu schützen ist. Alle Abteilungen kennen es, und es wird mindestens jährlich überprüft."
               adaptive:
-                en: "Whenever business goals change, it is checked whether this list still fits. It has changed for that reason in the last 12 months."
+                en: "Whenever business goals change, the organisation checks whether this list still fits. It has changed for that reason in the last 12 months."
                 de: "Ändern sich Geschäftsziele, wird geprüft, ob diese Rangfolge noch passt. In den letzten 12 Monaten wurde sie deshalb geändert."
             recommendation:
               partial:
@@ -634,7 +634,7 @@ nodes:
                 de: "Geschäftsleitung und IT wissen, was andere am dringendsten brauchen. Wie lange es ausfallen darf, ist nur für einen Teil festgelegt."
               repeatable:
                 en: "An approved list says what others depend on, and how long each of these things may fail. Departments and IT use the same list, and it is reviewed at least once a year."
-                de: "Eine freigegebene Liste sagt, worauf andere angewiesen sind und wie lange es jeweils ausfallen darf. Abteilungen und IT arbeiten mit derselben Liste, und sie wird mindestens jährlich überprüft."
+                de: "Eine freigegebene Liste zeigt, worauf andere angewiesen sind und wie lange es jeweils ausfallen darf. Abteilungen und IT arbeiten mit derselben Liste, und sie wird mindestens jährlich überprüft."
               adaptive:
                 en: "The list is updated whenever contracts or the work itself change. The times in it are compared with exercises and real failures."
                 de: "Die Liste wird angepasst, wenn sich Verträge oder Leistungen ändern. Die Zeiten darin werden mit Übungen und echten Ausfällen verglichen."
@@ -735,7 +735,7 @@ nodes:
               de: "Hat die Geschäftsleitung festgelegt, wie viel Cyberrisiko sie in Kauf nimmt?"
             guidance:
               en: "An example is that no attack may stop deliveries for more than a day. Ask a project manager from which point a risk needs approval from above, and who set that limit."
-              de: "Beispiel: Kein Angriff darf die Auslieferung länger als einen Tag stoppen. Eine Projektleitung fragen, ab wann sie ein Risiko von oben genehmigen lassen muss und wer diese Grenze gesetzt hat."
+              de: "Beispiel: Kein Angriff darf die Auslieferung länger als einen Tag stoppen. Eine Projektleitung fragen, ab wann sie ein Risiko von der nächsthöheren Ebene genehmigen lassen muss und wer diese Grenze gesetzt hat."
             anchors:
               partial:
                 en: "There is no limit. Managers accept risks as they see fit."
@@ -813,7 +813,7 @@ nodes:
                 de: "Über die größten Risiken entscheidet die Geschäftsleitung. Bei allen anderen hängt es von der Abteilung ab."
               repeatable:
                 en: "Written rules say what the options are, who may choose them, and which risks may never be accepted. All departments follow them."
-                de: "Schriftliche Regeln sagen, welche Möglichkeiten es gibt, wer sie wählen darf und welche Risiken nie akzeptiert werden dürfen. Alle Abteilungen halten sich daran."
+                de: "Schriftliche Regeln legen fest, welche Möglichkeiten es gibt, wer sie wählen darf und welche Risiken nie akzeptiert werden dürfen. Alle Abteilungen halten sich daran."
               adaptive:
                 en: "Past decisions are reviewed at least once a year, and rules that led to avoidable losses are corrected."
                 de: "Frühere Entscheidungen werden mindestens jährlich überprüft, und Regeln, die zu vermeidbaren Schäden geführt haben, werden korrigiert."
@@ -849,7 +849,7 @@ nodes:
                 en: "Every department and every important supplier has a named contact for cyber risks. They meet or report regularly."
                 de: "Jede Abteilung und jeder wichtige Lieferant hat eine benannte Ansprechperson für Cyberrisiken. Sie tauschen sich regelmäßig aus."
               adaptive:
-                en: "Anyone who reports a risk gets an answer within a set time. After incidents, it is checked whether warnings came too late."
+                en: "Anyone who reports a risk gets an answer within a set time. After incidents, the organisation reviews whether warnings came too late."
                 de: "Wer ein Risiko meldet, erhält innerhalb einer festen Frist Antwort. Nach Vorfällen wird geprüft, ob Warnungen zu spät kamen."
             recommendation:
               partial:
@@ -909,7 +909,7 @@ nodes:
             anchors:
               partial:
                 en: "Only possible harm is discussed. The security team can say yes or no."
-                de: "Es geht nur um mögliche Schäden. Das Sicherheitsteam kann Ja oder Nein sagen."
+                de: "Es geht nur um mögliche Schäden. Das Sicherheitsteam kann nur zustimmen oder ablehnen."
               risk-informed:
                 en: "For major projects, management also discusses the benefit, but doesn't record it."
                 de: "Bei großen Projekten bespricht die Geschäftsleitung auch den Nutzen, hält ihn aber nicht fest."
@@ -917,7 +917,7 @@ nodes:
                 en: "For every important decision, both are written down: the possible harm and the expected benefit."
                 de: "Bei jeder wichtigen Entscheidung wird beides festgehalten: der mögliche Schaden und der erwartete Nutzen."
               adaptive:
-                en: "Later, it is checked whether the benefit was as large as expected. New decisions take this into account."
+                en: "The organisation later checks whether the expected benefit was achieved. New decisions take this into account."
                 de: "Später wird geprüft, ob der Nutzen so groß war wie erwartet. Neue Entscheidungen berücksichtigen das."
             recommendation:
               partial:
@@ -961,8 +961,8 @@ nodes:
                 en: "All employees know who is responsible, and top management discusses cybersecurity on fixed dates. It has promised in writing that no one is punished for reporting a mistake."
                 de: "Alle Beschäftigten wissen, wer verantwortlich ist, und die Geschäftsleitung spricht zu festen Terminen über Cybersicherheit. Sie hat schriftlich zugesagt, dass niemand für einen gemeldeten Fehler bestraft wird."
               adaptive:
-                en: "At least quarterly, top management discusses reported mistakes and what almost went wrong. In the last 12 months, something was changed because of them."
-                de: "Mindestens vierteljährlich bespricht die Geschäftsleitung gemeldete Fehler und was beinahe schiefgegangen wäre. In den letzten 12 Monaten wurde deshalb etwas geändert."
+                en: "At least quarterly, top management discusses reported mistakes and near misses. In the last 12 months, something was changed because of them."
+                de: "Mindestens vierteljährlich bespricht die Geschäftsleitung gemeldete Fehler und Beinahe-Vorfälle. In den letzten 12 Monaten wurde deshalb etwas geändert."
             recommendation:
               partial:
                 en: "Have one member of top management take accountability for security, and announce it to all employees."
@@ -971,8 +971,8 @@ nodes:
                 en: "Put security on top management's agenda at fixed dates, and protect people who report mistakes with a written rule."
                 de: "Cybersicherheit fest auf die Tagesordnung der Geschäftsleitung setzen und schriftlich regeln, dass gemeldete Fehler keine Nachteile haben."
               repeatable:
-                en: "Tell top management about three things that almost went wrong recently, and agree on one change."
-                de: "Der Geschäftsleitung von drei Fällen berichten, die kürzlich beinahe schiefgegangen wären, und eine Änderung vereinbaren."
+                en: "Tell top management about three recent near misses, and agree on one change."
+                de: "Der Geschäftsleitung von drei Beinahe-Vorfällen der letzten Zeit berichten und eine Änderung vereinbaren."
           - id: GV.RR-02
             kind: subcategory
             ref: GV.RR-02
@@ -996,11 +996,11 @@ nodes:
                 en: "Written rules for the whole organisation say who does what, who may decide, and who stands in. The people named know this, and the rules are reviewed at least once a year."
                 de: "Für die gesamte Organisation ist schriftlich festgehalten, wer was tut, wer entscheiden darf und wer vertritt. Die Genannten wissen das, und es wird mindestens jährlich überprüft."
               adaptive:
-                en: "After exercises, incidents and changes in staff, it is checked whether anything was unclear. This is corrected within weeks."
+                en: "After exercises, incidents and changes in staff, the organisation checks whether anything was unclear. This is corrected within weeks."
                 de: "Nach Übungen, Vorfällen und Personalwechseln wird geprüft, ob etwas unklar war. Das wird innerhalb von Wochen korrigiert."
             recommendation:
               partial:
-                en: "List the ten most important security tasks and decisions, and put a name beside each."
+                en: "List the ten most important security tasks and decisions, and name an owner for each."
                 de: "Die zehn wichtigsten Aufgaben und Entscheidungen in der Cybersicherheit auflisten und jeweils einen Namen dazuschreiben."
               risk-informed:
                 en: "Document the roles in the remaining departments, name deputies, and inform everyone concerned."
@@ -1030,7 +1030,7 @@ nodes:
                 en: "People, money and tools are planned every year, starting with the highest risks. Management decides in writing what is left undone."
                 de: "Personal, Geld und Werkzeuge werden jährlich geplant, beginnend bei den höchsten Risiken. Die Geschäftsleitung entscheidet schriftlich, was liegen bleibt."
               adaptive:
-                en: "Throughout the year, it is checked how much work is left undone. People and money are moved when risks change."
+                en: "The backlog of work is tracked throughout the year. People and money are moved when risks change."
                 de: "Das ganze Jahr über wird geprüft, wie viel Arbeit liegen bleibt. Personal und Geld werden umverteilt, wenn sich Risiken ändern."
             recommendation:
               partial:
@@ -1061,8 +1061,8 @@ nodes:
                 en: "It is done for sensitive jobs. For others, steps are often forgotten."
                 de: "Bei sensiblen Stellen geschieht das. Bei anderen werden oft Schritte vergessen."
               repeatable:
-                en: "A checklist says what to do whenever a person joins, changes jobs or leaves. It is recorded that each step was done."
-                de: "Eine Checkliste sagt, was bei jedem Eintritt, Wechsel und Austritt zu tun ist. Es wird festgehalten, dass jeder Schritt erledigt ist."
+                en: "A checklist says what to do whenever a person joins, changes jobs or leaves. Completion of each step is recorded."
+                de: "Eine Checkliste legt fest, was bei jedem Eintritt, Wechsel und Austritt zu tun ist. Es wird festgehalten, dass jeder Schritt erledigt ist."
               adaptive:
                 en: "Mistakes and delays are measured, for example how long people who left could still sign in. The steps are improved accordingly."
                 de: "Fehler und Verzögerungen werden gemessen, etwa wie lange sich ehemalige Beschäftigte noch anmelden konnten. Die Schritte werden entsprechend verbessert."
@@ -1206,7 +1206,7 @@ nodes:
               en: "Do the plans for cybersecurity cover all large risks and legal duties?"
               de: "Decken die Pläne zur Cybersicherheit alle großen Risiken und gesetzlichen Pflichten ab?"
             guidance:
-              en: "Put the long-term plan (the strategy) beside the list of risks and the list of laws and contracts. Note what the plan leaves out."
+              en: "Compare the long-term plan (the strategy) with the list of risks and the list of laws and contracts. Note what the plan leaves out."
               de: "Den langfristigen Plan (die Strategie) neben die Liste der Risiken und die Liste der Gesetze und Verträge legen. Notieren, was im Plan fehlt."
             anchors:
               partial:
@@ -1281,7 +1281,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it defined how to deal with cyber risks that come from suppliers?"
+              en: "Has the organisation defined how to manage cyber risks from suppliers?"
               de: "Ist festgelegt, wie mit Cyberrisiken durch Lieferanten umzugehen ist?"
             guidance:
               en: "For example, a hacked IT provider can open the way into your own systems. Ask purchasing, the legal department and the security team separately what they do about a new supplier."
@@ -1295,9 +1295,9 @@ nodes:
                 de: "Bei den wichtigsten Lieferanten arbeiten Einkauf und Sicherheitsteam zusammen. Schriftlich geregelt ist das nicht."
               repeatable:
                 en: "Written rules say what must be checked for which suppliers, and by whom. Purchasing, the legal department and the security team follow them."
-                de: "Schriftliche Regeln sagen, was bei welchen Lieferanten von wem zu prüfen ist. Einkauf, Rechtsabteilung und Sicherheitsteam halten sich daran."
+                de: "Schriftliche Regeln legen fest, was bei welchen Lieferanten von wem zu prüfen ist. Einkauf, Rechtsabteilung und Sicherheitsteam halten sich daran."
               adaptive:
-                en: "It is measured whether the rules help. They are made stricter or simpler after incidents and practical experience."
+                en: "The effectiveness of the rules is measured. They are made stricter or simpler after incidents and practical experience."
                 de: "Es wird gemessen, ob die Regeln helfen. Nach Vorfällen und praktischen Erfahrungen werden sie verschärft oder vereinfacht."
             recommendation:
               partial:
@@ -1315,7 +1315,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it agreed with suppliers who takes care of which part of cybersecurity?"
+              en: "Has the organisation agreed with its suppliers who is responsible for which part of cybersecurity?"
               de: "Ist mit Lieferanten vereinbart, wer welchen Teil der Cybersicherheit übernimmt?"
             guidance:
               en: "Pick one cloud service, such as online file storage. Ask who makes the backup copies, who installs updates, and who reports a cyber attack: you or the provider? The same applies to partners and customers."
@@ -1325,7 +1325,7 @@ nodes:
                 en: "This isn't written down. If something happens, each side waits for the other."
                 de: "Das steht nirgends. Wenn etwas geschieht, verlässt sich jede Seite auf die andere."
               risk-informed:
-                en: "It is agreed in writing with a few important suppliers. With others, it is taken for granted."
+                en: "Responsibilities are agreed in writing with a few important suppliers. With others, they are taken for granted."
                 de: "Mit einigen wichtigen Lieferanten ist es schriftlich vereinbart. Bei anderen gilt es als selbstverständlich."
               repeatable:
                 en: "For every important outside service, a document says who does what, and both sides know it. It is reviewed at least whenever the contract is renewed."
@@ -1362,7 +1362,7 @@ nodes:
                 en: "The list contains a few well-known ones. They are rarely reviewed, and little is done about them."
                 de: "Die Liste enthält einige bekannte. Sie werden selten überprüft, und es geschieht wenig."
               repeatable:
-                en: "They are rated like all other risks. For each, a person is responsible, and it is planned what to improve."
+                en: "They are rated like all other risks. Each has an owner and an improvement plan."
                 de: "Sie werden bewertet wie alle anderen Risiken. Für jedes ist eine Person verantwortlich, und es ist geplant, was besser werden soll."
               adaptive:
                 en: "When a supplier has an incident, its risks are rated again within days, and plans are changed."
@@ -1387,18 +1387,18 @@ nodes:
               en: "Do you know which suppliers could do the most harm if they were hacked or failed?"
               de: "Ist bekannt, welche Lieferanten am meisten schaden könnten, wenn sie gehackt würden oder ausfielen?"
             guidance:
-              en: "Ask for the list of all suppliers, and how it was decided which are the most important. Compare it with the payments of one month."
+              en: "Ask for the list of all suppliers, and how the most important ones were identified. Compare it with the payments of one month."
               de: "Nach der Liste aller Lieferanten fragen und wie entschieden wurde, welche am wichtigsten sind. Die Liste mit den Zahlungen eines Monats vergleichen."
             anchors:
               partial:
-                en: "There is no complete list, and it isn't marked which suppliers matter most."
+                en: "There is no complete list, and the most important suppliers aren't identified."
                 de: "Es gibt keine vollständige Liste, und es ist nicht gekennzeichnet, welche Lieferanten am wichtigsten sind."
               risk-informed:
                 en: "The most important suppliers are listed. Others are missing, and there are no written reasons for the choice."
                 de: "Die wichtigsten Lieferanten sind aufgelistet. Andere fehlen, und die Auswahl ist nirgends begründet."
               repeatable:
                 en: "A complete list says how important each supplier is, for example because it can see your data or can't be replaced. It is reviewed at least once a year."
-                de: "Eine vollständige Liste sagt, wie wichtig jeder Lieferant ist, etwa weil er Daten der Organisation sieht oder nicht zu ersetzen ist. Sie wird mindestens jährlich überprüft."
+                de: "Eine vollständige Liste zeigt, wie wichtig jeder Lieferant ist, etwa weil er Daten der Organisation sieht oder nicht zu ersetzen ist. Sie wird mindestens jährlich überprüft."
               adaptive:
                 en: "New suppliers are rated before the first order, and again when they take on other work."
                 de: "Neue Lieferanten werden vor der ersten Bestellung eingestuft und erneut, wenn sie andere Aufgaben übernehmen."
@@ -1434,7 +1434,7 @@ nodes:
                 en: "Every new contract contains standard clauses on cybersecurity. They are stricter for more important suppliers, and exceptions need approval."
                 de: "Jeder neue Vertrag enthält Standardklauseln zur Cybersicherheit. Für wichtigere Lieferanten sind sie strenger, und Ausnahmen müssen genehmigt werden."
               adaptive:
-                en: "It is checked whether suppliers keep to the clauses. The clauses are updated after incidents and changes in law."
+                en: "The organisation checks that suppliers comply with the clauses. The clauses are updated after incidents and changes in law."
                 de: "Es wird geprüft, ob sich Lieferanten an die Klauseln halten. Nach Vorfällen und Gesetzesänderungen werden die Klauseln angepasst."
             recommendation:
               partial:
@@ -1468,7 +1468,7 @@ nodes:
                 en: "Every supplier that gets access to systems or data is checked before the contract is signed. The result is recorded, and someone has to approve the risks that remain."
                 de: "Jeder Lieferant mit Zugang zu Systemen oder Daten wird vor Vertragsabschluss geprüft. Das Ergebnis wird festgehalten, und verbleibende Risiken muss jemand genehmigen."
               adaptive:
-                en: "Besides the supplier's own answers, independent proof is used. The questions have been improved after experience with earlier suppliers."
+                en: "Independent evidence is used alongside the supplier's own answers. The questions have been improved after experience with earlier suppliers."
                 de: "Neben den Angaben des Lieferanten zählen unabhängige Nachweise. Die Fragen wurden nach Erfahrungen mit früheren Lieferanten verbessert."
             recommendation:
               partial:
@@ -1530,7 +1530,7 @@ nodes:
                 en: "Phone numbers would have to be looked up during the attack."
                 de: "Die Telefonnummern müssten erst während des Angriffs gesucht werden."
               risk-informed:
-                en: "The emergency numbers of some important suppliers are known. It isn't agreed what they do, and how quickly."
+                en: "The emergency numbers of some important suppliers are known. Their tasks and response times haven't been agreed."
                 de: "Die Notfallnummern einiger wichtiger Lieferanten sind bekannt. Was sie wie schnell tun, ist nicht vereinbart."
               repeatable:
                 en: "The emergency plans say for every important supplier whom to call, what the supplier does and how quickly. The numbers are tried at least once a year."
@@ -1564,13 +1564,13 @@ nodes:
                 en: "Products are bought and used until they break. No one knows how long they will get updates."
                 de: "Produkte werden gekauft und genutzt, bis sie ausfallen. Wie lange sie Updates erhalten, weiß niemand."
               risk-informed:
-                en: "There are security requirements for large purchases. For some products, it is known how long they will get updates."
+                en: "There are security requirements for large purchases. The date when updates will end is known for some products."
                 de: "Für größere Anschaffungen gibt es Sicherheitsanforderungen. Bei einem Teil der Produkte ist bekannt, wie lange sie Updates erhalten."
               repeatable:
-                en: "Written requirements apply to buying, using and scrapping all products and services. At least once a year, it is checked whether they are met."
+                en: "Written requirements apply to buying, using and scrapping all products and services. At least once a year, the organisation checks whether they are met."
                 de: "Für Kauf, Nutzung und Entsorgung aller Produkte und Dienstleistungen gelten schriftliche Anforderungen. Mindestens jährlich wird geprüft, ob sie erfüllt sind."
               adaptive:
-                en: "It is recorded which products and suppliers cause security problems. New purchases take this into account."
+                en: "The organisation records which products and suppliers cause security problems. New purchases take this into account."
                 de: "Es wird festgehalten, welche Produkte und Lieferanten Sicherheitsprobleme verursachen. Neue Anschaffungen berücksichtigen das."
             recommendation:
               partial:
@@ -1601,10 +1601,10 @@ nodes:
                 en: "Access is removed when important contracts end. Suppliers rarely confirm that they have deleted the data."
                 de: "Beim Ende wichtiger Verträge werden Zugänge entzogen. Dass Daten gelöscht sind, bestätigen Lieferanten selten."
               repeatable:
-                en: "A checklist says what to do about access, data and equipment when any contract ends. It is recorded that each step was done."
-                de: "Eine Checkliste sagt, was am Ende jedes Vertrags mit Zugängen, Daten und Geräten geschieht. Es wird festgehalten, dass jeder Schritt erledigt ist."
+                en: "A checklist says what to do about access, data and equipment when any contract ends. Completion of each step is recorded."
+                de: "Eine Checkliste legt fest, was am Ende jedes Vertrags mit Zugängen, Daten und Geräten geschieht. Es wird festgehalten, dass jeder Schritt erledigt ist."
               adaptive:
-                en: "For important suppliers, it is planned from the beginning how to leave them. These plans are tested or updated at least once a year."
+                en: "Important suppliers are covered by an exit plan from the start. These plans are tested or updated at least once a year."
                 de: "Für wichtige Lieferanten ist von Anfang an geplant, wie ein Wechsel gelingt. Diese Pläne werden mindestens jährlich getestet oder aktualisiert."
             recommendation:
               partial:
@@ -1648,7 +1648,7 @@ nodes:
                 en: "There is no list, or there are several that contradict each other."
                 de: "Es gibt keine Liste, oder es gibt mehrere, die sich widersprechen."
               risk-informed:
-                en: "Servers and other important devices are listed by hand. It is known that others are missing."
+                en: "Servers and other important devices are listed by hand. Others are known to be missing."
                 de: "Server und andere wichtige Geräte sind von Hand erfasst. Dass andere fehlen, ist bekannt."
               repeatable:
                 en: "One list covers all devices at all sites and says who is responsible for each. It is compared with reality at least once a year."
@@ -1708,14 +1708,14 @@ nodes:
             scale: tier
             text:
               en: "Does a document show which computers may exchange data with which others?"
-              de: "Ist schriftlich festgehalten, welche Computer mit welchen anderen Daten austauschen dürfen?"
+              de: "Ist schriftlich festgehalten, welche Computer untereinander Daten austauschen dürfen?"
             guidance:
               en: "Only then can you recognise a forbidden connection, for example from a visitor's laptop to a machine. Ask IT for a drawing of the network, and check whether it is up to date."
               de: "Nur dann fällt eine verbotene Verbindung auf, zum Beispiel vom Laptop eines Gasts zu einer Maschine. Die IT nach einem Plan des Netzes fragen und prüfen, ob er aktuell ist."
             anchors:
               partial:
                 en: "There is no up-to-date drawing. Administrators know parts of the network by heart."
-                de: "Es gibt keinen aktuellen Plan. Die Administration kennt Teile des Netzes auswendig."
+                de: "Es gibt keinen aktuellen Plan. Die IT kennt Teile des Netzes auswendig."
               risk-informed:
                 en: "The main networks and the connections to the outside are drawn. Which data flows where is known for a few systems only."
                 de: "Die wichtigsten Netze und die Verbindungen nach außen sind eingezeichnet. Welche Daten wohin fließen, ist nur für wenige Systeme bekannt."
@@ -1775,7 +1775,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it defined which IT systems and data are the most important?"
+              en: "Has the organisation identified its most important IT systems and data?"
               de: "Ist festgelegt, welche IT-Systeme und Daten am wichtigsten sind?"
             guidance:
               en: "An example is the software for orders. Ask who decided this, and what is better protected because of it."
@@ -1788,10 +1788,10 @@ nodes:
                 en: "IT has decided which systems are the most important. Departments weren't asked, and data wasn't considered."
                 de: "Die IT hat bestimmt, welche Systeme am wichtigsten sind. Abteilungen wurden nicht gefragt, und Daten sind nicht berücksichtigt."
               repeatable:
-                en: "It is defined for all systems and data and agreed with the departments. The most important ones are protected best, and this is reviewed at least once a year."
+                en: "Priorities are set for all systems and data and agreed with the departments. The most important ones are protected best, and this is reviewed at least once a year."
                 de: "Für alle Systeme und Daten ist es festgelegt und mit den Abteilungen abgestimmt. Die wichtigsten sind am besten geschützt, und das wird mindestens jährlich überprüft."
               adaptive:
-                en: "It is updated when systems or risks change. After incidents, it is checked whether it was right."
+                en: "Priorities are updated when systems or risks change. After incidents, the organisation checks whether they were right."
                 de: "Es wird angepasst, wenn sich Systeme oder Risiken ändern. Nach Vorfällen wird geprüft, ob es richtig war."
             recommendation:
               partial:
@@ -1825,7 +1825,7 @@ nodes:
                 en: "A list says for each kind of data where it is stored, why, whom it concerns and who is responsible. It is reviewed at least once a year."
                 de: "Eine Liste sagt für jede Art von Daten, wo und wozu sie gespeichert sind, wen sie betreffen und wer verantwortlich ist. Sie wird mindestens jährlich überprüft."
               adaptive:
-                en: "Special software searches for confidential data in the wrong place, and each case is corrected within days."
+                en: "Tools scan for confidential data in the wrong place, and each case is corrected within days."
                 de: "Eine spezielle Software sucht nach vertraulichen Daten am falschen Ort, und jeder Fund wird innerhalb von Tagen bereinigt."
             recommendation:
               partial:
@@ -1835,7 +1835,7 @@ nodes:
                 en: "Add copies, exports and cloud storage to the inventory, and name a responsible person for each type of data."
                 de: "Kopien, Exporte und Cloud-Speicher aufnehmen und für jede Datenart eine verantwortliche Person benennen."
               repeatable:
-                en: "Search shared storage automatically for sensitive data, and correct what is in the wrong place."
+                en: "Scan shared storage automatically for sensitive data, and deal with anything that is in the wrong place."
                 de: "Gemeinsame Speicher automatisch nach sensiblen Daten durchsuchen und Funde am falschen Ort bereinigen."
           - id: ID.AM-08
             kind: subcategory
@@ -1857,7 +1857,7 @@ nodes:
                 de: "Für Kauf und Entsorgung von Computern gibt es Regeln. Online-Dienste und Daten werden oft vergessen."
               repeatable:
                 en: "Written rules say how devices, software, online services and data are bought, handed over, maintained and removed. Records show that people follow them."
-                de: "Schriftliche Regeln sagen, wie Geräte, Software, Online-Dienste und Daten gekauft, übergeben, gewartet und entfernt werden. Nachweise zeigen, dass sie befolgt werden."
+                de: "Schriftliche Regeln legen fest, wie Geräte, Software, Online-Dienste und Daten gekauft, übergeben, gewartet und entfernt werden. Nachweise zeigen, dass sie befolgt werden."
               adaptive:
                 en: "The list shows automatically what has to be replaced or deleted soon. Whatever is overdue is reported and dealt with."
                 de: "Die Liste zeigt automatisch, was bald zu ersetzen oder zu löschen ist. Überfälliges wird gemeldet und erledigt."
@@ -1886,23 +1886,23 @@ nodes:
             scale: tier
             tags: [short]
             text:
-              en: "Do you search your IT systems for security flaws?"
+              en: "Do you scan your IT systems for security flaws?"
               de: "Werden die IT-Systeme auf Sicherheitslücken untersucht?"
             guidance:
-              en: "A security flaw, or vulnerability, is a mistake in software that attackers can use. Ask for the list of known flaws, and which systems are never searched."
+              en: "A security flaw, or vulnerability, is a mistake in software that attackers can use. Ask for the list of known flaws, and which systems are never scanned."
               de: "Eine Sicherheitslücke oder Schwachstelle ist ein Fehler in Software, den Angreifer ausnutzen können. Nach der Liste bekannter Lücken fragen und welche Systeme nie untersucht werden."
             anchors:
               partial:
                 en: "No. Flaws become known from manufacturers, the news or after an attack. There is no list."
                 de: "Nein. Lücken werden durch Hersteller, Nachrichten oder einen Angriff bekannt. Eine Liste gibt es nicht."
               risk-informed:
-                en: "Important systems are searched now and then, and what is found is written down. Others aren't searched."
+                en: "Important systems are scanned occasionally, and the findings are recorded. Others aren't scanned."
                 de: "Wichtige Systeme werden gelegentlich untersucht, und Funde werden aufgeschrieben. Andere werden nicht untersucht."
               repeatable:
-                en: "All systems are searched on fixed dates. For each flaw, it is recorded who fixes it and by when."
+                en: "All systems are scanned on a fixed schedule. Each flaw is recorded with an owner and a deadline."
                 de: "Alle Systeme werden zu festen Terminen untersucht. Für jede Lücke ist festgehalten, wer sie bis wann schließt."
               adaptive:
-                en: "When a new flaw becomes known, you find out within days which systems have it. It is measured how long it takes to fix flaws, and this time is getting shorter."
+                en: "When a new flaw becomes known, you find out within days which systems have it. The time to fix flaws is measured and is getting shorter."
                 de: "Wird eine neue Lücke bekannt, ist innerhalb von Tagen klar, welche Systeme sie haben. Es wird gemessen, wie lange das Schließen dauert, und es geht schneller als früher."
             recommendation:
               partial:
@@ -1970,8 +1970,8 @@ nodes:
                 en: "A list covers dangers from inside and outside. It is agreed with the departments and reviewed at least once a year."
                 de: "Eine Liste umfasst Gefahren von innen und außen. Sie ist mit den Abteilungen abgestimmt und wird mindestens jährlich überprüft."
               adaptive:
-                en: "The list is updated after incidents, exercises and new warnings. Within weeks, it is decided how serious a new danger is."
-                de: "Die Liste wird nach Vorfällen, Übungen und neuen Warnungen aktualisiert. Innerhalb von Wochen ist entschieden, wie ernst eine neue Gefahr ist."
+                en: "The list is updated after incidents, exercises and new warnings. The severity of a new threat is assessed within weeks."
+                de: "Die Liste wird nach Vorfällen, Übungen und neuen Warnungen aktualisiert. Innerhalb von Wochen ist bewertet, wie ernst eine neue Gefahr ist."
             recommendation:
               partial:
                 en: "Write down the five most likely ways the organisation could be harmed, together with one department."
@@ -2032,8 +2032,8 @@ nodes:
                 en: "People deal first with the latest incident, or with the department that asks most often."
                 de: "Zuerst kommt der letzte Vorfall dran oder wer am hartnäckigsten fragt."
               risk-informed:
-                en: "It is decided which risks are the largest. Projects and money don't follow this."
-                de: "Es ist entschieden, welche Risiken die größten sind. Projekte und Geld richten sich nicht danach."
+                en: "The largest risks have been identified, but projects and budgets don't reflect them."
+                de: "Die größten Risiken sind benannt. Projekte und Geld richten sich nicht danach."
               repeatable:
                 en: "All known risks are in order, by how likely they are and how much damage they would do. Projects and money follow this order."
                 de: "Alle bekannten Risiken sind danach geordnet, wie wahrscheinlich sie sind und wie viel Schaden sie anrichten würden. Projekte und Geld richten sich danach."
@@ -2056,7 +2056,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "When something has been decided about a cyber risk, is it carried out?"
+              en: "Are decisions about cyber risks carried out?"
               de: "Wird umgesetzt, was zu einem Cyberrisiko entschieden wurde?"
             guidance:
               en: "A cyber risk is, for example, that hackers stop your operations. Pick three risks from last year. Ask what was decided, who is responsible, and whether it is done."
@@ -2066,11 +2066,11 @@ nodes:
                 en: "Risks are discussed, but nothing is written down and no one checks."
                 de: "Risiken werden besprochen, aber nichts wird festgehalten, und niemand prüft nach."
               risk-informed:
-                en: "For the largest risks, it is agreed what to do. Often no one is named, or there is no date."
+                en: "Responses have been agreed for the largest risks, but often without an owner or a deadline."
                 de: "Für die größten Risiken ist vereinbart, was zu tun ist. Oft fehlt eine verantwortliche Person oder ein Termin."
               repeatable:
-                en: "For every important risk, it is decided what to do, who does it and by when. Progress is checked on fixed dates."
-                de: "Für jedes wichtige Risiko ist entschieden, was wer bis wann tut. Der Fortschritt wird zu festen Terminen geprüft."
+                en: "Every important risk has an agreed response, an owner and a deadline. Progress is checked on fixed dates."
+                de: "Für jedes wichtige Risiko ist festgelegt, wer was bis wann tut. Der Fortschritt wird zu festen Terminen geprüft."
               adaptive:
                 en: "When it is done, someone checks whether the risk is smaller now. If not, something else is tried."
                 de: "Danach wird geprüft, ob das Risiko jetzt kleiner ist. Wenn nicht, wird etwas anderes versucht."
@@ -2140,7 +2140,7 @@ nodes:
                 en: "There is a public address. Named people confirm and check each report and fix the flaw within set times. All reports are recorded."
                 de: "Es gibt eine öffentliche Adresse. Benannte Personen bestätigen und prüfen jede Meldung und schließen die Lücke innerhalb fester Fristen. Alle Meldungen werden festgehalten."
               adaptive:
-                en: "It is measured how long this takes. After each confirmed report, you look for the same flaw in other systems."
+                en: "The time this takes is measured. After each confirmed report, you look for the same flaw in other systems."
                 de: "Es wird gemessen, wie lange das dauert. Nach jeder bestätigten Meldung wird dieselbe Lücke in anderen Systemen gesucht."
             recommendation:
               partial:
@@ -2150,7 +2150,7 @@ nodes:
                 en: "Decide how quickly each report must be answered and each flaw fixed, and record every report."
                 de: "Festlegen, wie schnell jede Meldung beantwortet und jede Lücke geschlossen sein muss, und alle Meldungen erfassen."
               repeatable:
-                en: "Ask people who have reported a flaw whether they were satisfied, and search other systems for each confirmed flaw."
+                en: "Ask people who have reported a flaw whether they were satisfied, and check other systems for each confirmed flaw."
                 de: "Meldende um Rückmeldung bitten und jeden bestätigten Fehler auch in anderen Systemen suchen."
           - id: ID.RA-09
             kind: subcategory
@@ -2161,7 +2161,7 @@ nodes:
               en: "Before you use new software or devices, do you check that they are genuine?"
               de: "Wird vor dem Einsatz geprüft, ob neue Software und Geräte echt sind?"
             guidance:
-              en: "Fakes can contain a hidden way in for attackers. Manufacturers sign their software electronically. Ask how an update and a new device are checked, and where they may be bought."
+              en: "Counterfeits can contain a back door for attackers. Manufacturers sign their software electronically. Ask how an update and a new device are checked, and where they may be bought."
               de: "Fälschungen können einen versteckten Zugang für Angreifer enthalten. Hersteller signieren ihre Software elektronisch. Fragen, wie ein Update und ein neues Gerät geprüft werden und wo sie gekauft werden dürfen."
             anchors:
               partial:
@@ -2171,10 +2171,10 @@ nodes:
                 en: "Important software and devices come from known sellers. Electronic signatures are checked now and then."
                 de: "Wichtige Software und Geräte stammen von bekannten Anbietern. Elektronische Signaturen werden gelegentlich geprüft."
               repeatable:
-                en: "It is defined where all software and devices may come from. Signatures or seals are checked before use."
+                en: "Approved sources are defined for all software and devices. Signatures or seals are checked before use."
                 de: "Für sämtliche Software und Geräte ist festgelegt, woher sie stammen dürfen. Signaturen oder Siegel werden vor dem Einsatz geprüft."
               adaptive:
-                en: "Software that hasn't been checked can't be started. The rules are updated when fakes become known."
+                en: "Software that hasn't been checked can't be started. The rules are updated when counterfeits come to light."
                 de: "Ungeprüfte Software lässt sich nicht starten. Werden Fälschungen bekannt, werden die Regeln angepasst."
             recommendation:
               partial:
@@ -2184,7 +2184,7 @@ nodes:
                 en: "Apply the rules in all departments, including updates and replacement parts."
                 de: "Die Regeln in allen Abteilungen anwenden, auch für Updates und Ersatzteile."
               repeatable:
-                en: "Have software without a valid signature blocked automatically, and review the rules whenever fakes are in the news."
+                en: "Have software without a valid signature blocked automatically, and review the rules whenever counterfeits are in the news."
                 de: "Software ohne gültige Signatur automatisch blockieren und die Regeln prüfen, sobald Fälschungen bekannt werden."
           - id: ID.RA-10
             kind: subcategory
@@ -2208,7 +2208,7 @@ nodes:
                 en: "Written rules say which purchases count as very important. The risks are checked before the order, and someone accepts them in writing."
                 de: "Es ist schriftlich festgehalten, welche Käufe als sehr wichtig gelten. Die Risiken werden vor der Bestellung geprüft und schriftlich akzeptiert."
               adaptive:
-                en: "The supplier's own suppliers are checked, too. Later, it is compared how well the supplier really did."
+                en: "The supplier's own suppliers are checked, too. The supplier's actual performance is later compared with the assessment."
                 de: "Auch die Vorlieferanten werden geprüft. Später wird verglichen, wie sich der Lieferant tatsächlich bewährt hat."
             recommendation:
               partial:
@@ -2248,7 +2248,7 @@ nodes:
                 de: "Schwere Probleme werden bearbeitet. Bei anderen fehlt eine verantwortliche Person oder ein Termin."
               repeatable:
                 en: "All problems are in one list that says who solves them and by when. They are followed up until they are solved."
-                de: "Alle Probleme stehen in einer Liste, die sagt, wer sie bis wann löst. Sie werden bis zur Lösung verfolgt."
+                de: "Alle Probleme stehen mit Zuständigkeit und Frist in einer Liste. Sie werden bis zur Lösung verfolgt."
               adaptive:
                 en: "Someone checks whether each solution works. Other departments use it as well."
                 de: "Es wird geprüft, ob jede Lösung wirkt. Andere Abteilungen übernehmen sie."
@@ -2425,7 +2425,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Before someone gets a new password, is it checked who they are?"
+              en: "Is a person's identity verified before they get a new password?"
               de: "Wird geprüft, wer jemand ist, bevor er oder sie ein neues Passwort erhält?"
             guidance:
               en: "Fraudsters call the help desk and pretend to be an employee. Ask the help desk how it makes sure who is calling."
@@ -2435,7 +2435,7 @@ nodes:
                 en: "No. It is enough to give an employee's name."
                 de: "Nein. Es genügt, den Namen einer beschäftigten Person zu nennen."
               risk-informed:
-                en: "It is checked for administrators and people who work from home. Otherwise, it is enough that the help desk recognises the voice."
+                en: "Identity is verified for administrators and people who work from home. Otherwise, it is enough that the help desk recognises the voice."
                 de: "Bei Administratoren und Beschäftigten im Homeoffice wird es geprüft. Sonst genügt es, dass der Helpdesk die Stimme erkennt."
               repeatable:
                 en: "Written rules say how to check this, for the first password and for every new one. The help desk follows them for all accounts."
@@ -2463,25 +2463,25 @@ nodes:
               en: "Do important systems ask for more than a password?"
               de: "Verlangen wichtige Systeme mehr als ein Passwort?"
             guidance:
-              en: "A second proof, such as a code from an app, stops attackers who have stolen a password. Ask which systems accept a password alone, starting with those that can be reached from the internet."
-              de: "Ein zweiter Nachweis, etwa ein Code aus einer App, hält Angreifer mit gestohlenem Passwort auf. Fragen, bei welchen Systemen ein Passwort allein genügt, zuerst bei den aus dem Internet erreichbaren."
+              en: "A second factor, such as a code from an app, stops attackers who have stolen a password. Ask which systems accept a password alone, starting with those that can be reached from the internet."
+              de: "Ein zweiter Faktor, etwa ein Code aus einer App, hält Angreifer mit gestohlenem Passwort auf. Fragen, bei welchen Systemen ein Passwort allein genügt, zuerst bei den aus dem Internet erreichbaren."
             anchors:
               partial:
                 en: "A password is enough everywhere, including for administrators and remote access."
-                de: "Überall genügt ein Passwort, auch für Administration und Fernzugriff."
+                de: "Überall genügt ein Passwort, auch für Administratorkonten und Fernzugriff."
               risk-informed:
-                en: "Remote access and administrators need a second proof. Other important systems accept a password alone."
-                de: "Fernzugriff und Administration brauchen einen zweiten Nachweis. Bei anderen wichtigen Systemen genügt ein Passwort."
+                en: "Remote access and administrators need a second factor. Other important systems accept a password alone."
+                de: "Fernzugriff und Administratorkonten erfordern einen zweiten Faktor. Bei anderen wichtigen Systemen genügt ein Passwort."
               repeatable:
-                en: "Written rules say how people, software and devices sign in to each system. All important systems, and all that can be reached from the internet, ask for a second proof."
-                de: "Es ist schriftlich festgehalten, wie sich Personen, Programme und Geräte bei jedem System anmelden. Alle wichtigen und alle aus dem Internet erreichbaren Systeme verlangen einen zweiten Nachweis."
+                en: "Written rules say how people, software and devices sign in to each system. All important systems, and all that can be reached from the internet, ask for a second factor."
+                de: "Es ist schriftlich festgehalten, wie sich Personen, Programme und Geräte bei jedem System anmelden. Alle wichtigen und alle aus dem Internet erreichbaren Systeme verlangen einen zweiten Faktor."
               adaptive:
                 en: "Most people sign in with a method that is safe even on fake websites, such as a security key or passkey. Unusual sign-ins are blocked automatically."
                 de: "Die meisten melden sich mit einem Verfahren an, das auch auf gefälschten Websites schützt, etwa mit Sicherheitsschlüssel oder Passkey. Ungewöhnliche Anmeldungen werden automatisch blockiert."
             recommendation:
               partial:
-                en: "Require a second proof from administrators and for everything that can be reached from the internet."
-                de: "Von Administratoren und für alles, was aus dem Internet erreichbar ist, einen zweiten Nachweis verlangen."
+                en: "Require a second factor for administrators and for everything that can be reached from the internet."
+                de: "Von Administratoren und für alles, was aus dem Internet erreichbar ist, einen zweiten Faktor verlangen."
               risk-informed:
                 en: "Write down how people, software and devices sign in, and apply this to the remaining systems."
                 de: "Aufschreiben, wie sich Personen, Programme und Geräte anmelden, und das auf die übrigen Systeme anwenden."
@@ -2542,7 +2542,7 @@ nodes:
                 en: "In important systems, someone approves access and checks it now and then. Elsewhere, people collect more and more rights."
                 de: "In wichtigen Systemen wird Zugriff genehmigt und gelegentlich überprüft. Anderswo sammeln sich immer mehr Rechte an."
               repeatable:
-                en: "In all systems, access depends on the job, and no one can both enter and approve a payment. At least once a year, it is checked who has access."
+                en: "In all systems, access depends on the job, and no one can both enter and approve a payment. Access rights are reviewed at least once a year."
                 de: "In allen Systemen richtet sich der Zugriff nach der Stelle, und niemand kann eine Zahlung sowohl anlegen als auch freigeben. Mindestens jährlich wird überprüft, wer Zugriff hat."
               adaptive:
                 en: "Rights that no one uses, or that make fraud easy, are found automatically and removed within days."
@@ -2563,10 +2563,10 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Are buildings and server rooms protected against strangers?"
-              de: "Sind Gebäude und Serverräume vor Fremden geschützt?"
+              en: "Are buildings and server rooms protected against unauthorised entry?"
+              de: "Sind Gebäude und Serverräume vor Unbefugten geschützt?"
             guidance:
-              en: "Walk to the server room as a visitor would, and see how far you get. Ask when it was last checked who has which keys and badges."
+              en: "Walk to the server room as a visitor would, and see how far you get. Ask when someone last checked who has which keys and badges."
               de: "Wie ein Gast zum Serverraum gehen und sehen, wie weit man kommt. Fragen, wann zuletzt geprüft wurde, wer welche Schlüssel und Ausweise hat."
             anchors:
               partial:
@@ -2576,7 +2576,7 @@ nodes:
                 en: "Server rooms and other sensitive areas are locked. Elsewhere, it depends on attentive employees."
                 de: "Serverräume und andere sensible Bereiche sind verschlossen. Sonst kommt es auf die Aufmerksamkeit der Beschäftigten an."
               repeatable:
-                en: "Written rules apply to all sites. It is recorded who may enter where, locks or guards enforce this, and it is checked at least once a year."
+                en: "Written rules apply to all sites. Entry rights are documented, enforced by locks or guards, and reviewed at least once a year."
                 de: "Für alle Standorte gelten schriftliche Regeln. Es ist festgehalten, wer wohin darf, Schlösser oder Wachpersonal setzen das durch, und es wird mindestens jährlich überprüft."
               adaptive:
                 en: "If someone tries to get in where they shouldn't, an alarm is raised and investigated. Protection is improved afterwards."
@@ -2673,8 +2673,8 @@ nodes:
         ref: PR.DS
         text: {en: "Data Security", de: "Datensicherheit"}
         guidance:
-          en: "Protecting data against strangers, loss and changes, wherever it is stored, sent or used."
-          de: "Daten vor Fremden, Verlust und Veränderung schützen, ob sie gespeichert, versendet oder genutzt werden."
+          en: "Protecting data against unauthorised access, loss and tampering, wherever it is stored, sent or used."
+          de: "Daten vor unbefugtem Zugriff, Verlust und Veränderung schützen, ob sie gespeichert, versendet oder genutzt werden."
         children:
           - id: PR.DS-01
             kind: subcategory
@@ -2682,8 +2682,8 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is stored data unreadable to strangers, for example on a lost laptop?"
-              de: "Sind gespeicherte Daten für Fremde unlesbar, zum Beispiel auf einem verlorenen Laptop?"
+              en: "Is stored data unreadable to unauthorised people, for example on a lost laptop?"
+              de: "Sind gespeicherte Daten für Unbefugte unlesbar, zum Beispiel auf einem verlorenen Laptop?"
             guidance:
               en: "This is the case if the data is encrypted: it can be read only with the right password or key. Ask about laptops, phones, USB sticks, servers and online storage."
               de: "Das ist der Fall, wenn sie verschlüsselt sind: Dann sind sie nur mit dem richtigen Passwort oder Schlüssel lesbar. Nach Laptops, Telefonen, USB-Sticks, Servern und Online-Speichern fragen."
@@ -2692,10 +2692,10 @@ nodes:
                 en: "It depends on the device and its user. Laptops with confidential data aren't encrypted."
                 de: "Das hängt vom Gerät und von der Person ab. Laptops mit vertraulichen Daten sind nicht verschlüsselt."
               risk-informed:
-                en: "Laptops and the most sensitive systems are encrypted. It is known what is missing, such as USB sticks or online storage."
+                en: "Laptops and the most sensitive systems are encrypted. There are known gaps, such as USB sticks or online storage."
                 de: "Laptops und die sensibelsten Systeme sind verschlüsselt. Was fehlt, ist bekannt, etwa USB-Sticks oder Online-Speicher."
               repeatable:
-                en: "Written rules say how each kind of data must be protected. All systems follow them, and it is checked at least once a year."
+                en: "Written rules say how each kind of data must be protected. All systems follow them, and this is checked at least once a year."
                 de: "Es ist schriftlich festgehalten, wie jede Art von Daten zu schützen ist. Alle Systeme tun das, und es wird mindestens jährlich geprüft."
               adaptive:
                 en: "Unprotected data is found automatically and protected within days. The rules are updated after tests and incidents."
@@ -2719,8 +2719,8 @@ nodes:
               en: "Is confidential data protected when it is sent to others?"
               de: "Sind vertrauliche Daten geschützt, wenn sie an andere gesendet werden?"
             guidance:
-              en: "An ordinary e-mail attachment can be read by strangers on the way. Ask how a customer list gets to a partner."
-              de: "Einen gewöhnlichen E-Mail-Anhang können Fremde unterwegs lesen. Fragen, wie eine Kundenliste zu einem Partner gelangt."
+              en: "Outsiders can read an ordinary e-mail attachment in transit. Ask how a customer list gets to a partner."
+              de: "Einen gewöhnlichen E-Mail-Anhang können Unbefugte unterwegs lesen. Fragen, wie eine Kundenliste zu einem Partner gelangt."
             anchors:
               partial:
                 en: "Confidential files are sent as ordinary e-mail attachments."
@@ -2764,7 +2764,7 @@ nodes:
                 de: "Bildschirme sperren sich automatisch, und wichtige Programme begrenzen, was sich exportieren lässt. Einige Tests nutzen noch echte Daten."
               repeatable:
                 en: "Written rules say how to handle screens, exported lists and test data. Systems enforce them, and this is checked at least once a year."
-                de: "Schriftliche Regeln sagen, wie mit Bildschirmen, exportierten Listen und Testdaten umzugehen ist. Systeme setzen sie durch, und das wird mindestens jährlich geprüft."
+                de: "Schriftliche Regeln legen fest, wie mit Bildschirmen, exportierten Listen und Testdaten umzugehen ist. Systeme setzen sie durch, und das wird mindestens jährlich geprüft."
               adaptive:
                 en: "If someone copies an unusual amount of data, an alarm is raised. The rules are improved afterwards."
                 de: "Kopiert jemand ungewöhnlich viele Daten, gibt es einen Alarm. Danach werden die Regeln verbessert."
@@ -2802,7 +2802,7 @@ nodes:
                 en: "A written plan covers all important data. One copy is kept where attackers can't reach it. At least once a year, complete systems are restored as a test."
                 de: "Ein schriftlicher Plan umfasst alle wichtigen Daten. Eine Kopie liegt dort, wo Angreifer sie nicht erreichen. Mindestens jährlich werden zum Test vollständige Systeme wiederhergestellt."
               adaptive:
-                en: "A failed backup is noticed within a day. It is measured whether a restore is fast enough, and it is made faster."
+                en: "A failed backup is noticed within a day. Restore times are measured against what is needed, and are being shortened."
                 de: "Ein fehlgeschlagenes Backup fällt innerhalb eines Tages auf. Es wird gemessen, ob die Wiederherstellung schnell genug ist, und sie wird beschleunigt."
             recommendation:
               partial:
@@ -2828,8 +2828,8 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Are all IT systems set up so that attackers have a hard time?"
-              de: "Sind alle IT-Systeme so eingestellt, dass Angreifer es schwer haben?"
+              en: "Are all IT systems configured securely?"
+              de: "Sind alle IT-Systeme sicher konfiguriert?"
             guidance:
               en: "An example is that the manufacturer's default password has been changed. Ask for the written rules for a laptop, a server and an online service, and compare one of each with them."
               de: "Dazu gehört, dass das Standardpasswort des Herstellers geändert ist. Nach den schriftlichen Vorgaben für Laptop, Server und Online-Dienst fragen und je ein Beispiel damit vergleichen."
@@ -2838,7 +2838,7 @@ nodes:
                 en: "Each administrator sets up systems differently, and insecure default settings remain."
                 de: "Systeme werden je nach Person unterschiedlich eingerichtet, und unsichere Standardeinstellungen bleiben bestehen."
               risk-informed:
-                en: "Important systems have agreed secure settings. It is known that others differ."
+                en: "Important systems have agreed secure settings. Others are known to differ."
                 de: "Wichtige Systeme haben vereinbarte, sichere Einstellungen. Dass andere davon abweichen, ist bekannt."
               repeatable:
                 en: "For every kind of system, written rules say which settings are secure. Regular checks find differences, and these are corrected by a set date."
@@ -2879,7 +2879,7 @@ nodes:
                 en: "All systems get updates within written deadlines. Software without updates is replaced, removed or cut off from the network."
                 de: "Alle Systeme erhalten Updates innerhalb schriftlicher Fristen. Software ohne Updates wird ersetzt, entfernt oder vom Netz getrennt."
               adaptive:
-                en: "It is measured how long updates take, and they are becoming faster. If attackers already use a flaw at other organisations, the deadline is shortened."
+                en: "The time to install updates is measured and is getting shorter. If attackers are already exploiting a flaw elsewhere, the deadline is shortened."
                 de: "Es wird gemessen, wie lange Updates dauern, und es geht immer schneller. Nutzen Angreifer eine Lücke bei anderen Organisationen bereits aus, wird die Frist verkürzt."
             recommendation:
               partial:
@@ -2911,9 +2911,9 @@ nodes:
                 de: "Wichtige Geräte werden rechtzeitig gewartet und ersetzt. Für die Entsorgung gibt es keine Regeln."
               repeatable:
                 en: "A written plan says when all devices are maintained, replaced and scrapped. For each scrapped device, there is proof that its data was erased."
-                de: "Ein schriftlicher Plan sagt, wann alle Geräte gewartet, ersetzt und entsorgt werden. Für jedes entsorgte Gerät gibt es einen Löschnachweis."
+                de: "Ein schriftlicher Plan legt fest, wann alle Geräte gewartet, ersetzt und entsorgt werden. Für jedes entsorgte Gerät gibt es einen Löschnachweis."
               adaptive:
-                en: "It is known in advance when devices will get no more updates or are likely to break. They are replaced before that."
+                en: "The organisation knows in advance when devices will stop receiving updates or are likely to fail. They are replaced before that."
                 de: "Es ist im Voraus bekannt, wann Geräte keine Updates mehr erhalten oder wahrscheinlich ausfallen. Vorher werden sie ersetzt."
             recommendation:
               partial:
@@ -2947,7 +2947,7 @@ nodes:
                 en: "Written rules say what every system records, and for how long this is kept. The records are in one place, and no one can change them."
                 de: "Es ist schriftlich festgehalten, was jedes System aufzeichnet und wie lange das aufbewahrt wird. Die Aufzeichnungen liegen an einer Stelle, und niemand kann sie ändern."
               adaptive:
-                en: "If a system stops recording, an alarm is raised. If something was missing after an incident, it is recorded from then on."
+                en: "If a system stops recording, an alarm is raised. Anything found to be missing after an incident is logged from then on."
                 de: "Zeichnet ein System nichts mehr auf, gibt es einen Alarm. Hat nach einem Vorfall etwas gefehlt, wird es künftig aufgezeichnet."
             recommendation:
               partial:
@@ -2981,7 +2981,7 @@ nodes:
                 en: "Only approved software can be installed and started. Exceptions are approved, recorded and have an end date."
                 de: "Nur genehmigte Programme lassen sich installieren und starten. Ausnahmen sind genehmigt, festgehalten und befristet."
               adaptive:
-                en: "It is checked which software was blocked. The list of approved software changes when new dangers appear or people need something else."
+                en: "Reports of blocked software are reviewed. The list of approved software changes when new dangers appear or people need something else."
                 de: "Es wird geprüft, welche Programme blockiert wurden. Die Liste der genehmigten ändert sich bei neuen Gefahren oder wenn Beschäftigte etwas anderes brauchen."
             recommendation:
               partial:
@@ -3012,8 +3012,8 @@ nodes:
                 en: "Important software is checked before major versions. Flaws are fixed if there is time."
                 de: "Wichtige Software wird vor größeren Versionen geprüft. Lücken werden geschlossen, wenn Zeit ist."
               repeatable:
-                en: "Written rules say what to do for security, from the first plan to the finished software. They also apply to other companies. Software with serious flaws isn't put into use."
-                de: "Schriftliche Regeln sagen, was vom ersten Plan bis zum fertigen Programm für die Cybersicherheit zu tun ist. Sie gelten auch für andere Firmen. Software mit schweren Lücken geht nicht in Betrieb."
+                en: "Written rules say what to do for security, from the first plan to the finished software. They also apply to other companies. Software with serious flaws isn't released."
+                de: "Schriftliche Regeln legen fest, was vom ersten Plan bis zum fertigen Programm für die Cybersicherheit zu tun ist. Sie gelten auch für andere Firmen. Software mit schweren Lücken geht nicht in Betrieb."
               adaptive:
                 en: "If the same kind of mistake keeps occurring, tools or training prevent it. The rules are improved whenever a flaw is found in software in use."
                 de: "Kommt dieselbe Art von Fehler öfter vor, verhindern ihn Werkzeuge oder Schulungen. Die Regeln werden verbessert, sobald im Einsatz eine Lücke auftaucht."
@@ -3063,7 +3063,7 @@ nodes:
             recommendation:
               partial:
                 en: "Separate administration and backup from the office network, and close unnecessary access from the internet."
-                de: "Administration und Backup vom Büronetz trennen und unnötigen Zugriff aus dem Internet schließen."
+                de: "Systemverwaltung und Backup vom Büronetz trennen und unnötigen Zugriff aus dem Internet schließen."
               risk-informed:
                 en: "Document the connections each network needs, and block all others."
                 de: "Die nötigen Verbindungen jedes Netzes dokumentieren und alle anderen blockieren."
@@ -3103,7 +3103,7 @@ nodes:
                 de: "Anforderungen für alle Standorte festlegen und jährliche Tests von Alarmen und Notstrom einplanen."
               repeatable:
                 en: "Install sensors with alerts in all equipment rooms, and find out the cause whenever something almost fails."
-                de: "In allen Technikräumen Sensoren mit Alarm einbauen und jedes Mal die Ursache suchen, wenn beinahe etwas ausgefallen wäre."
+                de: "In allen Technikräumen Sensoren mit Alarm einbauen und nach jedem Beinahe-Ausfall die Ursache suchen."
           - id: PR.IR-03
             kind: subcategory
             ref: PR.IR-03
@@ -3160,7 +3160,7 @@ nodes:
                 en: "For every important system, a limit says from which point more is needed. This is watched, and planned at least once a year."
                 de: "Für jedes wichtige System ist schriftlich festgehalten, ab wann mehr nötig ist. Das wird beobachtet und mindestens jährlich geplant."
               adaptive:
-                en: "It is calculated in advance how much will be needed, and more is added before anything gets tight."
+                en: "Demand is forecast, and capacity is added before it runs short."
                 de: "Der Bedarf wird vorausberechnet und gedeckt, bevor es eng wird."
             recommendation:
               partial:
@@ -3254,7 +3254,7 @@ nodes:
                 en: "Define which areas are monitored and how quickly alarms must be followed up."
                 de: "Festlegen, welche Bereiche überwacht werden und wie schnell Alarmen nachzugehen ist."
               repeatable:
-                en: "Test the alarms twice a year, and search access records for unusual times."
+                en: "Test the alarms twice a year, and check access records for entries at unusual times."
                 de: "Alarme zweimal jährlich testen und Zutrittsprotokolle auf ungewöhnliche Zeiten durchsehen."
           - id: DE.CM-03
             kind: subcategory
@@ -3262,8 +3262,8 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Would someone notice if a stranger used an employee's account?"
-              de: "Würde es auffallen, wenn Fremde das Konto einer beschäftigten Person nutzen?"
+              en: "Would someone notice if an attacker used an employee's account?"
+              de: "Würde es auffallen, wenn Angreifer die Konten von Beschäftigten nutzen?"
             guidance:
               en: "Ask what happens if an account signs in from two countries within an hour. Data protection law limits what may be watched; ask whether employees know what is watched."
               de: "Fragen, was geschieht, wenn sich ein Konto innerhalb einer Stunde aus zwei Ländern anmeldet. Der Datenschutz begrenzt, was überwacht werden darf; fragen, ob die Beschäftigten wissen, was überwacht wird."
@@ -3276,7 +3276,7 @@ nodes:
                 de: "Anmeldungen von Administratoren und von außen werden gelegentlich geprüft. Die Beschäftigten wissen nicht, was überwacht wird."
               repeatable:
                 en: "Written rules say what is watched and why, and employees know this. Named people investigate alarms from all important systems."
-                de: "Schriftliche Regeln sagen, was warum überwacht wird, und die Beschäftigten wissen es. Benannte Personen gehen Alarmen aller wichtigen Systeme nach."
+                de: "Schriftliche Regeln legen fest, was warum überwacht wird, und die Beschäftigten wissen es. Benannte Personen gehen Alarmen aller wichtigen Systeme nach."
               adaptive:
                 en: "Unusual behaviour is noticed automatically. False alarms are counted, and the rules change when attackers use new methods."
                 de: "Ungewöhnliches Verhalten fällt automatisch auf. Fehlalarme werden gezählt, und die Regeln ändern sich, wenn Angreifer neue Methoden nutzen."
@@ -3390,7 +3390,7 @@ nodes:
                 en: "Written rules for all systems say who investigates an alarm, how, and how quickly. Results are recorded."
                 de: "Für alle Systeme ist schriftlich festgehalten, wer einem Alarm wie und wie schnell nachgeht. Ergebnisse werden festgehalten."
               adaptive:
-                en: "It is measured how long this takes and how often an alarm is false. Both are improving."
+                en: "The time this takes and the rate of false alarms are measured. Both are improving."
                 de: "Es wird gemessen, wie lange das dauert und wie oft ein Alarm falsch ist. Beides wird besser."
             recommendation:
               partial:
@@ -3455,7 +3455,7 @@ nodes:
                 en: "In serious cases, experienced people estimate it. They don't write down how."
                 de: "In schweren Fällen schätzen erfahrene Fachleute es ein. Wie sie darauf kommen, halten sie nicht fest."
               repeatable:
-                en: "In every important case, it is estimated in the same, written way which systems and data are affected. The result is recorded."
+                en: "In every important case, the same documented method is used to estimate which systems and data are affected. The result is recorded."
                 de: "In jedem wichtigen Fall wird auf dieselbe, schriftlich festgelegte Weise eingeschätzt, welche Systeme und Daten betroffen sind. Das Ergebnis wird festgehalten."
               adaptive:
                 en: "Later, the estimate is compared with what really happened, and the method is improved."
@@ -3492,7 +3492,7 @@ nodes:
                 en: "There is always someone on call who gets important alarms and may act. This is written down and tested at least twice a year."
                 de: "Es ist immer jemand in Rufbereitschaft, der wichtige Alarme erhält und handeln darf. Das ist schriftlich geregelt und wird mindestens zweimal jährlich getestet."
               adaptive:
-                en: "The first steps start automatically. It is measured how long it takes until a person reacts, and this time is getting shorter."
+                en: "The first steps start automatically. The time until someone responds is measured and is getting shorter."
                 de: "Die ersten Schritte beginnen automatisch. Es wird gemessen, wie lange es dauert, bis ein Mensch reagiert, und diese Zeit wird kürzer."
             recommendation:
               partial:
@@ -3544,7 +3544,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it defined when something suspicious counts as a security incident?"
+              en: "Has the organisation defined when suspicious activity counts as a security incident?"
               de: "Ist festgelegt, wann etwas Verdächtiges als Sicherheitsvorfall gilt?"
             guidance:
               en: "Only then is the emergency plan used. Is one infected computer an incident, or are ten? Ask two people, and compare the answers."
@@ -3558,9 +3558,9 @@ nodes:
                 de: "Erfahrene Fachleute erkennen schwere Vorfälle. Schriftliche Regeln gibt es nicht, und andere entscheiden anders."
               repeatable:
                 en: "Written rules say what an incident is, and who decides. Records show that people follow them."
-                de: "Schriftliche Regeln sagen, was ein Vorfall ist und wer entscheidet. Aufzeichnungen zeigen, dass sie befolgt werden."
+                de: "Schriftliche Regeln legen fest, was ein Vorfall ist und wer entscheidet. Aufzeichnungen zeigen, dass sie befolgt werden."
               adaptive:
-                en: "After each incident, it is checked whether the decision came too late or was unnecessary. The rules are corrected."
+                en: "After each incident, the organisation reviews whether the decision came too late or was unnecessary. The rules are corrected."
                 de: "Nach jedem Vorfall wird geprüft, ob die Entscheidung zu spät kam oder unnötig war. Die Regeln werden korrigiert."
             recommendation:
               partial:
@@ -3611,7 +3611,7 @@ nodes:
                 en: "A written plan says who leads, who may decide and which companies help. People have practised it, and records show that it is always used."
                 de: "In einem schriftlichen Plan steht, wer leitet, wer entscheiden darf und welche Firmen helfen. Er wurde geübt, und Aufzeichnungen zeigen, dass er immer genutzt wird."
               adaptive:
-                en: "After each attack, it is reviewed whether people reacted quickly and decided well. The plan is updated within weeks."
+                en: "After each attack, the organisation reviews whether people reacted quickly and decided well. The plan is updated within weeks."
                 de: "Nach jedem Angriff wird ausgewertet, ob schnell reagiert und gut entschieden wurde. Der Plan wird innerhalb von Wochen angepasst."
             recommendation:
               partial:
@@ -3645,7 +3645,7 @@ nodes:
                 en: "All reports arrive in one place. Experts look at them within a set time and follow written rules."
                 de: "Alle Meldungen kommen an einer Stelle an. Fachkräfte sehen sie innerhalb einer festen Frist nach schriftlichen Regeln an."
               adaptive:
-                en: "It is measured how long this takes and how often a report was misjudged. The rules are improved accordingly."
+                en: "The organisation tracks how long this takes and how often a report was misjudged. The rules are improved accordingly."
                 de: "Es wird gemessen, wie lange das dauert und wie oft eine Meldung falsch eingeschätzt wurde. Die Regeln werden entsprechend verbessert."
             recommendation:
               partial:
@@ -3677,9 +3677,9 @@ nodes:
                 de: "Erfahrene Fachleute ziehen schwere vor. Gemeinsame Regeln gibt es nicht."
               repeatable:
                 en: "Written rules say how urgent each kind of incident is, and how quickly someone must react."
-                de: "Schriftliche Regeln sagen, wie dringend jede Art von Vorfall ist und wie schnell jemand reagieren muss."
+                de: "Schriftliche Regeln legen fest, wie dringend jede Art von Vorfall ist und wie schnell jemand reagieren muss."
               adaptive:
-                en: "Later, it is checked whether this was right, and the rules are adjusted."
+                en: "The organisation later checks whether this was right, and the rules are adjusted."
                 de: "Später wird geprüft, ob das richtig war, und die Regeln werden angepasst."
             recommendation:
               partial:
@@ -3707,13 +3707,13 @@ nodes:
                 en: "No. Top management learns of serious attacks late or by chance."
                 de: "Nein. Die Geschäftsleitung erfährt von schweren Angriffen spät oder zufällig."
               risk-informed:
-                en: "Experienced people know whom to call. It isn't written down when, or who else could be called."
+                en: "Experienced people know whom to call. Nothing in writing says when, or who else could be called."
                 de: "Erfahrene Fachleute wissen, wen sie anrufen müssen. Wann das nötig ist und wer vertritt, steht nirgends."
               repeatable:
                 en: "Written rules say when to call whom, and who stands in. This is tested at least once a year."
                 de: "Es ist schriftlich festgehalten, wann wer anzurufen ist und wer vertritt. Das wird mindestens jährlich getestet."
               adaptive:
-                en: "It is measured how long it takes until the call is made. If it came too late, the rules are corrected."
+                en: "The time until the call is made is measured. If it came too late, the rules are corrected."
                 de: "Es wird gemessen, wie lange es bis zum Anruf dauert. Kam er zu spät, werden die Regeln korrigiert."
             recommendation:
               partial:
@@ -3731,7 +3731,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "After a cyber attack, is it checked whether the attacker is locked out before systems are restarted?"
+              en: "After a cyber attack, does the organisation confirm that the attacker is locked out before systems are restarted?"
               de: "Wird nach einem Hackerangriff geprüft, ob die Angreifer ausgesperrt sind, bevor Systeme neu starten?"
             guidance:
               en: "If the attacker is still in the network, the damage is done again. Ask who decides, and whether departments have ever wanted to restart too early."
@@ -3745,9 +3745,9 @@ nodes:
                 de: "Erfahrene Fachleute entscheiden jedes Mal neu. Schriftliche Regeln gibt es nicht."
               repeatable:
                 en: "Written rules say what must be done first, such as stopping the attacker and securing evidence. A named person then gives permission."
-                de: "Schriftliche Regeln sagen, was vorher geschehen muss, etwa die Angreifer aussperren und Beweise sichern. Dann gibt eine benannte Person den Neustart frei."
+                de: "Schriftliche Regeln legen fest, was vorher geschehen muss, etwa die Angreifer aussperren und Beweise sichern. Dann gibt eine benannte Person den Neustart frei."
               adaptive:
-                en: "After each attack, it is reviewed whether the restart came too early or too late. The rules are corrected."
+                en: "After each attack, the organisation reviews whether the restart came too early or too late. The rules are corrected."
                 de: "Nach jedem Angriff wird ausgewertet, ob der Neustart zu früh oder zu spät kam. Die Regeln werden korrigiert."
             recommendation:
               partial:
@@ -3886,13 +3886,13 @@ nodes:
                 en: "Only systems with visible problems are checked."
                 de: "Nur Systeme mit sichtbaren Problemen werden geprüft."
               risk-informed:
-                en: "In serious cases, connected systems are searched as well. No one checks whether any were forgotten."
+                en: "In serious cases, connected systems are examined as well. No one checks whether any were forgotten."
                 de: "In schweren Fällen werden auch verbundene Systeme durchsucht. Ob welche vergessen wurden, prüft niemand."
               repeatable:
-                en: "After every important attack, all systems are searched for traces. The result is recorded, and a second person checks it."
+                en: "After every important attack, all systems are examined for traces. The result is recorded, and a second person checks it."
                 de: "Nach jedem wichtigen Angriff werden alle Systeme nach Spuren durchsucht. Das Ergebnis wird festgehalten, und eine zweite Person prüft es."
               adaptive:
-                en: "All systems are searched automatically within hours. Later, it is compared whether the first estimate was right."
+                en: "All systems are scanned automatically within hours. The first estimate is later compared with the actual extent."
                 de: "Alle Systeme werden innerhalb von Stunden automatisch durchsucht. Später wird verglichen, ob die erste Einschätzung stimmte."
             recommendation:
               partial:
@@ -3902,7 +3902,7 @@ nodes:
                 en: "Write a checklist for finding all affected systems, and use it after every important attack."
                 de: "Eine Checkliste schreiben, mit der sich alle betroffenen Systeme finden lassen, und sie nach jedem wichtigen Angriff verwenden."
               repeatable:
-                en: "Prepare automatic searches for common traces of attacks, and check later whether the first estimate was right."
+                en: "Prepare automated searches for common traces of attacks, and check later whether the first estimate was right."
                 de: "Automatische Suchen nach gängigen Spuren von Angriffen vorbereiten und später prüfen, ob die erste Einschätzung stimmte."
       - id: RS.CO
         kind: category
@@ -3935,7 +3935,7 @@ nodes:
                 de: "In schweren Fällen werden Behörden und große Kunden informiert. Was bis wann zu schreiben ist, wird erst dann geklärt."
               repeatable:
                 en: "A list says who informs whom about what, and by when. It is used every time, and the times are recorded."
-                de: "Eine Liste sagt, wer wen worüber und bis wann informiert. Sie wird jedes Mal genutzt, und die Zeiten werden festgehalten."
+                de: "Eine Liste legt fest, wer wen worüber und bis wann informiert. Sie wird jedes Mal genutzt, und die Zeiten werden festgehalten."
               adaptive:
                 en: "This is practised with partners or authorities. Recipients are asked whether the message was clear, and the drafts are improved."
                 de: "Das wird mit Partnern oder Behörden geübt. Empfänger werden gefragt, ob die Nachricht verständlich war, und die Vorlagen werden verbessert."
@@ -3965,11 +3965,11 @@ nodes:
                 en: "No, or individuals tell others as they see fit."
                 de: "Nein, oder Einzelne erzählen anderen davon, wie sie es für richtig halten."
               risk-informed:
-                en: "A few trusted contacts are told. It isn't defined who approves this and what must stay secret."
+                en: "A few trusted contacts are told. No one has defined who approves this or what must stay confidential."
                 de: "Wenige vertraute Kontakte erfahren davon. Wer das genehmigt und was geheim bleiben muss, ist nicht geregelt."
               repeatable:
                 en: "Written rules say who may be told what, and who approves it. The list of contacts is up to date."
-                de: "Schriftliche Regeln sagen, wer was erfahren darf und wer es genehmigt. Die Kontaktliste ist aktuell."
+                de: "Schriftliche Regeln legen fest, wer was erfahren darf und wer es genehmigt. Die Kontaktliste ist aktuell."
               adaptive:
                 en: "Within days, technical details are exchanged with others in the sector. This has also improved your own protection."
                 de: "Innerhalb von Tagen werden technische Einzelheiten mit anderen in der Branche ausgetauscht. Das hat auch den eigenen Schutz verbessert."
@@ -4014,7 +4014,7 @@ nodes:
                 en: "For all likely kinds of attack, written instructions say what to do first and who may decide. This is practised at least once a year."
                 de: "Für alle wahrscheinlichen Arten von Angriffen ist schriftlich festgehalten, was zuerst zu tun ist und wer entscheiden darf. Das wird mindestens jährlich geübt."
               adaptive:
-                en: "The first steps start within minutes, some of them automatically. It is measured how long they take, and they are improved after each attack."
+                en: "The first steps start within minutes, some of them automatically. They are timed, and improved after each attack."
                 de: "Die ersten Schritte beginnen innerhalb von Minuten, teils automatisch. Es wird gemessen, wie lange sie dauern, und sie werden nach jedem Angriff verbessert."
             recommendation:
               partial:
@@ -4098,7 +4098,7 @@ nodes:
                 en: "For all important systems, a written plan says who restores what, and in which order. It can be read without a computer and is tested at least once a year."
                 de: "Für alle wichtigen Systeme steht in einem schriftlichen Plan, wer was in welcher Reihenfolge wiederherstellt. Er ist ohne Computer lesbar und wird mindestens jährlich getestet."
               adaptive:
-                en: "After each test and attack, it is checked whether this was fast enough. The plan or the technology is improved."
+                en: "After each test and attack, the organisation reviews whether this was fast enough. The plan or the technology is improved."
                 de: "Nach jedem Test und Angriff wird geprüft, ob es schnell genug ging. Plan oder Technik werden verbessert."
             recommendation:
               partial:
@@ -4117,15 +4117,15 @@ nodes:
             scale: tier
             tags: [short]
             text:
-              en: "Is it decided which IT systems are restored first after a failure?"
-              de: "Ist entschieden, welche IT-Systeme nach einem Ausfall zuerst wiederhergestellt werden?"
+              en: "Has the organisation decided which IT systems to restore first after a failure?"
+              de: "Ist festgelegt, welche IT-Systeme nach einem Ausfall zuerst wiederhergestellt werden?"
             guidance:
               en: "Ask three departments which system should come first. Compare the answers with IT's."
               de: "Drei Abteilungen fragen, welches System zuerst kommen sollte. Mit der Antwort der IT vergleichen."
             anchors:
               partial:
                 en: "No. The department that complains most comes first."
-                de: "Nein. Die Abteilung mit den meisten Beschwerden kommt zuerst dran."
+                de: "Nein. Vorrang hat die Abteilung, die sich am lautesten beschwert."
               risk-informed:
                 en: "IT has decided it for the most important systems. Departments weren't asked."
                 de: "Die IT hat es für die wichtigsten Systeme festgelegt. Die Abteilungen wurden nicht gefragt."
@@ -4167,7 +4167,7 @@ nodes:
                 en: "According to written rules, every copy must be checked for viruses and missing data before it is used."
                 de: "Es ist schriftlich festgehalten, dass jede Kopie vor der Nutzung auf Viren und fehlende Daten geprüft werden muss."
               adaptive:
-                en: "Copies are checked automatically when they are made and again before they are used. It is tested at least once a year that this works."
+                en: "Copies are checked automatically when they are made and again before they are used. This is tested at least once a year."
                 de: "Kopien werden automatisch beim Erstellen und noch einmal vor der Nutzung geprüft. Mindestens jährlich wird getestet, ob das funktioniert."
             recommendation:
               partial:
@@ -4185,7 +4185,7 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it planned how important work continues in the weeks after a cyber attack?"
+              en: "Is there a plan for how important work continues in the weeks after a cyber attack?"
               de: "Ist geplant, wie wichtige Arbeit in den Wochen nach einem Hackerangriff weitergeht?"
             guidance:
               en: "Some systems may be missing for a long time. Ask what would be done on paper, what would be left out, and which stricter rules would apply."
@@ -4267,7 +4267,7 @@ nodes:
                 de: "In schweren Fällen wird das Ende bekannt gegeben. Berichte sind unvollständig, und unerledigte Aufgaben werden oft vergessen."
               repeatable:
                 en: "Written rules say what must be done by then, and a named person decides. A final report lists the causes, what was done and what is left to do."
-                de: "Schriftliche Regeln sagen, was bis dahin erledigt sein muss, und eine benannte Person entscheidet. Ein Abschlussbericht nennt Ursachen, Maßnahmen und was noch zu tun ist."
+                de: "Schriftliche Regeln legen fest, was bis dahin erledigt sein muss, und eine benannte Person entscheidet. Ein Abschlussbericht nennt Ursachen, Maßnahmen und was noch zu tun ist."
               adaptive:
                 en: "What is left to do is followed up until it is done. The reports are used to improve plans and exercises."
                 de: "Was noch zu tun ist, wird bis zur Erledigung verfolgt. Mit den Berichten werden Pläne und Übungen verbessert."
@@ -4310,7 +4310,7 @@ nodes:
                 de: "In schweren Fällen werden Geschäftsleitung und große Kunden informiert. Was sie erfahren und wie oft, ist unterschiedlich."
               repeatable:
                 en: "A written plan says who is informed, how, how often and by whom. It was used in the last attack or exercise."
-                de: "Ein schriftlicher Plan sagt, wer wie, wie oft und von wem informiert wird. Er wurde beim letzten Angriff oder bei der letzten Übung genutzt."
+                de: "Ein schriftlicher Plan legt fest, wer wie, wie oft und von wem informiert wird. Er wurde beim letzten Angriff oder bei der letzten Übung genutzt."
               adaptive:
                 en: "Afterwards, questions and complaints are reviewed, and the next messages are clearer or earlier."
                 de: "Danach werden Rückfragen und Beschwerden ausgewertet, und die nächsten Nachrichten sind klarer oder früher."
@@ -4330,14 +4330,14 @@ nodes:
             assessable: true
             scale: tier
             text:
-              en: "Is it planned what to tell the public after a cyber attack?"
+              en: "Is there a plan for what to tell the public after a cyber attack?"
               de: "Ist geplant, was die Öffentlichkeit nach einem Hackerangriff erfährt?"
             guidance:
               en: "Ask who may speak to the press, and how you would reach the public if your website were down."
               de: "Fragen, wer mit der Presse sprechen darf und wie die Öffentlichkeit zu erreichen ist, wenn die eigene Website ausfällt."
             anchors:
               partial:
-                en: "No. It isn't defined who may speak, and nothing is prepared."
+                en: "No. No spokesperson has been named, and nothing is prepared."
                 de: "Nein. Es ist nicht festgelegt, wer sprechen darf, und nichts ist vorbereitet."
               risk-informed:
                 en: "A person is named who speaks to the press. What to say is written only during the attack, and the website could be down as well."

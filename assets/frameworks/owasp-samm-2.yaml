@@ -162,7 +162,7 @@ nodes:
                   anchors:
                     none: {en: "No. Each project decides for itself how much risk is acceptable."}
                     some: {en: "There is a written decision, but it is so general that it would fit any company."}
-                    most: {en: "Management has approved a text that names your most important applications, the main dangers and how much damage is acceptable."}
+                    most: {en: "Management has approved a statement that names your most important applications, the main threats and how much damage is acceptable."}
                     all: {en: "The approved text also says what may be gained by taking a risk. People in charge of an application can name a decision that was based on it."}
                   recommendation:
                     none: {en: "Agree with management on the three software failures that must never happen, and document the acceptable limits."}
@@ -237,8 +237,8 @@ nodes:
                   text: {en: "Are there targets for how secure your software should be?"}
                   guidance: {en: "An example is that serious security flaws are fixed within seven days. Ask for the targets and the reasons for them. Ask the head of a team how close the team is to reaching them."}
                   anchors:
-                    none: {en: "There are no targets."}
-                    some: {en: "It is decided what to measure, but there are no targets, or only the security team knows them."}
+                    none: {en: "There are no targets, and you haven't chosen what to measure."}
+                    some: {en: "You have chosen what to measure, but targets are still missing or known only to the security team."}
                     most: {en: "There are targets, teams know their own results, and management looks at them at least twice a year."}
                     all: {en: "The targets are based on your own figures from the past. If one is missed, management records what is done about it."}
                   recommendation:
@@ -258,7 +258,7 @@ nodes:
                     none: {en: "No."}
                     some: {en: "Now and then, when a figure is far from normal."}
                     most: {en: "At least once a year, the plan is changed because of figures. The reasons are recorded."}
-                    all: {en: "Whenever the plan is discussed, the figures are, too. It is measured whether earlier changes helped, and teams are told."}
+                    all: {en: "Whenever the plan is discussed, the figures are, too. You measure whether earlier changes helped, and tell the teams."}
                   recommendation:
                     none: {en: "Compare the figures of the last six months with your plan, and change one point because of them."}
                     some: {en: "Discuss the figures when you make the yearly plan, and record the reason for each change."}
@@ -302,7 +302,7 @@ nodes:
                   text: {en: "Can teams check for themselves whether their software follows your security rules?"}
                   guidance: {en: "One such rule is that passwords must always be stored encrypted. Teams need ready-made tests or checklists for this. Ask a team to show one, and its latest result."}
                   anchors:
-                    none: {en: "No. The rules are only a text."}
+                    none: {en: "No. The rules exist only as a document."}
                     some: {en: "Fewer than half your applications can be checked with ready-made tests or checklists."}
                     most: {en: "At least half your applications can be checked with ready-made tests or checklists."}
                     all: {en: "All or nearly all your applications can be checked with ready-made tests or checklists, and teams can show recent results."}
@@ -441,10 +441,10 @@ nodes:
                   scale: people
                   level: 3
                   tags: [level-3]
-                  text: {en: "Is it tested whether people who develop software know enough about security?"}
+                  text: {en: "Do you test whether developers know enough about security?"}
                   guidance: {en: "Ask which knowledge each job requires, and for the results of tests or certificates. What happens if a new employee lacks something?"}
                   anchors:
-                    none: {en: "No, or it isn't defined what they need to know."}
+                    none: {en: "No, or you haven't defined what they need to know."}
                     some: {en: "Fewer than half the people who develop software have passed a test or hold a certificate."}
                     most: {en: "At least half the people who develop software have passed a test or hold a certificate."}
                     all: {en: "All or nearly all the people who develop software have passed a test or hold a certificate, and this includes new and external staff."}
@@ -486,8 +486,8 @@ nodes:
                   guidance: {en: "The experts may be few or work in different departments. Ask teams when they last used their help."}
                   anchors:
                     none: {en: "No. Teams ask colleagues whom they happen to know."}
-                    some: {en: "Some experts help when asked, besides their other work."}
-                    most: {en: "A group of experts has this task and time for it. It advises teams and provides ready-made, secure parts. Most teams know how to reach it."}
+                    some: {en: "Some experts help when asked, alongside their other work."}
+                    most: {en: "A group of experts has this task and time for it. It advises teams and provides ready-made secure components. Most teams know how to reach it."}
                     all: {en: "The group supports all teams and decides together with them what to do first. It measures whether its work helps."}
                   recommendation:
                     none: {en: "Find out which experts teams already ask for help, and give these people one day per week for it."}
@@ -571,7 +571,7 @@ nodes:
                   scale: review
                   level: 3
                   tags: [level-3]
-                  text: {en: "Is it regularly reviewed how much harm an attack on your applications could do?"}
+                  text: {en: "Do you regularly review how much harm an attack on your applications could do?"}
                   guidance: {en: "An application may have got new users or new data. Take one that changed recently, and ask whether it was rated again."}
                   anchors:
                     none: {en: "No, or they were never rated."}
@@ -769,7 +769,7 @@ nodes:
         kind: practice
         ref: D-SA
         text: {en: "Secure Architecture"}
-        guidance: {en: "Common principles, ready-made secure parts and recommended technology."}
+        guidance: {en: "Common principles, ready-made secure components and recommended technology."}
         children:
           - id: D-SA-A
             kind: stream
@@ -893,7 +893,7 @@ nodes:
     kind: function
     ref: I
     text: {en: "Implementation"}
-    guidance: {en: "Making finished applications, putting them into use, and fixing security flaws."}
+    guidance: {en: "Building and deploying applications, and fixing security flaws."}
     children:
       - id: I-SB
         kind: practice
@@ -955,7 +955,7 @@ nodes:
                     none: {en: "No."}
                     some: {en: "Fewer than half your applications must pass security checks before each new version."}
                     most: {en: "At least half your applications must pass security checks before each new version."}
-                    all: {en: "All or nearly all your applications must pass security checks before each new version, and it is recorded who allowed an exception."}
+                    all: {en: "All or nearly all your applications must pass security checks before each new version, and you record who approved each exception."}
                   recommendation:
                     none: {en: "Have all new versions checked, and only warn at first. Set a date from which a serious flaw stops the new version."}
                     some: {en: "Let serious flaws stop new versions of the applications at the highest risk."}
@@ -990,7 +990,7 @@ nodes:
                   scale: apps
                   level: 2
                   tags: [level-2]
-                  text: {en: "Is it defined what to do when a ready-made component in your software has a security flaw?"}
+                  text: {en: "Have you defined what to do when a ready-made component in your software has a security flaw?"}
                   guidance: {en: "Most software contains free components from other developers. Rules should also say who may add a new one. Take the latest flaw that was in the news. Who heard of it, who decided what to do, and how quickly?"}
                   anchors:
                     none: {en: "No. Developers choose components freely and react as they see fit."}
@@ -1023,7 +1023,7 @@ nodes:
         kind: practice
         ref: I-SD
         text: {en: "Secure Deployment"}
-        guidance: {en: "How new versions are put into use, and how the passwords of applications are protected."}
+        guidance: {en: "How new versions are deployed, and how the passwords of applications are protected."}
         children:
           - id: I-SD-A
             kind: stream
@@ -1037,8 +1037,8 @@ nodes:
                   scale: apps
                   level: 1
                   tags: [level-1]
-                  text: {en: "Are there written steps for putting a new version of your software into use?"}
-                  guidance: {en: "A new version should be put into use in the same way each time. Ask who may do it, what is checked, and how to go back to the old version."}
+                  text: {en: "Are there written steps for deploying a new version of your software?"}
+                  guidance: {en: "A new version should be deployed in the same way each time. Ask who may do it, what is checked, and how to go back to the old version."}
                   anchors:
                     none: {en: "No. It is done differently each time."}
                     some: {en: "Fewer than half your applications have such written steps."}
@@ -1055,15 +1055,15 @@ nodes:
                   scale: apps
                   level: 2
                   tags: [level-2]
-                  text: {en: "Are new versions put into use automatically, after security checks?"}
+                  text: {en: "Are new versions deployed automatically, after security checks?"}
                   guidance: {en: "People forget steps; computers don't. Ask what is checked, and whether someone could skip it."}
                   anchors:
                     none: {en: "No. It is done by hand, or without security checks."}
-                    some: {en: "Fewer than half your applications are put into use automatically, with security checks."}
-                    most: {en: "At least half your applications are put into use automatically, with security checks."}
-                    all: {en: "All or nearly all your applications are put into use automatically, with security checks, and this applies to tests and to real use."}
+                    some: {en: "Fewer than half your applications are deployed automatically, with security checks."}
+                    most: {en: "At least half your applications are deployed automatically, with security checks."}
+                    all: {en: "All or nearly all your applications are deployed automatically, with security checks, in both test and production."}
                   recommendation:
-                    none: {en: "Have new versions of one application put into use automatically, and add one security check before that."}
+                    none: {en: "Automate the deployment of one application, and add one security check before it."}
                     some: {en: "Do the same for the applications at the highest risk that lack it."}
                     most: {en: "Set a date for each remaining application, or record the exception."}
                 - id: I-SD-A-3
@@ -1081,7 +1081,7 @@ nodes:
                     most: {en: "At least half your applications are checked for changes and stopped if there are any."}
                     all: {en: "All or nearly all your applications are checked for changes and stopped if there are any, and exceptions are recorded."}
                   recommendation:
-                    none: {en: "Sign one application electronically when it is finished, and check the signature before it is put into use."}
+                    none: {en: "Sign one application electronically when it is finished, and check the signature before it is deployed."}
                     some: {en: "Add this check for the applications at the highest risk that lack it."}
                     most: {en: "Add it for the remaining applications, and include their settings."}
           - id: I-SD-B
@@ -1102,7 +1102,7 @@ nodes:
                     none: {en: "No. Such passwords can be found in code, notes or shared documents."}
                     some: {en: "Fewer than half your applications have passwords that only a few people can read."}
                     most: {en: "At least half your applications have passwords that only a few people can read."}
-                    all: {en: "All or nearly all your applications have passwords that only a few people can read, and it is recorded who they are."}
+                    all: {en: "All or nearly all your applications have passwords that only a few people can read, and you record who they are."}
                   recommendation:
                     none: {en: "Remove such passwords from code and notes, replace them with new ones, and let only a few people read these."}
                     some: {en: "Limit who can read the passwords of the applications at the highest risk."}
@@ -1133,7 +1133,7 @@ nodes:
                   level: 3
                   tags: [level-3]
                   text: {en: "Are the passwords that your applications use changed regularly?"}
-                  guidance: {en: "If strangers learn a password, it must be blocked at once. Ask for the oldest password in use, and whether you can see who used it."}
+                  guidance: {en: "If a password is exposed, it must be revoked at once. Ask for the oldest password in use, and whether you can see who used it."}
                   anchors:
                     none: {en: "No, or only after an attack."}
                     some: {en: "Fewer than half your applications have passwords that are changed on fixed dates and blocked if they leak."}
@@ -1203,7 +1203,7 @@ nodes:
                     none: {en: "There are no deadlines."}
                     some: {en: "Fewer than half your applications have deadlines, and management hears of overdue flaws."}
                     most: {en: "At least half your applications have deadlines, and management hears of overdue flaws."}
-                    all: {en: "All or nearly all your applications have deadlines, and management hears of overdue flaws. Also, it is recorded who accepted a delay."}
+                    all: {en: "All or nearly all your applications have deadlines, and management hears of overdue flaws. You also record who accepted a delay."}
                   recommendation:
                     none: {en: "Agree deadlines, shorter ones for serious flaws, and report overdue flaws every week."}
                     some: {en: "Set deadlines for the applications at the highest risk that have none."}
@@ -1415,7 +1415,7 @@ nodes:
                   scale: apps
                   level: 1
                   tags: [level-1]
-                  text: {en: "Is it tested whether sign-in and other protection in your software works?"}
+                  text: {en: "Do you test whether sign-in and the other security controls in your software work?"}
                   guidance: {en: "A good test tries something forbidden, such as opening another person's data. Ask for one, and when it was last run."}
                   anchors:
                     none: {en: "No."}
@@ -1455,9 +1455,9 @@ nodes:
                   guidance: {en: "A security flaw is a mistake in software that attackers can use. Such flaws often return with a later change. Take three that were fixed, and ask for the tests."}
                   anchors:
                     none: {en: "No."}
-                    some: {en: "Fewer than half your applications have automatic tests for this."}
-                    most: {en: "At least half your applications have automatic tests for this."}
-                    all: {en: "All or nearly all your applications have automatic tests for this, and they are run with every change."}
+                    some: {en: "Fewer than half your applications have automated tests for this."}
+                    most: {en: "At least half your applications have automated tests for this."}
+                    all: {en: "All or nearly all your applications have automated tests for this, and they are run with every change."}
                   recommendation:
                     none: {en: "Write a test for each of the last five flaws that were fixed, and from now on for every new one."}
                     some: {en: "Write tests for past flaws in the applications at the highest risk."}
@@ -1474,7 +1474,7 @@ nodes:
                   scale: apps
                   level: 1
                   tags: [level-1]
-                  text: {en: "Is it tested what your applications do when they receive meaningless data?"}
+                  text: {en: "Do you test how your applications handle random or invalid input?"}
                   guidance: {en: "Attackers send unexpected data to make an application fail. Special tools do the same as a test, which is called fuzzing. Ask what was tested, and what was found."}
                   anchors:
                     none: {en: "No."}
@@ -1492,7 +1492,7 @@ nodes:
                   scale: apps
                   level: 2
                   tags: [level-2]
-                  text: {en: "Is it tested whether someone could misuse your applications to cheat?"}
+                  text: {en: "Do you test whether someone could misuse your applications to cheat?"}
                   guidance: {en: "An example is to skip the payment in an online order. Take a function that handles money or data, and ask how someone could misuse it."}
                   anchors:
                     none: {en: "No. Only normal use is tested."}
@@ -1510,8 +1510,8 @@ nodes:
                   scale: apps
                   level: 3
                   tags: [level-3]
-                  text: {en: "Is it tested whether your applications stay secure when they are overloaded?"}
-                  guidance: {en: "Attackers send so many requests that an application stops. Ask from which point this happens, and whether strangers could then get in."}
+                  text: {en: "Do you test whether your applications stay secure when they are overloaded?"}
+                  guidance: {en: "Attackers send so many requests that an application stops. Ask at what point this happens, and whether attackers could then get in."}
                   anchors:
                     none: {en: "No."}
                     some: {en: "Fewer than half your applications have been tested for this."}
@@ -1525,7 +1525,7 @@ nodes:
         kind: practice
         ref: V-ST
         text: {en: "Security Testing"}
-        guidance: {en: "Automatic searches for security flaws, and tests by specialists."}
+        guidance: {en: "Automated scans for security flaws, and tests by specialists."}
         children:
           - id: V-ST-A
             kind: stream
@@ -1539,16 +1539,16 @@ nodes:
                   scale: apps
                   level: 1
                   tags: [level-1]
-                  text: {en: "Are your applications searched for security flaws automatically?"}
+                  text: {en: "Are your applications scanned for security flaws automatically?"}
                   guidance: {en: "Special tools do this. Ask when they were last used, and what was done about the results."}
                   anchors:
                     none: {en: "No."}
-                    some: {en: "Fewer than half your applications are searched in this way."}
-                    most: {en: "At least half your applications are searched in this way."}
-                    all: {en: "All or nearly all your applications are searched in this way, and it is followed up what was found."}
+                    some: {en: "Fewer than half your applications are scanned in this way."}
+                    most: {en: "At least half your applications are scanned in this way."}
+                    all: {en: "All or nearly all your applications are scanned in this way, and the findings are followed up."}
                   recommendation:
                     none: {en: "Have a tool search your three most important applications, and go through the results with their teams."}
-                    some: {en: "Do the same for the applications at the highest risk that aren't searched yet."}
+                    some: {en: "Do the same for the highest-risk applications that aren't scanned yet."}
                     most: {en: "Do the same for the remaining applications, or record the exception."}
                 - id: V-ST-A-2
                   kind: question
@@ -1557,13 +1557,13 @@ nodes:
                   scale: apps
                   level: 2
                   tags: [level-2]
-                  text: {en: "Are the tools that search your applications for security flaws set up well, so that they rarely raise false alarms?"}
+                  text: {en: "Are the tools that scan your applications for security flaws tuned so that they rarely raise false alarms?"}
                   guidance: {en: "If there are too many, developers stop reading the alarms. The settings should fit each application. Ask how many alarms are false."}
                   anchors:
                     none: {en: "No. They run with standard settings."}
-                    some: {en: "Fewer than half your applications are searched with tools that have been adjusted."}
-                    most: {en: "At least half your applications are searched with tools that have been adjusted."}
-                    all: {en: "All or nearly all your applications are searched with tools that have been adjusted, and each ignored alarm has a written reason."}
+                    some: {en: "Fewer than half your applications are scanned with tuned tools."}
+                    most: {en: "At least half your applications are scanned with tuned tools."}
+                    all: {en: "All or nearly all your applications are scanned with tuned tools, and each ignored alarm has a written reason."}
                   recommendation:
                     none: {en: "Adjust the tool for one application: let it sign in like a user, and have it look for two mistakes that your developers often make."}
                     some: {en: "Adjust the tools for the applications at the highest risk that still use standard settings."}
@@ -1793,7 +1793,7 @@ nodes:
                   scale: systems
                   level: 1
                   tags: [level-1]
-                  text: {en: "Are the servers that your applications run on set up so that attackers have a hard time?"}
+                  text: {en: "Are the servers that your applications run on configured securely?"}
                   guidance: {en: "An example is to change default passwords and switch off functions that no one needs. Pick a server, and ask what was changed."}
                   anchors:
                     none: {en: "No. They run with standard settings."}
@@ -1870,7 +1870,7 @@ nodes:
                   scale: systems
                   level: 2
                   tags: [level-2]
-                  text: {en: "Is it defined how quickly security updates must be installed?"}
+                  text: {en: "Are there deadlines for installing security updates?"}
                   guidance: {en: "Urgent ones need a shorter deadline. Updates should be tested first. Ask for which systems there are no rules."}
                   anchors:
                     none: {en: "No."}
@@ -1921,9 +1921,9 @@ nodes:
                   guidance: {en: "This data needs more protection, also in tests and backup copies. Ask a team which of its data is confidential, and what it does differently."}
                   anchors:
                     none: {en: "No. This isn't written down."}
-                    some: {en: "Fewer than half your applications have recorded which data is confidential, and it is protected accordingly."}
-                    most: {en: "At least half your applications have recorded which data is confidential, and it is protected accordingly."}
-                    all: {en: "All or nearly all your applications have recorded which data is confidential, and it is protected accordingly. Also, this includes copies for tests and backups."}
+                    some: {en: "For fewer than half your applications, confidential data is documented and protected accordingly."}
+                    most: {en: "For at least half your applications, confidential data is documented and protected accordingly."}
+                    all: {en: "For all or nearly all your applications, confidential data is documented and protected accordingly. This includes copies for tests and backups."}
                   recommendation:
                     none: {en: "Find out which data of your most important application is confidential, and search for copies where they don't belong."}
                     some: {en: "Do this for the applications at the highest risk that aren't covered yet."}
@@ -1953,7 +1953,7 @@ nodes:
                   scale: review
                   level: 3
                   tags: [level-3]
-                  text: {en: "Is it regularly reviewed which data your applications store and how it is protected?"}
+                  text: {en: "Do you regularly review which data your applications store and how it is protected?"}
                   guidance: {en: "Ask what was last changed, and why. Ask whether someone searches for data in the wrong place, and tests whether it can be restored and deleted."}
                   anchors:
                     none: {en: "No, or there are no rules and no list."}
@@ -2018,7 +2018,7 @@ nodes:
                     none: {en: "No."}
                     some: {en: "Fewer than half your systems have a known end date and a planned replacement."}
                     most: {en: "At least half your systems have a known end date and a planned replacement."}
-                    all: {en: "All or nearly all your systems have a known end date and a planned replacement, and the money for it is planned."}
+                    all: {en: "All or nearly all your systems have a known end date and a planned replacement, and the replacement is budgeted."}
                   recommendation:
                     none: {en: "List until when each component of your most important system gets updates, and plan the first replacement."}
                     some: {en: "Do this for systems that can be reached from the internet and aren't covered yet."}

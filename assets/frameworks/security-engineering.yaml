@@ -191,19 +191,19 @@ nodes:
           en: "Does everyone need more than a password for email, for cloud services and for the system that stores your program code?"
           de: "Brauchen alle mehr als ein Passwort für E-Mail, Cloud-Dienste und das System, in dem der Programmcode liegt?"
         guidance:
-          en: "A second proof, such as a code from an app or a security key, stops attackers who have stolen a password. Look for exceptions: top management, old administrator accounts, shared mailboxes."
-          de: "Ein zweiter Nachweis, etwa ein Code aus einer App oder ein Sicherheitsschlüssel, hält Angreifer mit gestohlenem Passwort auf. Nach Ausnahmen suchen: Geschäftsleitung, alte Administratorkonten, gemeinsame Postfächer."
+          en: "A second factor, such as a code from an app or a security key, stops attackers who have stolen a password. Look for exceptions: top management, old administrator accounts, shared mailboxes."
+          de: "Ein zweiter Faktor, etwa ein Code aus einer App oder ein Sicherheitsschlüssel, hält Angreifer mit gestohlenem Passwort auf. Nach Ausnahmen suchen: Geschäftsleitung, alte Administratorkonten, gemeinsame Postfächer."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
         recommendation:
           open:
-            en: "Require a second proof for email this week, then for cloud services and the system that stores program code. End the exceptions one by one."
-            de: "Noch diese Woche einen zweiten Nachweis für E-Mail verlangen, danach für Cloud-Dienste und das System mit dem Programmcode. Ausnahmen nacheinander beenden."
+            en: "Require a second factor for email this week, then for cloud services and the system that stores program code. End the exceptions one by one."
+            de: "Noch diese Woche einen zweiten Faktor für E-Mail verlangen, danach für Cloud-Dienste und das System mit dem Programmcode. Ausnahmen nacheinander beenden."
       - id: baseline.root-account
         kind: question
         ref: B2
@@ -218,15 +218,15 @@ nodes:
           de: "Gemeint sind die Hauptkonten für die Cloud, die Internetadressen und den Programmcode. Ein Sicherheitsschlüssel ist ein kleines Gerät, das zur Anmeldung nötig ist. Sie dürfen nicht im Alltag genutzt werden, und im Notfall müssen zwei Personen darankommen. Fragen, wann jedes zuletzt genutzt wurde und wo der Ersatzschlüssel liegt."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
         recommendation:
           open:
             en: "Set up two security keys for each of these accounts, and keep one in a safe. Write down how to get in during an emergency. Give administrators separate accounts for daily work."
-            de: "Für jedes dieser Konten zwei Sicherheitsschlüssel einrichten und einen davon im Tresor verwahren. Aufschreiben, wie der Zugriff im Notfall abläuft. Für die tägliche Administration eigene Konten einrichten."
+            de: "Für jedes dieser Konten zwei Sicherheitsschlüssel einrichten und einen davon im Tresor verwahren. Aufschreiben, wie der Zugriff im Notfall abläuft. Für tägliche administrative Aufgaben eigene Konten einrichten."
       - id: baseline.leavers
         kind: question
         ref: B3
@@ -241,8 +241,8 @@ nodes:
           de: "Die letzten drei Personen ansehen, die gegangen sind, auch Externe. Ihren letzten Arbeitstag mit dem Tag vergleichen, an dem jedes ihrer Konten geschlossen wurde."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
@@ -260,18 +260,18 @@ nodes:
           en: "Is your program code free of passwords and other secret access codes?"
           de: "Ist der Programmcode frei von Passwörtern und anderen geheimen Zugangscodes?"
         guidance:
-          en: "Anyone who reads the code could use them to get into your systems. Each change should be checked automatically, and rejected if it contains one. Ask a developer to try this with a harmless made-up password, and ask when all older code was last searched."
-          de: "Wer den Code liest, käme damit in die Systeme. Jede Änderung sollte automatisch geprüft und abgewiesen werden, wenn sie ein Passwort enthält. Das in der Entwicklung mit einem erfundenen Passwort ausprobieren lassen und fragen, wann der ältere Code zuletzt durchsucht wurde."
+          en: "Anyone who reads the code could use them to get into your systems. Each change should be checked automatically, and rejected if it contains one. Ask a developer to try this with a harmless dummy password, and ask when all older code was last scanned."
+          de: "Wer den Code liest, käme damit in die Systeme. Jede Änderung sollte automatisch geprüft und abgewiesen werden, wenn sie ein Passwort enthält. Das in der Entwicklung mit einem Testpasswort ausprobieren lassen und fragen, wann der ältere Code zuletzt durchsucht wurde."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
         recommendation:
           open:
-            en: "Have all program code searched for passwords automatically, and have changes that contain one rejected. Replace every password that is found before you delete it from the code."
+            en: "Have all program code scanned for passwords automatically, and have changes that contain one rejected. Replace every password that is found before you delete it from the code."
             de: "Den gesamten Programmcode automatisch nach Passwörtern durchsuchen und Änderungen mit Passwörtern abweisen lassen. Jedes gefundene Passwort zuerst ersetzen und dann aus dem Code löschen."
       - id: baseline.protected-main
         kind: question
@@ -283,12 +283,12 @@ nodes:
           en: "Must a second person approve every change to the software that customers use?"
           de: "Muss jede Änderung an der Software, die Kunden nutzen, von einer zweiten Person freigegeben werden?"
         guidance:
-          en: "Automatic tests must be passed, too, and there must be no exception for administrators. Ask who could get around this, and whether anyone would notice."
-          de: "Auch automatische Tests müssen bestanden sein, und für Administratoren darf es keine Ausnahme geben. Fragen, wer das umgehen könnte und ob es auffallen würde."
+          en: "Automated tests must also pass, and there must be no exception for administrators. Ask who could get around this, and whether anyone would notice."
+          de: "Auch automatisierte Tests müssen bestanden sein, und für Administratoren darf es keine Ausnahme geben. Fragen, wer das umgehen könnte und ob es auffallen würde."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
@@ -310,8 +310,8 @@ nodes:
           de: "Eine Sicherheitslücke ist ein Fehler in Software, den Angreifer ausnutzen können. Es geht um Systeme, die aus dem Internet erreichbar sind. Die letzten drei Lücken ansehen, von denen die Organisation betroffen war, und die Tage von der ersten Warnung bis zum letzten Update zählen. Fragen, wer auf neue Warnungen achtet."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
@@ -334,8 +334,8 @@ nodes:
           de: "Alle Kundendaten müssen gesichert sein. Die Kopien müssen dort liegen, wo auch Angreifer mit Administratorrechten sie nicht löschen können. Nach Datum, Dauer und Ergebnis des letzten Tests fragen."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
@@ -357,8 +357,8 @@ nodes:
           de: "Beschäftigte und Außenstehende müssen wissen, wo sie ein Problem melden, und eine benannte Person muss jederzeit erreichbar sein. Auf einer Seite muss stehen, wer leitet, wer entscheidet und wer zu informieren ist. Sich diese Seite von einer Person in Rufbereitschaft zeigen lassen."
         anchors:
           open:
-            en: "No, or only for some of the people or systems."
-            de: "Nein, oder nur für einen Teil der Personen oder Systeme."
+            en: "No, or only in part."
+            de: "Nein, oder nur teilweise."
           done:
             en: "Yes, without exception, and we can prove it today."
             de: "Ja, ohne Ausnahme, und das lässt sich heute belegen."
@@ -380,25 +380,25 @@ nodes:
         scale: level
         na_needs: reason
         text:
-          en: "Are the systems for developing and running your software protected against strangers who try to sign in?"
-          de: "Ist verhindert, dass sich Fremde an den Systemen für Entwicklung und Betrieb der Software anmelden?"
+          en: "Are the systems for developing and running your software protected against unauthorised sign-ins?"
+          de: "Sind die Systeme für Entwicklung und Betrieb der Software vor unbefugten Anmeldungen geschützt?"
         guidance:
           en: "Best is one central sign-in for all systems that asks for more than a password, such as a code from an app. Look for a system that still has passwords of its own."
           de: "Am besten ist eine zentrale Anmeldung für alle Systeme, die mehr als ein Passwort verlangt, etwa einen Code aus einer App. Ein System suchen, das noch eigene Passwörter hat."
         anchors:
           level1:
-            en: "Most systems have their own accounts and passwords. A second proof, such as a code from an app, is optional."
-            de: "Die meisten Systeme haben eigene Konten und Passwörter. Ein zweiter Nachweis, etwa ein Code aus einer App, ist freiwillig."
+            en: "Most systems have their own accounts and passwords. A second factor, such as a code from an app, is optional."
+            de: "Die meisten Systeme haben eigene Konten und Passwörter. Ein zweiter Faktor, etwa ein Code aus einer App, ist freiwillig."
           level2:
-            en: "All systems share one central sign-in that always asks for a second proof. The reasons for the few exceptions are written down."
-            de: "Alle Systeme nutzen eine zentrale Anmeldung, die immer einen zweiten Nachweis verlangt. Die wenigen Ausnahmen sind schriftlich begründet."
+            en: "All systems share one central sign-in that always asks for a second factor. The reasons for the few exceptions are written down."
+            de: "Alle Systeme nutzen eine zentrale Anmeldung, die immer einen zweiten Faktor verlangt. Die wenigen Ausnahmen sind schriftlich begründet."
           level3:
             en: "New software is bought only if it works with the central sign-in. Administrators and developers use security keys or passkeys, which fake websites can't steal, and only on devices that have been checked."
-            de: "Neue Software wird nur gekauft, wenn sie die zentrale Anmeldung unterstützt. Administration und Entwicklung nutzen Sicherheitsschlüssel oder Passkeys, die gefälschte Websites nicht stehlen können, und nur geprüfte Geräte."
+            de: "Neue Software wird nur gekauft, wenn sie die zentrale Anmeldung unterstützt. IT-Betrieb und Entwicklung nutzen Sicherheitsschlüssel oder Passkeys, die gefälschte Websites nicht stehlen können, und nur geprüfte Geräte."
         recommendation:
           level1:
-            en: "List all systems, connect the ten most important ones to the central sign-in, and always require a second proof there."
-            de: "Alle Systeme auflisten, die zehn wichtigsten an die zentrale Anmeldung anbinden und dort immer einen zweiten Nachweis verlangen."
+            en: "List all systems, connect the ten most important ones to the central sign-in, and always require a second factor there."
+            de: "Alle Systeme auflisten, die zehn wichtigsten an die zentrale Anmeldung anbinden und dort immer einen zweiten Faktor verlangen."
           level2:
             en: "Give everyone with administrator rights a security key or passkey. Then stop accepting codes by text message and other weaker proofs from them."
             de: "Allen Personen mit Administratorrechten einen Sicherheitsschlüssel oder Passkey geben. Danach von ihnen keine Codes per SMS und keine anderen schwächeren Nachweise mehr annehmen."
@@ -419,7 +419,7 @@ nodes:
             en: "All developers can do this at any time, or they share one administrator account. There is no complete list of who can."
             de: "Die ganze Entwicklung kann das jederzeit, oder sie teilt sich ein Administratorkonto. Eine vollständige Liste der Berechtigten fehlt."
           level2:
-            en: "Only a few named people can do this at any time. Others have to ask and give a reason, and it is recorded who did what."
+            en: "Only a few named people can do this at any time. Others have to ask and give a reason, and their actions are logged."
             de: "Nur wenige benannte Personen können das jederzeit. Andere müssen es beantragen und begründen, und es wird aufgezeichnet, wer was getan hat."
           level3:
             en: "These rights are granted for a few hours and then expire. Access in an emergency triggers an alarm and is reviewed on the next working day. Daily work doesn't need them."
@@ -451,7 +451,7 @@ nodes:
             en: "HR starts a checklist that covers all systems. People lose all access on their last day, and after a change of teams the rights that they no longer need."
             de: "Die Personalabteilung startet eine Checkliste für alle Systeme. Wer geht, verliert am letzten Tag jeden Zugriff, und wer das Team wechselt, die nicht mehr nötigen Rechte."
           level3:
-            en: "Access rights follow the job and the team automatically. Other accounts are regularly compared with the staff list, and it is measured how long it takes to close the accounts of people who leave."
+            en: "Access rights follow the job and the team automatically. Other accounts are regularly compared with the staff list, and the time to close leavers' accounts is measured."
             de: "Zugriffsrechte ergeben sich automatisch aus Stelle und Team. Andere Konten werden regelmäßig mit der Personalliste abgeglichen, und es wird gemessen, wie lange es dauert, die Konten ehemaliger Beschäftigter zu schließen."
         recommendation:
           level1:
@@ -515,7 +515,7 @@ nodes:
         recommendation:
           level1:
             en: "List all keys that applications use, what each is for and who is responsible. Start with the two that open the most, and replace them with keys that open only what is needed."
-            de: "Alle Schlüssel auflisten, die Programme nutzen, jeweils mit Zweck und verantwortlicher Person. Mit den zwei weitreichendsten beginnen und sie durch Schlüssel ersetzen, die nur das Nötige öffnen."
+            de: "Alle Schlüssel auflisten, die Programme nutzen, jeweils mit Zweck und verantwortlicher Person. Mit den beiden beginnen, die die meisten Rechte haben, und sie durch Schlüssel ersetzen, die nur das Nötige öffnen."
           level2:
             en: "Have applications get a new key automatically each time, valid for a short time only. Start with the applications that install new software. Then prevent anyone from creating keys that are valid for long."
             de: "Programme automatisch jedes Mal einen neuen, nur kurz gültigen Schlüssel holen lassen. Mit den Programmen beginnen, die neue Software installieren. Danach verhindern, dass lange gültige Schlüssel angelegt werden."
@@ -543,17 +543,17 @@ nodes:
             en: "They are in files, chats and notes, with copies in many places."
             de: "Sie stehen in Dateien, Chats und Notizen, mit Kopien an vielen Stellen."
           level2:
-            en: "All of them are in one protected store. It is defined which applications and teams may read which ones, and each reading is recorded."
+            en: "All of them are in one protected store. Rules define which applications and teams may read which ones, and every access is logged."
             de: "Alle liegen in einem geschützten Speicher. Es ist festgelegt, welche Programme und Teams welche davon lesen dürfen, und jedes Lesen wird aufgezeichnet."
           level3:
-            en: "In normal operation, no person can read them. Each has a responsible person and an expiry date. Applications that get them from elsewhere can't be put into use."
+            en: "In normal operation, no person can read them. Each has a responsible person and an expiry date. Applications that get them from elsewhere can't be deployed."
             de: "Im Normalbetrieb kann kein Mensch sie lesen. Für jedes Passwort gibt es eine verantwortliche Person und ein Ablaufdatum. Programme, die sie anderswoher beziehen, lassen sich nicht in Betrieb nehmen."
         recommendation:
           level1:
             en: "Choose one protected store, and move the passwords and keys of your most important application there. Replace them with new ones as you do so, and delete the old copies."
             de: "Einen geschützten Speicher auswählen und die Passwörter und Schlüssel des wichtigsten Programms dorthin verlagern. Sie dabei durch neue ersetzen und alte Kopien löschen."
           level2:
-            en: "Make sure that no person can read what is in the store, and have new passwords and keys created there. Stop applications that get theirs from elsewhere from being put into use."
+            en: "Make sure that no person can read what is in the store, and have new passwords and keys created there. Block the deployment of applications that get theirs from elsewhere."
             de: "Dafür sorgen, dass kein Mensch den Inhalt des Speichers lesen kann, und neue Passwörter und Schlüssel dort erzeugen lassen. Programme, die sie anderswoher beziehen, nicht mehr in Betrieb nehmen lassen."
       - id: secrets.leaks
         kind: question
@@ -562,7 +562,7 @@ nodes:
         scale: level
         na_needs: reason
         text:
-          en: "If strangers learn a password or key that one of your applications uses, is it blocked quickly?"
+          en: "If a password or key that one of your applications uses is exposed, is it revoked quickly?"
           de: "Werden Passwörter und Schlüssel von Programmen schnell gesperrt, wenn sie nach außen gelangen?"
         guidance:
           en: "This happens, for example, when a developer publishes a file by mistake. Ask when it last happened, and how long the key could still be used. Old versions of files count, too."
@@ -572,14 +572,14 @@ nodes:
             en: "Such leaks are found by chance. The key is deleted from the file but can often still be used."
             de: "So etwas fällt zufällig auf. Der Schlüssel wird aus der Datei gelöscht, funktioniert aber oft weiter."
           level2:
-            en: "Every change to program code is searched for keys and rejected if it contains one. All older code has been searched once. Leaked keys are replaced within a day, following written steps."
+            en: "Every change to program code is scanned for keys and rejected if it contains one. All older code has been scanned once. Leaked keys are replaced within a day, following written steps."
             de: "Jede Änderung am Programmcode wird nach Schlüsseln durchsucht und bei einem Fund abgewiesen. Der ältere Code wurde einmal ganz durchsucht. Bekannt gewordene Schlüssel werden innerhalb eines Tages nach schriftlicher Anleitung ersetzt."
           level3:
             en: "The search also covers records, support tickets and the internet, and is tested with keys that were hidden on purpose. Most keys can be blocked within an hour."
             de: "Gesucht wird auch in Aufzeichnungen, Support-Tickets und im Internet, und die Suche wird mit absichtlich versteckten Schlüsseln getestet. Die meisten Schlüssel lassen sich innerhalb einer Stunde sperren."
         recommendation:
           level1:
-            en: "Have all program code searched for passwords and keys automatically, old versions included. Have changes that contain one rejected, and replace everything that is found."
+            en: "Have all program code scanned for passwords and keys automatically, old versions included. Have changes that contain one rejected, and replace everything that is found."
             de: "Den gesamten Programmcode automatisch nach Passwörtern und Schlüsseln durchsuchen lassen, auch alte Fassungen. Änderungen, die sie enthalten, abweisen lassen und alles Gefundene ersetzen."
           level2:
             en: "Also search finished applications, records and chats. Practise replacing each kind of password and key, and measure how long it takes."
@@ -601,7 +601,7 @@ nodes:
             en: "They are changed only after an incident, or never. Each change takes planning and interrupts the service to customers."
             de: "Sie werden nur nach einem Vorfall oder nie gewechselt. Jeder Wechsel muss geplant werden und unterbricht den Dienst für Kunden."
           level2:
-            en: "It is defined how old each kind of key may get and how to change it. Keys are changed on time, and whenever a person who knew them leaves."
+            en: "Each kind of key has a defined maximum age and a procedure for replacing it. Keys are changed on time, and whenever a person who knew them leaves."
             de: "Es ist festgelegt, wie alt jede Art von Schlüssel werden darf und wie sie gewechselt wird. Das geschieht pünktlich und immer, wenn eine Person geht, die den Schlüssel kannte."
           level3:
             en: "Keys change automatically, and an alarm is raised if one is overdue. Keys that are valid for months are being replaced by ones that are valid for hours."
@@ -609,7 +609,7 @@ nodes:
         recommendation:
           level1:
             en: "Sort the passwords and keys of applications by age. Replace the five oldest ones that open a lot, and write down the steps."
-            de: "Die Passwörter und Schlüssel von Programmen nach Alter sortieren. Die fünf ältesten mit weitreichenden Rechten ersetzen und die Schritte aufschreiben."
+            de: "Die Passwörter und Schlüssel von Programmen nach Alter sortieren. Die fünf ältesten mit privilegierten Rechten ersetzen und die Schritte aufschreiben."
           level2:
             en: "Have the keys for databases and the cloud changed automatically at least every month, and have an alarm raised when one is overdue."
             de: "Die Schlüssel für Datenbanken und Cloud mindestens monatlich automatisch wechseln lassen und für überfällige einen Alarm einrichten."
@@ -662,8 +662,8 @@ nodes:
             en: "One list contains all certificates. Nearly all renew automatically, and there is a warning weeks before one expires. The keys for signing software are specially protected, and only named people can use them."
             de: "Eine Liste enthält alle Zertifikate. Fast alle erneuern sich automatisch, und Wochen vor dem Ablauf gibt es eine Warnung. Die Schlüssel zum Signieren von Software sind besonders geschützt, und nur benannte Personen können sie nutzen."
           level3:
-            en: "You would notice if a stranger obtained a certificate in your name. Certificates of internal systems are renewed automatically every few days. It is recorded who signs software, and blocking a stolen key has been practised."
-            de: "Es würde auffallen, wenn Fremde ein Zertifikat im Namen der Organisation erhielten. Zertifikate für interne Systeme werden alle paar Tage automatisch erneuert. Es wird aufgezeichnet, wer Software signiert, und das Sperren eines gestohlenen Schlüssels wurde geübt."
+            en: "You would notice if an attacker obtained a certificate in your name. Certificates of internal systems are renewed automatically every few days. Records show who signs software, and revoking a stolen key has been practised."
+            de: "Es würde auffallen, wenn Angreifer ein Zertifikat im Namen der Organisation erhielten. Zertifikate für interne Systeme werden alle paar Tage automatisch erneuert. Es wird aufgezeichnet, wer Software signiert, und das Sperren eines gestohlenen Schlüssels wurde geübt."
         recommendation:
           level1:
             en: "List the certificates of all your websites, have them renewed automatically, and have a warning sent 30 days before one expires. Move the key for signing software from individual computers to a protected place."
@@ -695,7 +695,7 @@ nodes:
             en: "Security comes up late, when the function is nearly finished or already in use, and only if someone mentions it."
             de: "IT-Sicherheit kommt spät zur Sprache, wenn die Funktion fast fertig oder schon in Betrieb ist, und nur, wenn jemand sie anspricht."
           level2:
-            en: "For functions that affect sign-in, payments, personal data or connections to other systems, possible attacks are written down before development starts. It is tracked what is done against them."
+            en: "For functions that affect sign-in, payments, personal data or connections to other systems, possible attacks are written down before development starts. Countermeasures are tracked."
             de: "Für Funktionen, die Anmeldung, Zahlungen, personenbezogene Daten oder Verbindungen zu anderen Systemen betreffen, werden mögliche Angriffe vor der Entwicklung aufgeschrieben. Die Gegenmaßnahmen werden verfolgt."
           level3:
             en: "These notes are updated when the plan changes. If a security flaw is found later, the team asks why no one thought of it. Developers can use ready-made, tested components, so that the secure way is also the easiest."
@@ -724,10 +724,10 @@ nodes:
             en: "Some teams do this by habit. Administrators, at least, can change the software without a check."
             de: "Einige Teams tun das aus Gewohnheit. Zumindest Administratoren können die Software ohne Prüfung ändern."
           level2:
-            en: "Every change needs the approval of a second person and must pass automatic tests. The system enforces this for everyone, including administrators."
-            de: "Jede Änderung braucht die Freigabe einer zweiten Person und muss automatische Tests bestehen. Das System erzwingt das für alle, auch für Administratoren."
+            en: "Every change needs the approval of a second person and must pass automated tests. The system enforces this for everyone, including administrators."
+            de: "Jede Änderung braucht die Freigabe einer zweiten Person und muss automatisierte Tests bestehen. Das System erzwingt das für alle, auch für Administratoren."
           level3:
-            en: "If a change is edited after approval, it has to be approved again. Sensitive parts also need approval from the people responsible for them. Changes made in an emergency trigger an alarm and are checked afterwards. Every day, it is checked that these rules are still switched on."
+            en: "If a change is edited after approval, it has to be approved again. Sensitive parts also need approval from the people responsible for them. Changes made in an emergency trigger an alarm and are checked afterwards. A daily check confirms that these rules are still switched on."
             de: "Wird eine Änderung nach der Freigabe bearbeitet, braucht sie eine neue. Für sensible Teile ist auch die Freigabe der Verantwortlichen nötig. Änderungen im Notfall lösen einen Alarm aus und werden nachträglich geprüft. Täglich wird kontrolliert, ob diese Regeln noch eingeschaltet sind."
         recommendation:
           level1:
@@ -808,13 +808,13 @@ nodes:
           de: "Ist das nicht sicher, könnten Angreifer unterwegs etwas einschleusen. Ein Programm im Einsatz auswählen und fragen, aus welchem geprüften Code es entstanden ist. Fragen, wer von Hand ein anderes an seine Stelle setzen könnte."
         anchors:
           level1:
-            en: "A developer can make a finished application on a laptop and put it into use. No one knows exactly which version customers are using."
+            en: "A developer can build an application on a laptop and deploy it. No one knows exactly which version customers are using."
             de: "In der Entwicklung kann jemand ein fertiges Programm auf dem eigenen Laptop erstellen und in Betrieb nehmen. Welche Version Kunden genau nutzen, ist unsicher."
           level2:
-            en: "One central, automatic system makes all finished applications from checked code, and numbers them. No one can put an application into use by hand."
+            en: "One central, automatic system makes all finished applications from checked code, and numbers them. No one can deploy an application by hand."
             de: "Ein zentrales, automatisches System erstellt alle fertigen Programme aus geprüftem Code und nummeriert sie. Von Hand lässt sich kein Programm in Betrieb nehmen."
           level3:
-            en: "The central system adds electronic proof of where each application comes from. Without valid proof, an application can't be put into use. Each one is made in a clean, separate environment, so that no virus can slip in."
+            en: "The central system adds electronic proof of where each application comes from. Without valid proof, an application can't be deployed. Each one is made in a clean, separate environment, so that no virus can slip in."
             de: "Das zentrale System fügt einen elektronischen Herkunftsnachweis hinzu. Ohne gültigen Nachweis lässt sich ein Programm nicht in Betrieb nehmen. Jedes entsteht in einer sauberen, getrennten Umgebung, damit sich kein Virus einschleicht."
         recommendation:
           level1:
@@ -854,10 +854,10 @@ nodes:
             de: "Weicht ein System von der Vorlage ab, wird das innerhalb eines Tages bemerkt und korrigiert. Unbekannte Systeme im Internet lösen einen Alarm aus. Systeme, für die niemand verantwortlich ist, werden nach einer Frist abgeschaltet."
         recommendation:
           level1:
-            en: "Start the list with the bills from cloud providers, your internet addresses and a search for systems that can be reached from outside. Name a responsible person for each. Write a template from which the most important system can be set up automatically."
+            en: "Start the list with the bills from cloud providers, your internet addresses and a scan for systems that can be reached from outside. Name a responsible person for each. Write a template from which the most important system can be set up automatically."
             de: "Die Liste mit den Rechnungen der Cloud-Anbieter, den eigenen Internetadressen und einer Suche nach von außen erreichbaren Systemen beginnen. Für jedes eine verantwortliche Person benennen. Für das wichtigste System eine Vorlage schreiben, nach der es automatisch eingerichtet wird."
           level2:
-            en: "Have it checked every day whether systems still match their templates. Every week, search for unknown systems that can be reached from the internet. Set a date for switching off those that no one is responsible for."
+            en: "Have it checked every day whether systems still match their templates. Every week, scan for unknown systems that can be reached from the internet. Set a date for switching off those that no one is responsible for."
             de: "Täglich automatisch prüfen lassen, ob Systeme noch ihrer Vorlage entsprechen. Wöchentlich nach unbekannten Systemen suchen, die aus dem Internet erreichbar sind. Für Systeme, für die niemand verantwortlich ist, einen Termin zum Abschalten setzen."
       - id: infrastructure.hardening
         kind: question
@@ -879,7 +879,7 @@ nodes:
             en: "Teams start from ready-made templates with secure settings. Typical mistakes, such as data that anyone can read, are blocked automatically."
             de: "Teams beginnen mit fertigen Vorlagen, die sicher eingestellt sind. Typische Fehler, etwa Daten, die das ganze Internet lesen kann, werden automatisch verhindert."
           level3:
-            en: "The settings are checked before a system is put into use and all the time after that. Systems are set up afresh at least every week. If an application suddenly does something it never needs to do, it is stopped."
+            en: "The settings are checked before a system is deployed and continuously after that. Systems are set up afresh at least every week. If an application suddenly does something it never needs to do, it is stopped."
             de: "Die Einstellungen werden vor der Inbetriebnahme und danach laufend geprüft. Systeme werden mindestens wöchentlich neu aufgesetzt. Tut ein Programm plötzlich etwas, das es nie tun muss, wird es gestoppt."
         recommendation:
           level1:
@@ -906,7 +906,7 @@ nodes:
             de: "Fast jedes System erreicht jedes andere. Testsysteme oder Verwaltungsseiten sind aus dem Internet erreichbar."
           level2:
             en: "Only approved systems can be reached from the internet. Systems for customers, for tests and for the office are separated. Administrators use a single protected entrance."
-            de: "Aus dem Internet sind nur genehmigte Systeme erreichbar. Systeme für Kunden, für Tests und für das Büro sind getrennt. Für die Administration gibt es einen einzigen geschützten Zugang."
+            de: "Aus dem Internet sind nur genehmigte Systeme erreichbar. Systeme für Kunden, für Tests und für das Büro sind getrennt. Für administrative Zugriffe gibt es einen einzigen geschützten Zugang."
           level3:
             en: "Each system can reach only what it needs, and blocked attempts are examined. Once a year, specialists try to get from one system to the next."
             de: "Jedes System erreicht nur, was es braucht, und blockierte Versuche werden untersucht. Einmal im Jahr versuchen Fachleute, von einem System zum nächsten zu gelangen."
@@ -927,25 +927,25 @@ nodes:
           en: "Are security updates installed quickly on all servers?"
           de: "Werden Sicherheitsupdates auf allen Servern schnell installiert?"
         guidance:
-          en: "Security updates correct mistakes in software that attackers could use. Take the last three urgent updates, and count the days until the last server had them."
+          en: "Security updates fix software flaws that attackers could exploit. Take the last three urgent updates, and count the days until the last server had them."
           de: "Sicherheitsupdates beheben Fehler in Software, die Angreifer ausnutzen könnten. Die letzten drei dringenden Updates ansehen und die Tage zählen, bis auch der letzte Server sie hatte."
         anchors:
           level1:
-            en: "Updates are installed when there is time or when something fails. Some software is so old that it gets no more updates."
-            de: "Updates werden installiert, wenn Zeit ist oder etwas ausfällt. Manche Software ist so alt, dass sie keine Updates mehr erhält."
+            en: "There is no deadline for updates, or it is met for fewer than 90% of servers. Some software may be so old that it no longer gets updates."
+            de: "Für Updates gibt es keine Frist, oder sie wird bei weniger als 90 Prozent der Server eingehalten. Manche Software erhält womöglich gar keine Updates mehr."
           level2:
-            en: "At least 90% of systems get updates by a set deadline, which is shorter for dangerous flaws. Systems that can be reached from the internet come first. For software without updates, it is planned who replaces it and when."
-            de: "Mindestens 90 Prozent der Systeme erhalten Updates innerhalb einer festen Frist, die bei gefährlichen Lücken kürzer ist. Aus dem Internet erreichbare Systeme kommen zuerst. Für Software ohne Updates ist geplant, wer sie wann ersetzt."
+            en: "At least 90% of servers get updates by a set deadline, which is shorter for dangerous flaws. Servers that can be reached from the internet come first. For software that no longer gets updates, a plan sets out who replaces it and when."
+            de: "Mindestens 90 Prozent der Server erhalten Updates innerhalb einer festen Frist, die bei gefährlichen Lücken kürzer ist. Aus dem Internet erreichbare Server haben Vorrang. Für Software ohne Updates ist geplant, wer sie wann ersetzt."
           level3:
-            en: "Updates are installed automatically, first on a few systems, and can be undone. Flaws that attackers already use at other companies are fixed within three days. Every month, it is reviewed how long updates took."
-            de: "Updates werden automatisch installiert, zuerst auf wenigen Systemen, und lassen sich zurücknehmen. Lücken, die Angreifer bei anderen Unternehmen bereits ausnutzen, sind innerhalb von drei Tagen geschlossen. Jeden Monat wird ausgewertet, wie lange Updates gedauert haben."
+            en: "Updates are installed automatically, first on a few servers, and can be undone. Flaws that attackers already use at other companies are fixed within three days. Update times are reviewed every month."
+            de: "Updates werden automatisch installiert, zuerst auf wenigen Servern, und lassen sich zurücknehmen. Lücken, die Angreifer bei anderen Unternehmen bereits ausnutzen, sind innerhalb von drei Tagen geschlossen. Jeden Monat wird ausgewertet, wie lange Updates gedauert haben."
         recommendation:
           level1:
             en: "Agree how quickly updates must be installed, urgent ones sooner. Measure how long they take today, and reserve a fixed time for them each week."
             de: "Vereinbaren, wie schnell Updates installiert sein müssen, dringende früher. Messen, wie lange es heute dauert, und jede Woche eine feste Zeit dafür reservieren."
           level2:
-            en: "Have updates installed automatically, first on a few systems. Follow a public list of flaws that attackers already use, and report every month how long updates took."
-            de: "Updates automatisch installieren lassen, zuerst auf wenigen Systemen. Eine öffentliche Liste der Lücken verfolgen, die Angreifer bereits ausnutzen, und monatlich berichten, wie lange Updates gedauert haben."
+            en: "Have updates installed automatically, first on a few servers. Follow a public list of flaws that attackers already use, and report every month how long updates took."
+            de: "Updates automatisch installieren lassen, zuerst auf wenigen Servern. Eine öffentliche Liste der Lücken verfolgen, die Angreifer bereits ausnutzen, und monatlich berichten, wie lange Updates gedauert haben."
       - id: infrastructure.recovery
         kind: question
         ref: R5
@@ -957,8 +957,8 @@ nodes:
           en: "If an attacker deleted everything in your cloud, could you rebuild it?"
           de: "Ließe sich alles neu aufbauen, wenn Angreifer die gesamte Cloud-Umgebung löschen?"
         guidance:
-          en: "The cloud is computers that you rent over the internet. Assume that the attacker has the main administrator password. Where are the backup copies, could they be deleted as well, and how long did the last restore take?"
-          de: "Die Cloud sind Computer, die über das Internet gemietet werden. Angenommen, die Angreifer haben das wichtigste Administratorpasswort: Wo liegen die Sicherungskopien, ließen sie sich ebenfalls löschen, und wie lange hat die letzte Wiederherstellung gedauert?"
+          en: "Assume that the attacker has the main administrator password. Where are the backup copies, could they be deleted as well, and how long did the last restore take?"
+          de: "Angenommen, die Angreifer haben das wichtigste Administratorpasswort: Wo liegen die Sicherungskopien, ließen sie sich ebenfalls löschen, und wie lange hat die letzte Wiederherstellung gedauert?"
         anchors:
           level1:
             en: "The backup copies are in the same place as the originals, or no one knows for sure that there are any. A complete system has never been restored."
@@ -967,7 +967,7 @@ nodes:
             en: "All important data is copied to a separate place where these administrators can't delete it. Within the last 12 months, an important system was restored in the agreed time."
             de: "Alle wichtigen Daten sind an einem getrennten Ort gesichert, an dem diese Administratoren sie nicht löschen können. In den letzten zwölf Monaten wurde ein wichtiges System in der vereinbarten Zeit wiederhergestellt."
           level3:
-            en: "As a test, everything has been rebuilt from scratch in an empty cloud account. Backup copies are tested automatically. It is measured how much data would be lost and how long a restore takes."
+            en: "As a test, everything has been rebuilt from scratch in an empty cloud account. Backup copies are tested automatically. Potential data loss and restore times are measured."
             de: "Zum Test wurde alles in einem leeren Cloud-Konto neu aufgebaut. Sicherungskopien werden automatisch getestet. Es wird gemessen, wie viele Daten verloren gingen und wie lange die Wiederherstellung dauert."
         recommendation:
           level1:
@@ -1030,7 +1030,7 @@ nodes:
             de: "Es gibt nur die Standardalarme der eingesetzten Software. Sie gehen an ein Postfach, das kaum jemand liest."
           level2:
             en: "There is an alarm for each of the most likely attacks, such as a new administrator that no one knows. Written instructions say what to do first, and a named person looks at each alarm within an agreed time."
-            de: "Für die wahrscheinlichsten Angriffe gibt es je einen Alarm, etwa bei einem unbekannten neuen Administratorkonto. Eine schriftliche Anleitung sagt, was zuerst zu tun ist, und eine benannte Person kümmert sich in vereinbarter Zeit um jeden Alarm."
+            de: "Für die wahrscheinlichsten Angriffe gibt es je einen Alarm, etwa bei einem unbekannten neuen Administratorkonto. Eine schriftliche Anleitung legt fest, was zuerst zu tun ist, und eine benannte Person kümmert sich in vereinbarter Zeit um jeden Alarm."
           level3:
             en: "Specialists regularly simulate attacks to find out what goes unnoticed. The alarms themselves are tested like software. False alarms are becoming rarer, and reactions faster."
             de: "Fachleute simulieren regelmäßig Angriffe, um herauszufinden, was unbemerkt bleibt. Auch die Alarme selbst werden wie Software getestet. Fehlalarme werden seltener und Reaktionen schneller."
@@ -1059,7 +1059,7 @@ nodes:
             de: "Es kümmert sich, wer gerade da ist. Wer was tut, klärt sich erst während des Angriffs."
           level2:
             en: "A short plan says who does what and who stands in, by when authorities must be told, and how to reach each other if email is down. Everyone on call knows it."
-            de: "Ein kurzer Plan sagt, wer was tut und wer vertritt, bis wann Behörden zu informieren sind und wie sich alle ohne E-Mail erreichen. Alle in Rufbereitschaft kennen ihn."
+            de: "Ein kurzer Plan legt fest, wer was tut und wer vertritt, bis wann Behörden zu informieren sind und wie sich alle ohne E-Mail erreichen. Alle in Rufbereitschaft kennen ihn."
           level3:
             en: "The plan has step-by-step instructions for the most likely attacks, and has been improved after an exercise or a real case. Those who lead are trained. IT investigators and lawyers are under contract."
             de: "Der Plan enthält Schritt-für-Schritt-Anleitungen für die wahrscheinlichsten Angriffe und wurde nach einer Übung oder einem echten Fall verbessert. Wer leitet, ist geschult. IT-Spurensicherung und Rechtsberatung sind vertraglich gesichert."
@@ -1117,7 +1117,7 @@ nodes:
             en: "Afterwards, everyone goes back to work. Only those involved know what could be learned."
             de: "Danach geht der Alltag weiter. Nur die Beteiligten wissen, was daraus zu lernen war."
           level2:
-            en: "Within two weeks of a serious incident, a report says what happened and why, without blaming anyone. For each improvement, a person and a due date are named, and it is followed up until it is done."
+            en: "Within two weeks of a serious incident, a report says what happened and why, without blaming anyone. Each improvement has an owner and a due date, and is tracked until it is done."
             de: "Innerhalb von zwei Wochen nach einem schweren Vorfall hält ein Bericht fest, was geschehen ist und warum, ohne jemandem die Schuld zu geben. Für jede Verbesserung sind eine Person und eine Frist benannt, und sie wird bis zur Umsetzung verfolgt."
           level3:
             en: "You also learn from attacks that were stopped just in time and from those on other organisations. Once a year, all causes are compared and influence your plans. The same cause rarely occurs again."
@@ -1241,7 +1241,7 @@ nodes:
             en: "Each time, people gather proof by hand, from memory and with pictures of their screen."
             de: "Nachweise werden jedes Mal von Hand zusammengesucht, aus dem Gedächtnis und mit Bildschirmfotos."
           level2:
-            en: "For each measure, it is known who is responsible, how it works and where the proof of the last 12 months is. Customers' questions are answered from one collection that is kept up to date."
+            en: "Each measure has a known owner, and you know how it works and where to find the evidence for the last 12 months. Customers' questions are answered from one collection that is kept up to date."
             de: "Zu jeder Maßnahme ist bekannt, wer verantwortlich ist, wie sie funktioniert und wo die Nachweise der letzten zwölf Monate liegen. Fragen von Kunden werden aus einer gepflegten Sammlung beantwortet."
           level3:
             en: "Most proof is collected automatically and can be used for several standards. If a measure stops working, the team is told before an auditor notices."
@@ -1271,14 +1271,14 @@ nodes:
             de: "Daten liegen dort, wo es gerade praktisch ist, und echte Daten werden für Tests kopiert. Regelmäßig gelöscht wird nichts."
           level2:
             en: "A list shows which data is stored where, why, for how long and who is responsible. Tests use invented data. If people ask for their data to be deleted, this is done within the legal deadline."
-            de: "Eine Liste zeigt, welche Daten wo, wozu und wie lange gespeichert sind und wer verantwortlich ist. Tests nutzen erfundene Daten. Verlangen Menschen die Löschung ihrer Daten, geschieht das innerhalb der gesetzlichen Frist."
+            de: "Eine Liste zeigt, welche Daten wo, wozu und wie lange gespeichert sind und wer verantwortlich ist. Tests nutzen fiktive Daten. Verlangen Betroffene die Löschung ihrer Daten, geschieht das innerhalb der gesetzlichen Frist."
           level3:
-            en: "Systems are searched for data that shouldn't be there. Data is deleted automatically when its time is up. A new system may store personal data only once it is in the list."
+            en: "Systems are scanned for data that shouldn't be there. Data is deleted automatically when its time is up. A new system may store personal data only once it is in the list."
             de: "Systeme werden nach Daten durchsucht, die dort nicht hingehören. Daten werden automatisch gelöscht, sobald ihre Frist abgelaufen ist. Ein neues System darf personenbezogene Daten erst speichern, wenn es in der Liste steht."
         recommendation:
           level1:
             en: "List the five most important kinds of data, and stop copying real customer data to test systems."
             de: "Die fünf wichtigsten Arten von Daten auflisten und keine echten Kundendaten mehr in Testsysteme kopieren."
           level2:
-            en: "Every month, search for personal data in places where it doesn't belong. Have old data deleted automatically, starting with the largest store."
+            en: "Every month, scan for personal data in places where it doesn't belong. Have old data deleted automatically, starting with the largest store."
             de: "Monatlich nach personenbezogenen Daten an Orten suchen, an die sie nicht gehören. Alte Daten automatisch löschen lassen, beginnend mit dem größten Speicher."
