@@ -200,9 +200,9 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         (0..people).map(|it| (member_id(it), lane(framework, it))).collect();
     let mut inputs = ScoringInputs::new(NOW.date());
     for lane in lanes.values() {
-        for (question, stated) in lane.counted.iter() {
+        for (question, answer_state) in lane.counted.iter() {
             let answers = inputs.answers_mut(question.clone());
-            answers.extend(stated.now.answer.clone().map(|it| (lane.member, it)));
+            answers.extend(answer_state.now.answer.clone().map(|it| (lane.member, it)));
         }
     }
     Review {

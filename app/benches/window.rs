@@ -98,7 +98,7 @@ fn measure(size: ReviewSize) {
         for _ in 0..5 {
             window.draw_frame(Vec::new());
         }
-        let name = screen.word();
+        let name = screen.title();
         window.measure_frames(&format!("{name}, idle"), |_| Vec::new());
         window.measure_frames(&format!("{name}, scrolling"), |frame| {
             let y = if frame < FRAMES / 2 { -40.0 } else { 40.0 };

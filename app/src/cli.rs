@@ -82,7 +82,7 @@ pub struct CliArgs {
 
 const AFTER_HELP: &str = "\
 How to name things:
-  question   its id, its reference, or an ending of either that only one has
+  question   its id, its reference, or a unique suffix of either
   level      the id, the label or the number of an option
   member     the name, any word of it, or the beginning of name or id; `me` is yourself
   dimension  the id, or the beginning of id or title
@@ -231,16 +231,16 @@ enum CliCommand {
 
 /// Commands that work on a data directory.
 ///
-/// The help of a command is the documentation of its type. That of a group of commands is here, because clap ignores
-/// the documentation of enums.
+/// A command takes its help text from the doc comment of its argument struct. A group of commands takes it from the
+/// variant here, because clap ignores the doc comments of enums.
 #[derive(Debug, Subcommand)]
 enum DataCommand {
-    /// Begin, list, show or remove workspaces
+    /// Create, list, show or remove workspaces
     #[command(subcommand)]
     Workspace(workspace::WorkspaceCommand),
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
-    /// See who is here and who asks to be; change roles, remove people and devices, recover
+    /// List members and requests to join; change roles, remove people and devices, recover ownership
     #[command(subcommand)]
     Members(people::MembersCommand),
     Assign(people::AssignCommand),
@@ -255,7 +255,7 @@ enum DataCommand {
     Review(review::ReviewCommand),
     Answer(answer::AnswerCommand),
     Ask(ask::AskCommand),
-    /// Take in answers from sheets and mails, or write yours to a sheet
+    /// Import answers from sheets and mails, or write yours to a sheet
     #[command(subcommand)]
     Answers(answer::sheet::AnswersCommand),
     /// Add files and links to answers, see which are here, open them
@@ -281,7 +281,7 @@ enum DataCommand {
     /// Plan what to do: actions with owner, due day, effort, impact and status
     #[command(subcommand)]
     Action(action::ActionCommand),
-    /// Talk through a serious event, and mark answers as tested by it
+    /// Run a tabletop exercise, and mark answers as tested by it
     #[command(subcommand)]
     Exercise(exercise::ExerciseCommand),
     Disagreement(result::disagreement::DisagreementCommand),
@@ -291,7 +291,7 @@ enum DataCommand {
     Address(network::AddressCommand),
     Network(network::mode::NetworkCommand),
     Log(log::LogCommand),
-    /// Exchange by file: a stick, a mail
+    /// Exchange changes by file, for example on a USB stick or by mail
     ///
     /// A bundle is encrypted for the devices of the members or with a passphrase, so it can travel openly. Importing it
     /// replaces nothing, and importing it twice changes nothing.
@@ -315,7 +315,7 @@ fn parse_file(args: &[OsString]) -> Option<CliArgs> {
     Some(CliArgs { file: Some(file), ..args })
 }
 
-/// Parses the arguments. A group of commands by itself lists: `muster members` is `muster members list`.
+/// Parses the arguments. A group without a subcommand runs its `list`: `muster members` is `muster members list`.
 fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
     let try_parse = |args: &[OsString]| {
         build_command().try_get_matches_from(args).and_then(|it| CliArgs::from_arg_matches(&it))
@@ -378,7 +378,7 @@ fn run_command(args: CliArgs, out: &mut CliOutput) -> Result<(), Failure> {
     }
 }
 
-/// Action after a command.
+/// Step that follows a finished command.
 enum NextAction {
     /// The program ends.
     Nothing,
@@ -425,22 +425,22 @@ async fn run_data_command(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let session = CliSession::open(globals, command.network_need()).await?;
-    let first_repairs = session.repair_notices();
-    for notice in first_repairs.iter().chain(&session.removal_warning()) {
+    let initial_repairs = session.repair_notices();
+    for notice in initial_repairs.iter().chain(&session.removal_warning()) {
         out.note(notice)?;
     }
-    let before = command.receives_changes().then(|| session.node_state());
+    let state_before = command.receives_changes().then(|| session.node_state());
     let result = tokio::select! {
         result = command.run(&session, out) => result,
         never = session.print_events_if_verbose() => match never {},
     };
-    if let Some(before) = before {
-        for sentence in session.new_late_changes(&before) {
+    if let Some(state_before) = state_before {
+        for sentence in session.new_late_changes(&state_before) {
             out.note(sentence)?;
         }
     }
     // The log is read only when a command changes data, so damage may have been found and repaired since.
-    for notice in session.repair_notices().iter().filter(|it| !first_repairs.contains(it)) {
+    for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
         out.note(notice)?;
     }
     session.close().await;
@@ -515,7 +515,7 @@ mod tests {
     }
 
     #[test]
-    fn a_group_of_commands_by_itself_lists() {
+    fn a_group_without_a_subcommand_runs_its_list_command() {
         let parsed = |line: &str| {
             let words: Vec<OsString> = line.split(' ').map(OsString::from).collect();
             parse(&words).map(|it| format!("{:?}", it.command))

@@ -22,7 +22,7 @@ use crate::text::{
 /// Error that ended the example early.
 #[derive(Debug, thiserror::Error)]
 pub enum DemoError {
-    /// A device failed to run a command.
+    /// The device of the named person failed to run a command.
     #[error("{0}: {1}")]
     Command(String, #[source] CommandError),
     /// A device sent another kind of reply than expected.
@@ -31,7 +31,7 @@ pub enum DemoError {
     /// Data that the example needs is missing.
     #[error("the example builds on {0}, and it is not there")]
     Missing(String),
-    /// The devices did not exchange everything in time.
+    /// The devices of the two named people did not exchange everything in time.
     #[error("{0} and {1} did not come to an end with their exchange")]
     ExchangeIncomplete(String, String),
     /// The folder for the example isn't empty or can't be used.

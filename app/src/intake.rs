@@ -1,8 +1,8 @@
 //! Answers of people without Muster (guests): requests that a facilitator sends, and the replies that come back.
 //!
-//! `request` and `outbox` write the requests. A reply arrives as a mail, a sheet or the encrypted answers of a web page.
-//! `response_reader` turns each into a [`ReceivedResponse`], `preview` compares it with the recorded answers, and one edit
-//! imports it.
+//! `request` and `outbox` write the requests. A reply arrives as a mail, a sheet or the encrypted answers of a web
+//! page. `response_reader` turns each into a [`ReceivedResponse`], `preview` compares it with the recorded answers, and
+//! one edit imports it.
 
 pub mod addresses;
 pub mod describe;
@@ -44,23 +44,25 @@ pub struct ReceivedResponse {
     pub sender: String,
     /// Review that the answers are for.
     pub review: ReviewId,
-    /// Whether the file or the user names the review.
+    /// Whether the file names the review or the user chose it. Otherwise `review` is only a default.
     pub is_review_named: bool,
     pub route: AnswerRoute,
     /// Day on which the answers were sent.
     pub on: Date,
-    /// Time of sending, which orders several responses of one person; for a file that names none, its time on disk.
+    /// Time of sending, which orders several responses of one person. If the file states none, its modification time.
     pub at: Timestamp,
     /// Whether the file names the time of sending.
     pub is_dated: bool,
     /// Whether the file answers a request of another workspace.
     pub is_foreign: bool,
     pub answers: Vec<(NodeId, AnswerEntry)>,
-    /// Answers that repeat those of the previous review.
+    /// Questions that were answered with “same as last time”.
     pub repeated: Vec<RepeatedAnswer>,
-    /// The line that repeats all other answers of the previous review, if there is one.
+    /// A line such as “everything else as last time”, which repeats the previous review's answers to all other
+    /// questions.
     pub repeats_rest: Option<String>,
-    /// Answers in older mails that the file quotes. Those recorded before are ignored; the others are shown as unread.
+    /// Answers in older mails that the file quotes. They are never imported: the preview ignores those that are already
+    /// recorded, and lists the others as unread lines.
     pub quoted: Vec<QuotedAnswer>,
     /// Lines that couldn't be parsed, for the user to read.
     pub unread: Vec<UnreadLine>,
@@ -69,7 +71,7 @@ pub struct ReceivedResponse {
 }
 
 impl ReceivedResponse {
-    /// Returns whether it has answers, also such as “same as last time”.
+    /// Returns whether the response contains any answer. “Same as last time” counts as one.
     pub fn has_answers(&self) -> bool {
         !self.answers.is_empty() || !self.repeated.is_empty() || self.repeats_rest.is_some()
     }
@@ -79,9 +81,9 @@ impl ReceivedResponse {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RepeatedAnswer {
     pub question: NodeId,
-    /// Comment of this review; may be empty.
+    /// Comment that the guest added this time; may be empty.
     pub comment: String,
-    /// The line as it was typed.
+    /// The typed line, shown to the user if the previous review has no answer to repeat.
     pub line: UnreadLine,
 }
 
@@ -90,7 +92,7 @@ pub struct RepeatedAnswer {
 pub struct QuotedAnswer {
     pub question: NodeId,
     pub entry: AnswerEntry,
-    /// The line as it was typed.
+    /// The typed line, shown to the user unless this answer is already recorded.
     pub line: UnreadLine,
 }
 

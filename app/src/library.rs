@@ -4,7 +4,7 @@
 //! the workspace. A crosswalk relates the requirements of two frameworks. It is never exchanged.
 //!
 //! The files are in the folder of the workspace for which they were imported. Without any workspace they are in the
-//! data directory; the first workspace takes them over.
+//! data directory; the first workspace that is created adopts them.
 
 pub mod site_cards;
 
@@ -60,8 +60,8 @@ pub fn read_library(roots: &[PathBuf]) -> FrameworkLibrary {
     library
 }
 
-/// Reads the frameworks that `wanted` may name: by the id, by the hash or its beginning, or by both as `ID-HASH`. Other
-/// files aren't read.
+/// Reads only the frameworks whose file name matches `wanted`, which is an id, a hash (or its beginning), or both
+/// as `ID-HASH`.
 pub fn read_named(roots: &[PathBuf], wanted: &str) -> FrameworkLibrary {
     let id_prefix = format!("{}-", file_name_part(wanted));
     let suffix = |hash: &str| format!("-{hash}.{FRAMEWORK_EXTENSION}");

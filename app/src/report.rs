@@ -1,8 +1,8 @@
 //! Reports about a review, as files in eight formats.
 //!
 //! `facts` collects the content from the workspace. From it, `compose` builds a [`Document`] for PDF, HTML, Word and
-//! Markdown, and a deck of slides for PowerPoint. Excel, CSV and JSON are written from the facts. `check` reads each
-//! finished file again and counts its content.
+//! Markdown, and a deck of slides for PowerPoint. Excel, CSV and JSON are written from the facts. `check` parses each
+//! finished file again and counts its content, to verify that nothing is missing.
 //!
 //! **Invariant:** the same review and options give the same bytes. A report never contains answers that a
 //! blind review still hides. An anonymous report contains no names, not even in texts that people wrote.
@@ -57,7 +57,7 @@ pub enum ReportError {
     /// The format isn't included in this build.
     #[error("this program was built without reports as {0}")]
     NotBuilt(&'static str),
-    /// Only some sections were requested, and the format can't hold one of them by itself.
+    /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
     #[error("{0}: its content can't be limited to these sections")]
     NoSections(&'static str),
     /// The library for the format failed.
@@ -99,7 +99,7 @@ pub struct FinishedReport {
     pub bytes: Vec<u8>,
     /// Counts of its contents.
     pub counts: ReportCounts,
-    /// Words in an anonymous report that may identify a person, and were kept.
+    /// Words that may identify a person but weren't replaced, in a report without names. The user should check them.
     pub doubtful: Vec<String>,
 }
 
@@ -163,7 +163,7 @@ fn write_report(
         }
         ReportFormat::Docx => {
             let document = compose::compose_document(&facts, options);
-            (docx::write_docx(&document)?, ReportCounts::of_lines(&document))
+            (docx::write_docx(&document)?, ReportCounts::of_word_document(&document))
         }
         ReportFormat::Pptx => {
             let deck = compose::compose_slides(&facts);

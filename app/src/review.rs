@@ -39,8 +39,8 @@ pub fn gaps(framework: &Framework, review: &Review) -> Gaps {
     }
 }
 
-/// Computes the gaps of `review` in the order of their rank: questions of `lift` first, then planned actions
-/// by benefit, then the largest gap.
+/// Computes the gaps of `review` and ranks them: first the questions that `lift` changes, then those with
+/// planned actions by the benefit of the action, then the rest by the size of the gap.
 pub fn ranked_gaps(
     workspace: &Workspace,
     framework: &Framework,

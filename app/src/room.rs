@@ -52,7 +52,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum size of delivered answers, in bytes.
 const MAX_DELIVERY_SIZE: usize = 1 << 20;
-/// Maximum number of deliveries that the program has not read yet.
+/// Maximum number of deliveries that the program has not read yet. A delivery is one upload of a phone's answers.
 const MAX_WAITING: usize = 64;
 
 /// Reads delivered answers; `None` if they are refused.
@@ -130,7 +130,7 @@ impl RoomServer<PageAnswers> {
     }
 }
 
-/// Returns the address at which phones can reach the device: the one of its default route, else a private one.
+/// Returns the address at which phones can reach the device: that of its default route, or else a private one.
 pub fn local_address(device: &DeviceAddress) -> Option<IpAddr> {
     let addresses: Vec<IpAddr> = device.sockets.iter().map(SocketAddr::ip).collect();
     let routed = network::routed_address().filter(|it| addresses.contains(it));
@@ -173,8 +173,8 @@ async fn serve_connection<T: Send + 'static>(stream: TcpStream, site: Arc<RoomSi
 
 impl<T: Send> RoomSite<T> {
     async fn respond(&self, request: Request<Incoming>) -> Response<Full<Bytes>> {
-        let place = request.uri().path().strip_prefix(&self.path);
-        match (place, request.method()) {
+        let subpath = request.uri().path().strip_prefix(&self.path);
+        match (subpath, request.method()) {
             (Some(""), &Method::GET | &Method::HEAD) => {
                 respond_with(StatusCode::OK, self.page.clone())
             }

@@ -13,7 +13,7 @@ use egui::{Color32, FontData, FontDefinitions, FontFamily, FontId, TextStyle, Ui
 
 pub use colors::{ColorPair, ThemeColors};
 
-/// Spacing: half a step, between an icon and its word.
+/// Spacing: half a step, between an icon and its label.
 pub const XS: f32 = 4.0;
 /// Spacing: one step, between elements of a row.
 pub const S: f32 = 8.0;
@@ -74,7 +74,7 @@ pub enum Contrast {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Motion {
-    /// Lists scroll smoothly to the item that is looked for.
+    /// Lists scroll smoothly when they bring an item into view.
     #[default]
     Full,
     /// No animation.

@@ -79,8 +79,8 @@ pub struct WindowOptions {
     pub count_frames: bool,
 }
 
-/// Opens the window and returns when it was closed. If there is a file to open and a window is open already, that
-/// window gets it, and none is opened here.
+/// Opens the window and returns when it was closed. If there is a file to open and another window is already open,
+/// passes the file to that window and returns immediately.
 pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
     check_display()?;
     let egui_context: Arc<OnceLock<egui::Context>> = Arc::default();
@@ -111,12 +111,12 @@ pub fn open_window(options: &WindowOptions) -> Result<(), WindowError> {
     result
 }
 
-/// End of the last window on a data directory.
+/// The way in which the previous window on a data directory ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum LastExit {
     /// It was closed, or there was none.
     Closed,
-    /// It left its mark behind.
+    /// It crashed: [`OPEN_MARK_FILE`] still exists.
     Crashed,
 }
 
@@ -153,7 +153,7 @@ fn lock_data_dir(data_dir: &Path) -> Result<FileLock, String> {
     }
 }
 
-/// Runs the window until it is closed. `read_only` is the reason why nothing can be changed in it, if so.
+/// Runs the window until it is closed. If `read_only` gives a reason, the window is read-only and shows it.
 fn run_eframe(
     bridge: Box<dyn NodeBridge>,
     options: &WindowOptions,

@@ -20,7 +20,7 @@ const DEVICE: DeviceId = DeviceId::from_bytes([2; 32]);
 /// Numbers of questions: a common size, and the largest known framework.
 const QUESTION_COUNTS: [usize; 2] = [350, 1_196];
 
-/// An answer to a question, as the change of a lane.
+/// Returns an answer to a question, in the form that `Lane::prepare_edit` takes.
 fn answer(question: usize, level: usize) -> Vec<(NodeId, Option<Answer>)> {
     let question = format!("dimension.topic.question-{question}").parse().unwrap();
     let value = AnswerValue::Option(format!("level-{level}").parse().unwrap());

@@ -36,7 +36,7 @@ fn large_catalog() -> Vec<u8> {
         .into_bytes()
 }
 
-/// Takes at most 150 ms.
+/// Time budget, not checked automatically: 150 ms.
 #[divan::bench(sample_count = 20)]
 fn import_a_catalog_of_1200_controls(bencher: Bencher<'_, '_>) {
     let bytes = large_catalog();

@@ -56,7 +56,7 @@ fn member(number: u16) -> MemberId {
     MemberId::from_bytes(bytes)
 }
 
-/// Answers all questions as this number of respondents.
+/// Returns inputs in which each of `people` respondents has answered every question with a scale.
 fn answers_of(framework: &Framework, people: u16) -> ScoringInputs {
     let mut answers = BTreeMap::new();
     let questions = framework.questions().into_iter().filter(|it| it.scale.is_some());
@@ -90,7 +90,7 @@ fn find_disagreements_of_fifty_people(bencher: Bencher<'_, '_>) {
     bencher.bench(|| black_box(disagreement::find_disagreements(&framework, &inputs)));
 }
 
-/// Takes at most 20 ms on one core.
+/// Time budget, not checked automatically: 20 ms on one core.
 #[divan::bench(sample_count = 20)]
 fn score_1196_questions_with_500_people(bencher: Bencher<'_, '_>) {
     let framework = large_framework();
@@ -115,7 +115,7 @@ fn read_the_answers_of_500_people(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// Takes at most 50 µs.
+/// Time budget, not checked automatically: 50 µs.
 #[divan::bench]
 fn update_after_one_changed_answer_of_500_people(bencher: Bencher<'_, '_>) {
     let framework = large_framework();

@@ -61,7 +61,7 @@ pub enum AnswerRoute {
     WebPage,
 }
 
-/// Record of how a guest gave an answer. Guests have no device, so another member writes for them.
+/// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Recording {
     /// Channel through which the answer was given.
@@ -127,9 +127,9 @@ impl Answer {
     /// doesn't confirm another.
     pub fn basis_for(&self, value: &AnswerValue) -> AnswerBasis {
         let is_same = match (&self.value, value) {
-            (AnswerValue::Option(before), AnswerValue::Option(now)) => before == now,
+            (AnswerValue::Option(old), AnswerValue::Option(new)) => old == new,
             // A text or a reason can be corrected.
-            (before, now) => std::mem::discriminant(before) == std::mem::discriminant(now),
+            (old, new) => std::mem::discriminant(old) == std::mem::discriminant(new),
         };
         if is_same { self.basis } else { AnswerBasis::Claimed }
     }
@@ -162,9 +162,9 @@ pub struct AnswerVersion {
 /// The state of one respondent's answer to one question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerState {
-    /// The value that counts: the latest in the document's total order.
+    /// The current value, which counts: the latest in the document's total order.
     pub now: AnswerVersion,
-    /// Values written at the same time on other devices. It is a conflict if one of them differs.
+    /// Values written concurrently on other devices. It is a conflict if one of them differs.
     pub conflicting_values: Vec<AnswerVersion>,
 }
 
@@ -174,12 +174,12 @@ impl AnswerState {
         self.now.answer.is_some() || self.conflicting_values.iter().any(|it| it.answer.is_some())
     }
 
-    /// Returns whether two devices of the respondent wrote different answers at the same time.
+    /// Returns whether two devices of the respondent wrote different answers concurrently.
     pub fn is_conflict(&self) -> bool {
-        let now = self.now.answer.as_deref();
-        self.conflicting_values.iter().any(|it| match (it.answer.as_deref(), now) {
-            (Some(it), Some(now)) => !it.is_same_answer(now),
-            (it, now) => it.is_some() != now.is_some(),
+        let current = self.now.answer.as_deref();
+        self.conflicting_values.iter().any(|it| match (it.answer.as_deref(), current) {
+            (Some(it), Some(current)) => !it.is_same_answer(current),
+            (it, current) => it.is_some() != current.is_some(),
         })
     }
 }

@@ -41,8 +41,8 @@ pub struct Comparison {
     pub flipped: Vec<ConditionChange>,
     /// Dimensions in the order of the later framework, removed ones last.
     pub dimensions: Vec<ComparedNode>,
-    /// Questions in the order of the later framework, removed ones last. Questions without a value on both sides are
-    /// left out.
+    /// Questions in the order of the later framework, removed ones last. Questions that have a value in neither
+    /// result are left out.
     pub questions: Vec<ComparedNode>,
 }
 
@@ -94,7 +94,7 @@ pub struct ConditionChange {
     pub rung: RungId,
     /// Name of the rung.
     pub name: String,
-    /// Whether the tier changed past this rung.
+    /// Whether the rung was gained or lost between the two results, so that the condition helped to change the tier.
     pub decided: bool,
     /// The condition before, with its figures; `None` if the rung had no such condition.
     pub before: Option<ConditionOutcome>,
@@ -126,20 +126,20 @@ fn figure_movement(before: Option<&Exact>, after: Option<&Exact>) -> Movement {
 }
 
 fn compare_dimensions(before: &ReviewOutcome, after: &ReviewOutcome) -> Vec<ComparedNode> {
-    let known =
+    let has_dimension =
         |outcome: &ReviewOutcome, id: &NodeId| outcome.dimensions.iter().any(|it| it.id == *id);
     let figure = |outcome: &ReviewOutcome, id: &NodeId| {
         outcome.dimensions.iter().find(|it| it.id == *id).and_then(|it| it.score.clone())
     };
-    let removed = before.dimensions.iter().filter(|it| !known(after, &it.id));
+    let removed = before.dimensions.iter().filter(|it| !has_dimension(after, &it.id));
     let compare = |id: &NodeId| {
-        let (was, now) = (figure(before, id), figure(after, id));
-        let movement = if known(after, id) {
-            figure_movement(was.as_ref(), now.as_ref())
+        let (old, new) = (figure(before, id), figure(after, id));
+        let movement = if has_dimension(after, id) {
+            figure_movement(old.as_ref(), new.as_ref())
         } else {
             Movement::Removed
         };
-        ComparedNode { id: id.clone(), was: None, movement, before: was, after: now }
+        ComparedNode { id: id.clone(), was: None, movement, before: old, after: new }
     };
     after.dimensions.iter().chain(removed).map(|it| compare(&it.id)).collect()
 }
@@ -195,7 +195,7 @@ enum ScaleComparison {
     Absolute,
 }
 
-/// Returns the relative height of a value on the scale of a question, 0 to 1.
+/// Returns the relative height of a value on the scale of a question: 0 for the lowest value, 1 for the highest.
 fn scale_height(framework: &Framework, id: &NodeId, value: &Exact) -> Option<Exact> {
     let scale = framework.scale_of(framework.node(id)?)?;
     let values = || scale.options.iter().filter_map(|it| it.value.as_ref());
@@ -248,7 +248,7 @@ fn compare_questions(before: ComparedResult<'_>, after: ComparedResult<'_>) -> V
     compared
 }
 
-/// Returns the movement of a question; `None` if it has no value on both sides.
+/// Returns the movement of a question; `None` if it has a value in neither result.
 fn answer_movement(earlier: &ComparableValue, later: &ComparableValue) -> Option<Movement> {
     match (earlier, later) {
         (

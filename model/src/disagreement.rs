@@ -90,8 +90,8 @@ pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<
         let Some(mut disagreement) = collect_choices(&live.scoring_plan, inputs, node_index) else {
             continue;
         };
-        let ends = extreme_choices(&live.scoring_plan, node_index, &disagreement.choices);
-        if let Some([low, high]) = ends
+        let extremes = extreme_choices(&live.scoring_plan, node_index, &disagreement.choices);
+        if let Some([low, high]) = extremes
             && low.option != high.option
         {
             disagreement.splits_tier =
@@ -117,17 +117,17 @@ pub fn disagreements_among(
     find_disagreements(framework, &inputs.limited_to(members))
 }
 
-/// Returns whether two answers, if each were the only one, lead to different rungs at any place above the question.
+/// Returns whether two answers, if each were the only one, lead to different rungs on any ladder above the question.
 /// `position` is its position among the questions, and `node_index` among the nodes. `live` is restored afterwards.
 fn splits_tier(
     live: &mut LiveScoring<'_>,
     inputs: &ScoringInputs,
     position: usize,
     node_index: usize,
-    ends: [CombinedValue; 2],
+    extremes: [CombinedValue; 2],
 ) -> bool {
     let Some(original) = live.evaluation.items.get(position).cloned() else { return false };
-    let rungs = ends.map(|value| {
+    let rungs = extremes.map(|value| {
         let item = QuestionItem { state: QuestionState::Value(value), ..original.clone() };
         drop(live.evaluation.replace_item(position, item));
         let replaced = live.update_nodes(inputs, &[node_index]);
@@ -153,9 +153,9 @@ struct DisagreementWidth {
 impl DisagreementWidth {
     fn new(scoring_plan: &ScoringPlan<'_>, node_index: usize, it: &Disagreement) -> Self {
         let scale = scoring_plan.flat.scale_at(node_index);
-        let ends = scale.and_then(|it| it.low.as_ref().zip(it.high.as_ref()));
+        let extremes = scale.and_then(|it| it.low.as_ref().zip(it.high.as_ref()));
         let width = it.range.as_ref().map_or_else(Exact::zero, |(low, high)| high - low);
-        let relative = ends.and_then(|(low, high)| width.checked_div(&(high - low)));
+        let relative = extremes.and_then(|(low, high)| width.checked_div(&(high - low)));
         Self {
             splits_tier: it.splits_tier,
             range: relative.unwrap_or(width),
@@ -200,8 +200,8 @@ fn collect_choices(
         (unsure, not_applicable) = (0, 0);
     }
     let values = sorted_values(&choices);
-    let ends = values.first().cloned().zip(values.last().cloned());
-    let range = if values.len() > 1 { ends } else { None };
+    let extremes = values.first().cloned().zip(values.last().cloned());
+    let range = if values.len() > 1 { extremes } else { None };
     let dimension =
         scoring_plan.flat.flat_node(node_index).and_then(|it| scoring_plan.flat.id(it.dimension));
     Some(Disagreement {

@@ -175,7 +175,7 @@ pub enum Edit {
         /// Members who are no longer asked.
         remove: Vec<MemberId>,
     },
-    /// Signs a review off as it stands.
+    /// Signs off the current state of a review.
     SignOff {
         review: ReviewId,
         /// Fingerprint of the result that the signer saw. Signing fails if the result has changed.

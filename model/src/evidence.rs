@@ -154,12 +154,12 @@ impl Evidence {
         self.structured()?.date
     }
 
-    /// Replaces each of `pieces` by the piece in `before` that is printed alike. An imported sheet contains evidence as
-    /// printed, so the keys of its files are missing.
-    pub fn restore_keys(pieces: &mut [Self], before: &[Self]) {
+    /// Replaces each of `pieces` by the piece in `stored` with the same printed text. An imported sheet contains
+    /// evidence as printed, so the keys of its files are missing.
+    pub fn restore_keys(pieces: &mut [Self], stored: &[Self]) {
         for piece in pieces {
             let printed = piece.to_string();
-            if let Some(original) = before.iter().find(|it| it.to_string() == printed) {
+            if let Some(original) = stored.iter().find(|it| it.to_string() == printed) {
                 piece.clone_from(original);
             }
         }

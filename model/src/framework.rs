@@ -1,8 +1,10 @@
 //! Framework packs: dimensions, questions, scales, scoring rules and tiers as data.
 //!
 //! **Invariant:** every [`Framework`] has passed all checks of [`check`]: ids are unique, references point to existing
-//! parts, numbers are exact, and the rules cover missing and “not applicable” answers. A pack that passed once is
-//! recognised by its hash.
+//! parts, numbers are exact, and the rules cover missing and “not applicable” answers. A framework that this program
+//! stored is not checked again when it is loaded.
+//!
+//! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with its hash.
 
 pub mod answer_check;
 pub mod canonical;
@@ -46,8 +48,8 @@ pub type ExtraKeys = BTreeMap<String, serde_json::Value>;
 
 /// Returns `text` in `language`, else in English, else in any language. Empty if there is no text.
 ///
-/// For texts outside a pack, and to compare frameworks in a common language. [`Pack::localized`] and
-/// [`Pack::in_english`] choose the texts that are shown: they also know the original language of the pack.
+/// Use it for texts outside a pack, and to compare frameworks in a common language. To show a text of a pack, use
+/// [`Pack::localized`] or [`Pack::in_english`], which also fall back to the pack's original language.
 pub fn in_language<'a>(text: &'a LocalizedText, language: &str) -> &'a str {
     let found = text.get(language).or_else(|| text.get("en")).or_else(|| text.values().next());
     found.map_or("", String::as_str)
@@ -58,7 +60,7 @@ pub fn in_language<'a>(text: &'a LocalizedText, language: &str) -> &'a str {
 pub struct Framework {
     pack: Pack,
     hash: FrameworkHash,
-    /// Path to each node: its ancestors' and its own position among their siblings, from the top down.
+    /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for each level below.
     paths: BTreeMap<NodeId, Box<[usize]>>,
 }
 
@@ -72,9 +74,9 @@ impl Framework {
     fn with_hash(hash: FrameworkHash, pack: Pack) -> Self {
         let mut paths = BTreeMap::new();
         let mut to_visit: Vec<(Vec<usize>, &[Node])> = vec![(Vec::new(), &pack.nodes)];
-        while let Some((above, nodes)) = to_visit.pop() {
+        while let Some((parent_path, nodes)) = to_visit.pop() {
             for (position, node) in nodes.iter().enumerate() {
-                let mut path = above.clone();
+                let mut path = parent_path.clone();
                 path.push(position);
                 paths.insert(node.id.clone(), path.clone().into_boxed_slice());
                 to_visit.push((path, &node.children));
@@ -222,8 +224,8 @@ pub struct Pack {
 }
 
 impl Pack {
-    /// Returns whether a question with `tags` belongs to at least one of `baselines`, or there are none. Unknown
-    /// baselines are ignored.
+    /// Returns whether a question with `tags` belongs to at least one of `baselines`. Unknown baselines are ignored. If
+    /// no baseline remains, every question belongs.
     pub fn is_in_baselines(&self, baselines: &BTreeSet<Name>, tags: &[String]) -> bool {
         let mut known = baselines.iter().filter_map(|it| self.baselines.get(it)).peekable();
         known.peek().is_none() || known.any(|it| tags.iter().any(|tag| it.tags.contains(tag)))
@@ -284,10 +286,10 @@ pub struct Node {
     /// Maturity level this node belongs to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub level: Option<u32>,
-    /// Labels for `where`, baselines and groups.
+    /// Labels by which baselines and the `where` filters of rules select nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tags: Vec<String>,
-    /// Points that `deduct` subtracts if the question isn't met.
+    /// Points that a measure with [`Operator::Deduct`] subtracts if the question isn't met.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub points: Option<Exact>,
     /// Points that `deduct` subtracts if the answer is the measure's partial option.
@@ -305,7 +307,7 @@ pub struct Node {
     /// Status in the framework.
     #[serde(default, skip_serializing_if = "NodeStatus::is_live")]
     pub status: NodeStatus,
-    /// Advice shown to respondents who chose an option, by option.
+    /// Advice for each option, shown to respondents who chose it.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub recommendation: BTreeMap<OptionId, LocalizedText>,
     /// Condition on another answer. The question is asked only if it holds.
@@ -507,7 +509,7 @@ pub struct CrosswalkRow {
     pub node: NodeId,
     /// The other framework.
     pub framework: Name,
-    /// Node of the other framework.
+    /// Id or reference of the node in the other framework.
     pub other: String,
     pub relation: Relation,
 }
@@ -533,6 +535,6 @@ pub struct Baseline {
     /// Title.
     #[serde(default)]
     pub title: LocalizedText,
-    /// Questions with any of these tags stay.
+    /// The baseline contains the questions with any of these tags.
     pub tags: Vec<String>,
 }

@@ -33,7 +33,7 @@ use crate::{
 /// Targets and gaps of a review.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 pub struct Gaps {
-    /// Dimensions with a target of their own or below, the largest gap first.
+    /// Dimensions that have a target, or contain a question with one, the largest gap first.
     pub dimensions: Vec<DimensionGap>,
     /// Questions below their target. Those that lead to the next tier come first, then those with the most useful
     /// planned actions, then those with the largest gap.
@@ -224,11 +224,11 @@ impl<'a> GapFinder<'a> {
             let number = |value| self.framework.as_level_number(&node.id, value);
             let gap = value.and_then(|it| it.value.as_ref()).zip(target_value);
             let gap = gap.map(|(value, target)| &number(target) - &number(value));
-            let is_short = match &gap {
+            let is_too_low = match &gap {
                 Some(gap) => !gap.is_negative() && !gap.is_zero(),
                 None => is_blank || current_position.is_none_or(|it| it < target_position),
             };
-            if !is_short {
+            if !is_too_low {
                 reached = reached.saturating_add(1);
                 continue;
             }
@@ -266,11 +266,11 @@ impl<'a> GapFinder<'a> {
         self.flat().id(node_index).unwrap_or_else(|| NodeId::nearest(""))
     }
 
-    /// Returns the dimensions that have a target of their own or below.
+    /// Returns the dimensions that have a target, or contain a question with one.
     fn dimension_gaps(&self, question_gaps: &[QuestionGap]) -> Vec<DimensionGap> {
         let outcome_at_targets = self.outcome_at_targets();
         let mut gaps = Vec::new();
-        for (node, now) in self.framework.dimensions().iter().zip(&self.outcome.dimensions) {
+        for (node, current) in self.framework.dimensions().iter().zip(&self.outcome.dimensions) {
             let target_level = self.targets.get(&node.id).cloned();
             let has_targets_below =
                 self.questions_below(node).iter().any(|it| self.inputs.targets.contains_key(it));
@@ -285,7 +285,7 @@ impl<'a> GapFinder<'a> {
                     .find(|it| it.id == node.id)
                     .and_then(|it| it.score.clone()),
             };
-            let gap = target.as_ref().zip(now.score.as_ref()).map(|(target, it)| target - it);
+            let gap = target.as_ref().zip(current.score.as_ref()).map(|(target, it)| target - it);
             let (rung, target_rung) = match &target_level {
                 Some(TargetLevel::Rung(id)) => self.rungs_at(&node.id, id),
                 Some(TargetLevel::Option(_)) | None => (None, None),
@@ -296,9 +296,9 @@ impl<'a> GapFinder<'a> {
             let is_known = ladder.is_none_or(|it| it.undetermined.is_none());
             gaps.push(DimensionGap {
                 id: node.id.clone(),
-                title: now.title.clone(),
+                title: current.title.clone(),
                 target_level,
-                now: now.score.clone(),
+                now: current.score.clone(),
                 target,
                 gap,
                 rung,
@@ -504,13 +504,13 @@ impl<'a> GapFinder<'a> {
         let is_measured = |question: &usize| {
             measure.filter.as_ref().is_none_or(|it| flat.is_selected(it, *question))
         };
-        let is_short = |question: &usize| match self.question_state(*question) {
+        let is_too_low = |question: &usize| match self.question_state(*question) {
             Some(QuestionState::Value(it)) => it.value.as_ref().is_some_and(|it| it < limit),
             Some(QuestionState::Blank) => true,
             Some(QuestionState::NotApplicable(_)) | None => false,
         };
         let questions = flat.questions_at(node_index).iter().copied();
-        questions.filter(is_measured).filter(is_short).collect()
+        questions.filter(is_measured).filter(is_too_low).collect()
     }
 
     fn question_state(&self, node_index: usize) -> Option<&QuestionState> {
@@ -538,8 +538,8 @@ impl<'a> GapFinder<'a> {
         flat.node(node_index).is_some_and(|it| ladder::may_be_unmet(limit, it, scale, option))
     }
 
-    /// Returns whether a gap is listed: its question is needed for a next rung, or no next rung above it needs certain
-    /// questions.
+    /// Returns whether a gap is listed. It is hidden if a ladder over its question has a next rung that requires
+    /// specific questions, and no next rung requires this one.
     fn is_listed(&self, gap: &QuestionGap, next_rungs: &[NextRung]) -> bool {
         if next_rungs.iter().any(|it| it.questions.contains(&gap.id)) {
             return true;

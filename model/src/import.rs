@@ -38,10 +38,12 @@ use std::{collections::BTreeMap, fmt};
 
 pub use crosswalk::{ImportedCrosswalk, read_crosswalks};
 pub use fault::{ImportFault, ImportHint};
-pub(crate) use list::is_counted;
+pub(crate) use list::has_generated_reference;
 pub use list::{ColumnRole, ListPreview};
 use serde::Serialize;
-pub use wording::{OFFICIAL, WordedFramework, WordingError, attach_wording, normalize_reference};
+pub use wording::{
+    FrameworkWithWording, OFFICIAL, WordingError, attach_wording, normalize_reference,
+};
 
 use crate::framework::{Framework, PackProblem};
 
@@ -81,7 +83,7 @@ pub enum SourceFormat {
     Openssf,
     /// `XLSForm`, a workbook or its sheets as CSV.
     Xlsform,
-    /// Spreadsheet that Muster wrote from a framework.
+    /// Spreadsheet in the layout of Muster's own export of a framework.
     Layout,
     /// Any other list of questions, as CSV or XLSX.
     List,
@@ -119,7 +121,8 @@ pub struct ImportOptions {
     pub sheet: Option<String>,
 }
 
-/// Interpretation of the implementation groups of a CISO Assistant library.
+/// Whether each implementation group of a CISO Assistant library includes the groups before it. These groups are named
+/// subsets of the requirements, and become baselines.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum GroupMode {
     /// Detected by the names and the content of the groups. The decision is reported.
@@ -128,7 +131,7 @@ pub enum GroupMode {
     /// A group contains only the requirements that name it.
     AsWritten,
     /// A group also contains the requirements of all groups before it.
-    AddUp,
+    Cumulative,
 }
 
 /// An imported framework with a report of the import.
@@ -198,7 +201,7 @@ pub enum ImportError {
     /// The format is known, but the file contains no framework.
     #[error("{0}")]
     NoFramework(ImportProblem),
-    /// The framework has a problem.
+    /// The file was parsed, but the framework in it is invalid.
     #[error("{0}")]
     Unsound(ImportProblem),
     /// The framework has several problems.
@@ -246,7 +249,7 @@ impl ImportError {
         all
     }
 
-    /// Changes every problem, such as its place.
+    /// Applies `change` to every problem.
     fn map_problems(self, change: impl Fn(ImportProblem) -> ImportProblem) -> Self {
         match self {
             Self::TooLarge(it) => Self::TooLarge(change(it)),

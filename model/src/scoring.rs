@@ -5,6 +5,9 @@
 //! 3. Ladders compare measures and answers with the conditions of their rungs, such as tiers (`ladder`).
 //!
 //! **Invariant:** scoring uses exact numbers and no clock. Equal inputs give an equal [`ReviewOutcome`], to the byte.
+//!
+//! A *voice* is one person's answer, or the combined answer of one team or role. The *main ladder* is the first ladder
+//! that is computed for the whole framework.
 
 mod cadence;
 mod evaluation;
@@ -69,7 +72,7 @@ pub struct ScoringInputs {
     pub assigned: Arc<BTreeSet<NodeId>>,
     /// Facts: numbers counted outside the questions, by name.
     pub facts: BTreeMap<String, Exact>,
-    /// Team of each member, for comparisons and for voices by team; `roles` are the voices if there are no teams.
+    /// Team of each member, for comparisons and for voices by team; if it is empty, `roles` is used instead.
     pub teams: BTreeMap<MemberId, String>,
     /// Target option by question. Questions without one aim at the best option.
     pub targets: BTreeMap<NodeId, OptionId>,
@@ -198,7 +201,7 @@ pub struct DueItem {
     pub every_days: u32,
     /// Day of the latest evidence or test; `None` if there is none.
     pub last: Option<Date>,
-    /// Days overdue; `None` if there is no such day.
+    /// Days overdue; `None` if `last` is `None`.
     pub overdue: Option<i64>,
 }
 
@@ -234,7 +237,7 @@ pub struct DimensionOutcome {
     pub answered: usize,
     /// Questions that apply.
     pub applicable: usize,
-    /// Number of respondents who answered any of them.
+    /// Number of respondents who answered any question of the dimension.
     pub people: usize,
 }
 

@@ -81,12 +81,12 @@ pub struct AuthoredSetting<T> {
     pub at: Timestamp,
 }
 
-/// The effective setting, with the values set at the same time.
+/// The effective setting, with the values that were set concurrently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EffectiveSetting<T> {
-    /// The value that counts.
+    /// The current value, which counts.
     pub now: AuthoredSetting<T>,
-    /// Different values that were set at the same time: a conflict, if there are any.
+    /// Different values that were set concurrently: a conflict, if there are any.
     pub conflicting_values: Vec<AuthoredSetting<T>>,
     /// The review in which it was set; `None` before the first.
     pub since: Option<ReviewId>,

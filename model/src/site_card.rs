@@ -168,7 +168,7 @@ impl SiteCard {
     }
 
     /// Returns whether both are cards of one site by the same framework. They are if they come from one workspace, or name
-    /// the same site, whose workspace may have been created anew.
+    /// the same site, whose workspace may have been created again.
     pub fn is_same_site(&self, other: &Self) -> bool {
         let has_same_name = || self.site.to_lowercase() == other.site.to_lowercase();
         self.result.framework == other.result.framework
@@ -222,7 +222,7 @@ impl SiteDimension {
     }
 }
 
-/// Returns `review`, or the latest one before it, whichever has a result for a card.
+/// Returns `review` if it has a final result, else the latest earlier review that has one.
 pub fn latest_finished<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a Review> {
     let mut reviews = successors(Some(review), |it| workspace.review_before(it));
     reviews.find(|it| final_result(workspace, it).is_some())

@@ -43,7 +43,7 @@ use crate::{
     },
 };
 
-/// One organisation's container, as this device can see it.
+/// Snapshot of a workspace, as this device can see it.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Workspace {
     pub id: WorkspaceId,
@@ -59,7 +59,7 @@ pub struct Workspace {
     /// Frameworks whose packs are here.
     pub frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
     pub assessments: BTreeMap<AssessmentId, Assessment>,
-    /// Assessments whose content is destroyed: neither they nor their reviews are among the others.
+    /// Assessments whose content is destroyed. They aren't in `assessments`, nor their reviews in `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
     /// Settings for the next review of each assessment: targets and baselines.
     pub settings: BTreeMap<AssessmentId, ReviewSettings>,
@@ -70,7 +70,7 @@ pub struct Workspace {
     pub removed_reviews: BTreeMap<ReviewId, RemovedReview>,
     /// Reviews with answers of this device's member that it can't decrypt: another of their devices wrote them.
     pub sealed_own: BTreeMap<ReviewId, SealedAnswers>,
-    /// Members with earlier answers that only one of their devices can open, by open review.
+    /// By open review: members who submitted on a new device, while only their old one can decrypt earlier answers.
     pub absent_answers: BTreeMap<ReviewId, BTreeSet<MemberId>>,
     /// Sign-offs by review; reviews without any are left out.
     pub sign_offs: BTreeMap<ReviewId, SignOff>,
@@ -89,11 +89,11 @@ pub struct Workspace {
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum SealedAnswers {
-    /// Those of other members: the answers count until new ones replace them.
+    /// Devices of other members can read them. The answers count until new ones replace them.
     ReadByOthers,
-    /// Only another one of the same member. The answers count once it syncs.
+    /// Only another device of the same member can read them. The answers count once it syncs.
     OnOtherDevice,
-    /// None any more. The questions have to be answered again.
+    /// No remaining device can read them. The questions have to be answered again.
     Lost,
 }
 
@@ -148,8 +148,8 @@ impl Workspace {
         self.own_member().map(|it| it.role)
     }
 
-    /// Returns whether an owner is left without the devices that `is_removed` selects. Otherwise only the recovery code can
-    /// make one.
+    /// Returns whether some owner still has a device once those that `is_removed` selects are gone. Otherwise only the
+    /// recovery code can make a new owner.
     pub fn keeps_owner_without(&self, is_removed: impl Fn(&Member, &DeviceCard) -> bool) -> bool {
         let owners = self.members.values().filter(|it| it.role == Role::Owner);
         let mut devices = owners.flat_map(|it| it.devices.iter().map(move |card| (it, card)));
@@ -208,7 +208,7 @@ pub struct Member {
     pub joined: Timestamp,
     /// Position in the order of admission; 0 is the founder.
     pub seniority: usize,
-    /// Teams of the member, the valid one first; several if different teams were set at the same time.
+    /// Teams of the member, the valid one first; several if different teams were set concurrently.
     pub teams: Vec<TeamMembership>,
     /// Set for members who were removed or left. They have no devices; their earlier answers stay.
     pub removed: Option<AuthoredOperation>,
@@ -258,7 +258,7 @@ pub struct Invite {
     pub uses_left: u32,
     /// Not usable from then on.
     pub expires: Timestamp,
-    /// Whether any member may admit on presentation.
+    /// Whether any member may admit a device that presents the ticket, without asking.
     pub auto_admit: bool,
     /// Whether it was taken back.
     pub revoked: bool,
@@ -323,7 +323,7 @@ pub enum ReviewState {
     Closed,
 }
 
-/// One pass in time.
+/// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and result.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct Review {
     pub id: ReviewId,
@@ -361,7 +361,7 @@ pub struct Review {
     pub result: Option<Arc<ReviewOutcome>>,
     /// Inputs of the score, for “what if” calculations; `None` while the framework pack is missing.
     pub inputs: Option<Arc<ScoringInputs>>,
-    /// Per question, sorted “talk about this first”.
+    /// Disagreements by question, those that most need discussion first.
     #[serde(skip)]
     pub disagreements: DerivedValue<Vec<Disagreement>>,
 }
@@ -387,7 +387,7 @@ impl Review {
             DerivedValue::new(move || disagreement::find_disagreements(&framework, &inputs));
     }
 
-    /// Returns the questions `member` is assigned and asked, in the order of `framework`.
+    /// Returns the questions that are assigned to `member` and within the baselines, in the order of `framework`.
     pub fn questions_of<'a>(
         &self,
         framework: &'a Framework,
@@ -411,9 +411,9 @@ impl Review {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
-    /// It is one's own.
+    /// The lane belongs to this device's member.
     Mine,
-    /// It is open.
+    /// The lane belongs to another member, and its key is here.
     Readable,
     /// Its key is not here.
     Sealed,
@@ -427,9 +427,9 @@ pub struct LaneView {
     pub access: LaneAccess,
     /// Time of the last submission, as claimed, and the heads at that point.
     pub submitted: Option<(Timestamp, Vec<EditId>)>,
-    /// Answers as of now. Empty if sealed.
+    /// Current answers. Empty if sealed.
     pub answers: Arc<BTreeMap<NodeId, AnswerState>>,
-    /// Answers that count: as of the reveal once there was one, else as of now.
+    /// Answers that count: as of the reveal once there was one, else the current ones.
     pub counted: Arc<BTreeMap<NodeId, AnswerState>>,
     /// Questions whose answer changed after the reveal or the closing: kept, but not counted.
     pub late: BTreeSet<NodeId>,
@@ -439,11 +439,11 @@ pub struct LaneView {
 
 /// Returns all readable answers that count: question → member → answer.
 fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc<QuestionAnswers>> {
-    // A tree that is built at once takes half the memory of one that grew.
+    // A tree that is built from a complete list takes half the memory of one that grew.
     let mut out: BTreeMap<&NodeId, Vec<(MemberId, Arc<Answer>)>> = BTreeMap::new();
     for (member, lane) in lanes.iter().filter(|(_, it)| it.access != LaneAccess::Sealed) {
-        for (question, stated) in lane.counted.iter() {
-            if let Some(answer) = &stated.now.answer {
+        for (question, state) in lane.counted.iter() {
+            if let Some(answer) = &state.now.answer {
                 out.entry(question).or_default().push((*member, Arc::clone(answer)));
             }
         }
@@ -486,9 +486,9 @@ impl ReviewAlarm {
 pub struct BoardView {
     /// Agreed answers: question → every current value, the one that counts first.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
-    /// Those written in two places at once. A value can also be the removal of an agreed answer.
+    /// Agreed answers that were written concurrently. A value can also be the removal of an agreed answer.
     pub conflicts: conflict::ConflictingAgreements,
-    /// Comments, oldest first: question, author, moment, words.
+    /// Comments, oldest first: question, author, time, text.
     pub comments: Vec<(NodeId, Option<MemberId>, Timestamp, String)>,
     /// Answers on which an agreed answer was based, and to which their members returned after changing them: the question,
     /// and the edit that wrote the recorded answer.

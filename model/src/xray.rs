@@ -156,7 +156,7 @@ const MIN_NOT_APPLICABLE: usize = 3;
 const NOT_APPLICABLE_SHARE: usize = 4;
 
 /// Checks `review` and the plan of its assessment, if there is one, as of `today`. Returns the most important findings
-/// first. Before the reveal, only openly readable answers are checked.
+/// first. Before the reveal of a blind review, checks that would disclose answers find nothing.
 pub fn run_checks(
     framework: &Framework,
     review: &Review,
@@ -229,7 +229,7 @@ impl<'a> XrayContext<'a> {
             XrayCheck::BasisMoved => FindingPlaces::from_questions(self.changed_basis()),
             XrayCheck::NotAgreed => FindingPlaces::from_questions(self.not_agreed()),
             XrayCheck::NeverTested => FindingPlaces::from_questions(self.never_tested()),
-            // A due item describes an activity, or else stands for outdated evidence.
+            // A due item with a description (`what`) is a recurring activity. One without is outdated evidence.
             XrayCheck::EvidenceOld => FindingPlaces::from_questions(
                 self.due_questions(&|it| it.what.is_empty() && it.last.is_some()),
             ),

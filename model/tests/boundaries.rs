@@ -127,11 +127,11 @@ fn eighty_seven_points_are_too_few_and_eighty_eight_are_enough() {
 }
 
 #[test]
-fn eighty_eight_points_are_not_enough_if_an_excluded_requirement_is_open() {
+fn eighty_eight_points_are_not_enough_if_a_mandatory_requirement_is_unmet() {
     assert_eq!(score_deductions(21, "guests=open"), result("88", "not-eligible"));
     assert_eq!(score_deductions(0, "plan=open"), result("110", "not-eligible"));
     assert_eq!(score_deductions(0, "guests=na"), result("110", "final"), "it doesn't apply");
-    // Requirements of more than one point are excluded, too.
+    // Requirements of more than one point are mandatory, too.
     assert_eq!(score_deductions(0, "keys=open"), result("105", "not-eligible"));
     assert_eq!(score_deductions(0, "keys=part"), result("107", "not-eligible"));
 }
@@ -246,7 +246,7 @@ fn one_partly_implemented_practice_of_level_one_prevents_every_level() {
 }
 
 #[test]
-fn levels_two_and_three_do_not_count_while_level_one_is_open() {
+fn levels_two_and_three_do_not_count_while_level_one_is_unmet() {
     assert_eq!(tier(&score(&level_framework(), "a1=FI a2=FI a3=FI")), "0", "one is not answered");
     assert_eq!(
         tier(&score(&level_framework(), "a1=FI b1=FI a3=FI")),

@@ -44,7 +44,7 @@ impl fmt::Debug for AnswerOpener {
     }
 }
 
-/// Returns the X25519 public key for which a page encrypts answers that the device of `card` is to open.
+/// Returns the X25519 public key of the device of `card`. A guest's web page encrypts answers with it.
 pub fn public_key(card: &DeviceCard) -> Option<[u8; 32]> {
     keys::parse_recipient(&card.recipient).and_then(|_| keys::recipient_point(&card.recipient))
 }

@@ -8,10 +8,10 @@
 //! notice = age( records )                                              nothing if no device was removed
 //! ```
 //!
-//! Outsiders can read the cover: the workspace, the time, and how the rest is locked. The age file is encrypted to the
-//! members' devices or under a passphrase. Removed devices can't open it. The notice is encrypted to them, and holds the
-//! signed operations that removed them. Records are in their stored format, and imported ones are verified like
-//! those from a peer, so a bundle may be carried by outsiders.
+//! Outsiders can read the cover: the workspace, the time, and how the rest is locked. `age(…)` is a file in the age
+//! encryption format. The main part is encrypted to the members' devices or under a passphrase. Removed devices can't
+//! open it. The notice is encrypted to them, and holds the signed operations that removed them. Records are in their
+//! stored format, and imported ones are verified like those from a peer, so a bundle may be carried by outsiders.
 //!
 //! **Invariant:** no claim of a file is trusted: the cover is repeated inside the encrypted part and compared, the
 //! replica verifies every record, and sizes are limited before content is held in memory.
@@ -85,7 +85,7 @@ pub enum BundleError {
 /// Protection of a bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LockKind {
-    /// Encrypted for the devices of those who were members when it was made.
+    /// Encrypted for the devices that belonged to members when the bundle was made.
     Members,
     /// Encrypted with a passphrase.
     Passphrase,
@@ -106,7 +106,7 @@ pub struct BundleCover {
 pub struct Passphrase(Zeroizing<String>);
 
 impl Passphrase {
-    /// Fewest characters of a passphrase a bundle is made under.
+    /// Minimum length of a bundle's passphrase, in characters.
     pub const SHORTEST: usize = 10;
 
     /// Creates a passphrase from typed text. Line breaks at its end are removed.
@@ -225,7 +225,7 @@ pub fn pack_bundle(
     Ok(out)
 }
 
-/// Encrypts the records of removals to the removed devices. Returns nothing if there are none.
+/// Encrypts the records of removals to the removed devices. Returns no bytes if no device was removed.
 pub(crate) fn pack_removal_notice(
     removed: Vec<&str>,
     records: &[Vec<u8>],

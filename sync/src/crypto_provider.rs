@@ -1,6 +1,6 @@
 //! Randomness, key wrapping, signature checks and pack parsing, behind a trait so that simulations can replace them.
 //!
-//! **Invariant:** the program uses [`SystemCrypto`] alone. A simulation has seeded randomness, and caches results that
+//! **Invariant:** the program uses only [`SystemCrypto`]. A simulation has seeded randomness, and caches results that
 //! many devices need.
 
 use std::{fmt, sync::Arc};

@@ -1,6 +1,6 @@
 //! Replication without sockets, clock or randomness: `handle(now, Input) -> Vec<Action>`.
 //!
-//! Here an envelope is opaque: an id, its author and sequence number, and bytes that the replica alone understands.
+//! Here an envelope is opaque: an id, its author and sequence number, and bytes that only the replica interprets.
 //!
 //! - [`index`]: which envelopes this device has
 //! - [`peers`]: which devices it is or should be connected to

@@ -15,7 +15,8 @@
 //! bare   = len:4 | check:8 | head | digest:32 | sig:64  an envelope of a lane or board whose content was destroyed
 //! ```
 //!
-//! Numbers are big-endian. A bare record proves its place among its author's envelopes like a complete one.
+//! Numbers are big-endian. The *genesis* is the first envelope of a workspace; its id is the workspace's id. A bare
+//! record has the same id and signature as the complete one, so the chain of its author's envelopes stays verifiable.
 //!
 //! **Invariant:** envelopes are never encoded again: the signed bytes are stored and sent.
 
@@ -102,7 +103,7 @@ pub struct EnvelopeHeader {
     pub kind: EnvelopeKind,
     /// The key it is sealed with.
     pub key: KeyId,
-    /// Makes equal payloads differ; never used twice with one key.
+    /// Random nonce of the cipher; never used twice with one key.
     pub nonce: [u8; 24],
 }
 
@@ -173,7 +174,7 @@ impl SealedEnvelope {
         }
     }
 
-    /// Returns whether a workspace can begin with it.
+    /// Returns whether it could be the genesis of a workspace.
     fn may_be_first(&self) -> bool {
         self.header.seq == 1 && self.header.kind == EnvelopeKind::Control
     }
@@ -223,7 +224,7 @@ impl VerifiedEnvelope {
         &self.sealed.record
     }
 
-    /// Returns whether it begins the workspace.
+    /// Returns whether it is the first envelope of the workspace.
     pub fn is_genesis(&self) -> bool {
         self.id.as_bytes() == self.workspace.as_bytes()
     }
@@ -272,7 +273,7 @@ pub struct EnvelopeDraft {
     pub nonce: [u8; 24],
 }
 
-/// Seals and signs `payload` for `workspace`; without one, the envelope begins a workspace of its own.
+/// Seals and signs `payload` for `workspace`; with `None`, the envelope is the genesis of a new workspace.
 pub fn seal_envelope(
     signer: &Signer,
     workspace: Option<WorkspaceId>,

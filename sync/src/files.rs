@@ -46,7 +46,7 @@ pub const QUOTA: u64 = 512 << 20;
 /// Most bytes of files that no readable answer refers to. They come with bundles.
 pub const UNREFERENCED_QUOTA: u64 = 256 << 20;
 
-/// A file could not be kept, found or opened.
+/// Failure to store, find or open an attached file.
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
     #[error("the file is not on this device yet")]
@@ -83,9 +83,9 @@ impl From<io::Error> for FileError {
 /// Status of a file on this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum FileStatus {
-    /// It is here.
+    /// The file is complete on this device.
     Here,
-    /// It is coming: pieces that are here, and how many there are.
+    /// It is being downloaded. Holds the number of received pieces and the total number.
     Coming(u32, u32),
     /// It is not here yet.
     Missing,
@@ -117,7 +117,7 @@ pub struct WorkspaceFiles {
     over_quota: BTreeSet<FileId>,
     references: FileReferences,
     exchange: FileExchange,
-    /// Changes here that the exchange doesn't know yet.
+    /// Local events that haven't been passed to `exchange` yet.
     inputs: VecDeque<FileInput>,
     /// Tasks that the caller hasn't taken yet.
     tasks: Vec<FileTask>,
@@ -331,7 +331,7 @@ impl WorkspaceFiles {
                     self.inputs.push_back(FileInput::DownloadStarted(id, None));
                 }
             }
-            // The last piece may be missing then.
+            // After a disk failure the last piece may be missing, so the file stays partial.
             FileAction::FinishFile(_) if self.disk_failed => {}
             FileAction::FinishFile(id) => {
                 let finished = self.file_store.finish_file(id);
@@ -349,15 +349,15 @@ impl WorkspaceFiles {
         self.tasks.push(FileTask::DiskFailed(err));
     }
 
-    /// Answers requests of `link`, at most `room`. Returns their number.
-    pub fn serve_requests(&mut self, link: FileLinkId, room: usize) -> usize {
-        let requests = self.exchange.take_requests(link, room);
+    /// Answers requests of `link`, at most `limit`. Returns their number.
+    pub fn serve_requests(&mut self, link: FileLinkId, limit: usize) -> usize {
+        let requests = self.exchange.take_requests(link, limit);
         for request in &requests {
             let (FileRequest::Hashes(id) | FileRequest::Piece(id, _)) = *request;
             let answer = self.answer_request(*request);
             let answer = self.refetch_if_damaged(id, answer).unwrap_or_else(|err| {
                 tracing::debug!(%err, "a requested file can't be sent");
-                // An empty answer says so.
+                // An empty reply tells the peer that the file isn't available.
                 match *request {
                     FileRequest::Hashes(_) => {
                         FileMessage::Hashes { id, len: 0, hashes: Vec::new() }

@@ -70,7 +70,8 @@ impl fmt::Debug for Signer {
     }
 }
 
-/// Returns whether `device` made `signature` over `digest`. Only one signature of a digest is accepted.
+/// Returns whether `device` made `signature` over `digest`. Verification is strict: weak keys and malleable signatures
+/// are rejected.
 pub fn is_valid_signature(device: &DeviceId, digest: &[u8; 32], signature: &[u8; 64]) -> bool {
     VerifyingKey::from_bytes(device.as_bytes())
         .is_ok_and(|key| key.verify_strict(digest, &Signature::from_bytes(signature)).is_ok())
@@ -93,7 +94,8 @@ impl Identity {
         Self { seed, signer, age }
     }
 
-    /// Derives the identity with which this device writes for its guest number `number`. Nothing but the seed is stored.
+    /// Derives the identity of a stand-in device, with which this device signs a guest's answers. `number` tells its
+    /// guests apart. It is derived again when needed, never stored.
     pub(crate) fn for_guest(&self, number: usize) -> Self {
         Self::from_seed(*derive_secret(&self.seed, &format!("guest {number}")))
     }

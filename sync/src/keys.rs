@@ -1,7 +1,7 @@
 //! Keys that encrypt the payloads of envelopes. To distribute a key, it is *wrapped*: encrypted with age, once for each
 //! device.
 //!
-//! **Invariant:** no key is ever printed; what holds one wipes it when dropped.
+//! **Invariant:** no key is ever printed; every type that holds a key wipes it when dropped.
 
 use std::{collections::BTreeMap, fmt, io::Read as _};
 
@@ -83,7 +83,7 @@ impl fmt::Debug for ContentKey {
     }
 }
 
-/// Returns the key of the keys stream, which follows from the workspace's id.
+/// Returns the key of the keys stream, which is derived from the workspace's id.
 ///
 /// Encryption with this key hides nothing; it only lets all streams share one format. A new device has to read the keys
 /// stream before it has any key. Each key in the stream is encrypted for one device.
@@ -105,7 +105,8 @@ impl LocalKey {
         &self.0
     }
 
-    /// Returns this device's mark for the verified `record` of `workspace`.
+    /// Returns this device's mark for the verified `record` of `workspace`: a keyed hash that is stored with the
+    /// record, so that its signature needn't be checked again.
     pub(crate) fn record_mark(&self, workspace: WorkspaceId, record: &[u8]) -> [u8; 32] {
         let mut hasher = blake3::Hasher::new_keyed(&self.0);
         hasher.update(b"muster checked v1").update(workspace.as_bytes()).update(record);

@@ -143,10 +143,10 @@ impl NetworkEndpoint {
     /// Returns the addresses at which others can reach this device now.
     pub fn address(&self) -> DeviceAddress {
         let bound = self.endpoint.bound_sockets();
-        let now = self.endpoint.addr();
+        let current = self.endpoint.addr();
         let mut sockets: Vec<SocketAddr> = match self.policy.mode {
             NetworkMode::Lan | NetworkMode::Relay | NetworkMode::Public => {
-                now.ip_addrs().copied().filter(network_policy::is_for_others).collect()
+                current.ip_addrs().copied().filter(network_policy::is_for_others).collect()
             }
             NetworkMode::Loopback | NetworkMode::Off => bound.clone(),
         };
@@ -156,9 +156,9 @@ impl NetworkEndpoint {
             sockets.extend(port.map(|it| SocketAddr::from((Ipv4Addr::LOCALHOST, it))));
         }
         let relay = if self.policy.mode == NetworkMode::Public {
-            now.relay_urls().find_map(network_policy::relay_url)
+            current.relay_urls().find_map(network_policy::relay_url)
         } else {
-            // The user's own one, if it is in use.
+            // The user's own relay, if the mode uses one.
             self.relays.first().cloned()
         };
         DeviceAddress { endpoint: *self.endpoint.id().as_bytes(), sockets, relay }
@@ -278,7 +278,9 @@ impl NetworkEndpoint {
         }
     }
 
-    /// Closes all connections and sockets, and notifies the peers, the most distant of which is a `round_trip` away.
+    /// Closes all connections and sockets, and notifies the peers. `round_trip` is the longest round-trip time to any
+    /// of them.
+    ///
     /// Unresponsive peers aren't waited for: iroh would do so for seconds, even after a cancelled attempt to connect.
     pub async fn close(&self, round_trip: Duration) {
         let time_limit = CLOSE_TIMEOUT + round_trip.min(MAX_ROUND_TRIP) * CLOSE_ROUND_TRIPS;
@@ -319,7 +321,7 @@ async fn watch_addresses(endpoint: Endpoint, problem: watch::Sender<Option<Strin
 }
 
 fn connect_error(error: iroh::endpoint::ConnectError) -> NetError {
-    // The handshake ends with this alert of TLS where two have no protocol in common.
+    // The handshake ends with this TLS alert if the two devices have no protocol version in common.
     let alert = "no_application_protocol";
     let text = format!("{error:?}").to_ascii_lowercase();
     let signs = [alert, "noapplicationprotocol", "doesn't support any known protocol"];

@@ -1,4 +1,7 @@
-//! The async shell: one task owns all replicas and receives commands, network events and ticks. It takes no decisions.
+//! The node: one async task that owns all replicas and receives commands, network events and ticks.
+//!
+//! It performs the I/O. The rules are in the replica and the engine. The window and the command line use it through a
+//! [`NodeHandle`].
 //!
 //! **Invariant:** only this module and its submodules read the clock and use random numbers.
 
@@ -102,8 +105,10 @@ pub fn workspace_folder(data_dir: &Path, workspace: WorkspaceId) -> PathBuf {
     workspace_dir::WorkspaceDir::new(data_dir, workspace).folder().to_owned()
 }
 
-/// Starts the node on the current tokio runtime with every workspace in the data directory. A workspace is opened, or
-/// shown as it was last until it is needed. Returns once all are available.
+/// Starts the node on the current tokio runtime with every workspace in the data directory. Returns once all are
+/// available.
+///
+/// A workspace with a cached snapshot is shown from that cache; its log is read when a command needs it.
 pub async fn start_node(options: NodeOptions) -> Result<NodeHandle, CommandError> {
     let handle = open_node(options).await?;
     handle.wait_until_loaded().await;

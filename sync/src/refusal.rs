@@ -27,6 +27,7 @@ pub enum EditRefusal {
     NoAssessment,
     #[error("the review is closed")]
     ReviewClosed,
+    /// Settings that affect the result, such as the baseline or counted numbers, can't change in a closed review.
     #[error("the review is closed: what narrows or counts belongs to the next one")]
     ClosedToSettings,
     #[error("the review is not revealed yet: nobody else could check what you sign")]
@@ -39,7 +40,8 @@ pub enum EditRefusal {
     StrictHasNoGuests,
     #[error("{name} answers with Muster: only answers of guests are recorded by others")]
     NotAGuest { name: String },
-    /// A facilitator keeps the keys of a guest, and would get the role as well.
+    /// A guest can't have a higher role: the facilitator who records for them holds their signing keys, and would gain
+    /// it too.
     #[error("a guest only answers: other roles need Muster on a device of their own")]
     GuestRole,
     #[error("this device was not admitted to the workspace yet")]
@@ -72,6 +74,7 @@ pub enum EditRefusal {
     PackNotHere,
     #[error("the framework pack has {problems} problems: {first}")]
     BadPack { problems: usize, first: String },
+    /// The target of a migration isn't a version of the assessment's framework.
     #[error("an assessment goes on by another version of its framework only")]
     OtherFramework,
     #[error("the framework has not arrived yet: there is no result to sign")]
@@ -88,8 +91,10 @@ pub enum EditRefusal {
     OtherCode,
     #[error("this recovery code was replaced by a new one")]
     CodeReplaced,
+    /// The recovery code was entered on a device that belongs to no member.
     #[error("this device is not a member’s: give the address of one that is")]
     OtherDevice,
+    /// The device has no join request that waits for a decision.
     #[error("that device is not waiting")]
     NotWaiting,
     #[error("no answer that can be read here names this file")]
@@ -111,7 +116,7 @@ pub enum EditRefusal {
     JoinIncomplete,
     #[error("you are a member of this workspace on this device already")]
     MemberAlready,
-    /// It was revoked, or its owner was removed.
+    /// This device was revoked, or its member was removed.
     #[error(
         "this device was in that workspace and is out: remove the workspace from it first, then come in as a new device"
     )]
@@ -120,7 +125,7 @@ pub enum EditRefusal {
     BadName { what: NamedItem, most: usize },
     #[error("{what} has at most {most} characters")]
     TooLong { what: LimitedText, most: usize },
-    /// The name of a member would mean the user in commands, like `me`.
+    /// The name is reserved: in commands, names such as `me` refer to the user.
     #[error("“{name}” means yourself in commands: use a name")]
     OwnName { name: String },
     /// Another item of the same kind has the name.
@@ -164,12 +169,12 @@ impl std::fmt::Display for NamedItem {
     }
 }
 
-/// Text that may only be so long.
+/// Kind of text that has a length limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LimitedText {
     /// The reason of an agreed answer.
     Reason,
-    /// Statement of a member who disagrees with it.
+    /// Statement of a member who disagrees with an agreed answer.
     Dissent,
     /// The note under a signature.
     SignOffNote,

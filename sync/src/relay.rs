@@ -1,4 +1,4 @@
-//! The user's own relay: its address, and the access token that it asks for. Texts of any content can be parsed.
+//! The user's own relay: its address, and the access token that it asks for. Both are validated when they are parsed.
 
 use std::{fmt, str::FromStr};
 
@@ -28,7 +28,7 @@ pub struct RelayUrl(String);
 #[serde(try_from = "String")]
 pub struct RelayToken(String);
 
-/// A text that names no relay.
+/// Reason why a relay's address or token is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RelayError {
     #[error("the address of a relay looks like https://relay.example.org")]
@@ -93,7 +93,7 @@ fn check_authority(authority: &str) -> Result<(), RelayError> {
             if port.is_none() && !after.is_empty() {
                 return Err(RelayError::Host);
             }
-            // The address is valid, and stands for a host name in the check below.
+            // The IPv6 address is valid. A dummy host name lets it pass the check of labels below.
             ("ip", port)
         }
         None => match authority.split_once(':') {

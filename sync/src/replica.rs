@@ -1,4 +1,4 @@
-//! One workspace on this device: its log, and everything that follows from it.
+//! One workspace on this device: its log, and all state that is derived from it.
 //!
 //! **Invariant:** local and remote changes take the same path: verified, appended to the log, opened if their keys are
 //! here, applied and shown. Everything but the log can be rebuilt from it at any time.
@@ -89,11 +89,11 @@ pub struct Replica {
     revision: u64,
     /// Envelopes that came in since they were last drained.
     new_envelopes: Vec<EnvelopeId>,
-    /// History that had arrived when due operations were last written.
+    /// History that had arrived at the last call of `write_due_operations`; see [`removal`].
     received: ReceivedState,
 }
 
-/// Everything that follows from the log. Whenever something in it has to be taken back, it is replaced as a whole.
+/// State derived from the log. If something in it must be undone, it is rebuilt as a whole.
 struct DerivedState {
     /// Row of the last record that was read.
     last_row: u64,
@@ -105,7 +105,7 @@ struct DerivedState {
     /// Envelopes whose keys aren't here, by key.
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
-    /// Rows of the lanes that are skipped while the log is read at the start.
+    /// Lanes of closed reviews that aren't decrypted at the start, with their rows in the log; see [`closed_reviews`].
     unread_lanes: BTreeMap<StreamId, Vec<u64>>,
     /// Set if such a lane could not be read later.
     has_lost_answers: Arc<AtomicBool>,
@@ -114,7 +114,7 @@ struct DerivedState {
     views: WorkspaceViews,
     /// Records that can't be read.
     warnings: Vec<Warning>,
-    /// Identities that this device keeps for guests, in the order of their admission.
+    /// Stand-in devices with which this device writes for guests, in the order of their admission.
     guests: Vec<Identity>,
 }
 
@@ -325,7 +325,8 @@ impl Replica {
         if envelope.is_bare() && (index.contains(&id) || !erasures.add_bare(header.stream, entry)) {
             return;
         }
-        // An envelope whose content wasn't destroyed is incomplete without it.
+        // A bare envelope (one without payload) counts as complete only if its content was destroyed. Otherwise it is
+        // indexed as a placeholder, so that the payload is still requested from peers.
         if !envelope.is_bare() || erasures.is_erased(&envelope) {
             if !index.insert(entry) {
                 return;
@@ -338,12 +339,12 @@ impl Replica {
             erasures.add_complete(&envelope);
         }
         quota.count_record(Some(author), envelope.record().len());
-        let continued = device_logs.add_envelope(envelope);
-        for envelope in &continued {
+        let accepted = device_logs.add_envelope(envelope);
+        for envelope in &accepted {
             let header = envelope.header();
             views.add_log_link(header.author, envelope.id(), header.prev);
         }
-        for envelope in continued {
+        for envelope in accepted {
             self.open_envelope(envelope);
         }
     }
@@ -370,8 +371,8 @@ impl Replica {
                 Ok(body) => {
                     keys.add_published(&body.op, key);
                     keys.add_announced(crypto, identity, author, &body.op);
-                    let (id, under) = (envelope.id(), Some(key));
-                    views.add_operation(ControlEntry { id, author, sealing_key: under, body });
+                    let (id, sealing_key) = (envelope.id(), Some(key));
+                    views.add_operation(ControlEntry { id, author, sealing_key, body });
                 }
                 Err(ControlBodyError) => self.add_warning(envelope, EnvelopeFlaw::Operation),
             },
@@ -500,7 +501,7 @@ impl Replica {
         self.state.views.guest_history()
     }
 
-    /// Returns everything that groups ever agreed on.
+    /// Returns all agreed answers, including replaced ones.
     pub fn agreement_history(&self) -> Vec<PastAgreement> {
         self.state.views.agreement_history()
     }
@@ -541,7 +542,7 @@ impl Replica {
         self.state.views.control()
     }
 
-    /// Returns the member of this device, or the guest as whom it writes now.
+    /// Returns the member of the current identity: this device's own member, or a guest during `run_as`.
     fn me(&self) -> Option<MemberId> {
         self.control().member_of(&self.identity.device_id()).map(|it| it.id)
     }
@@ -557,7 +558,7 @@ impl Replica {
         Some((me, StreamId::lane(review, me)))
     }
 
-    /// Returns whether a member's lane in a review has a key here.
+    /// Returns a function that tells whether this device has a key of a member's lane in a review.
     fn lanes_with_keys(&self) -> impl Fn(ReviewId, MemberId) -> bool + use<> {
         let mut readable = BTreeSet::new();
         for (review, record) in &self.control().reviews {

@@ -21,7 +21,7 @@ mod sqlite;
 pub use lock::FileLock;
 pub use sqlite::{SalvagedLog, SqliteStore, salvage_log};
 
-/// The log could not be read or written. Nothing was changed.
+/// Failure to read or write the log. Nothing was changed.
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
     #[error("the disk is full")]
@@ -62,7 +62,7 @@ pub struct StoredRecord {
     pub row: u64,
     /// The whole record.
     pub record: Vec<u8>,
-    /// This device's mark that it checked the signature when it stored the record.
+    /// Keyed hash of the record, which this device added after it had checked the signature.
     pub mark: Option<[u8; 32]>,
 }
 
@@ -91,7 +91,7 @@ impl StoredRecord {
 
 /// Storage of one workspace's envelopes, and of a few local values of this device.
 pub trait EnvelopeStore: Send {
-    /// Begins writing. No other process can write until the end; waits some seconds for one that does.
+    /// Begins a write transaction, which excludes other writers. Waits some seconds if another process is writing.
     fn begin(&mut self) -> Result<(), StoreError>;
 
     /// Commits the transaction. On return all of it is on disk; on error nothing is.
@@ -119,7 +119,7 @@ pub trait EnvelopeStore: Send {
     /// Only [`StoredRecord::verify`] tells whether a record is unchanged.
     fn records_after(&mut self, row: u64, limit: usize) -> Result<Vec<StoredRecord>, StoreError>;
 
-    /// Returns the record of the envelope `id`, if it is here as it was written.
+    /// Returns the record of the envelope `id`, if it is here and its checksum is valid.
     fn read_record(&mut self, id: EnvelopeId) -> Result<Option<Vec<u8>>, StoreError>;
 
     /// Returns whether another process wrote since the last call.

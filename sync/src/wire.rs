@@ -1,7 +1,7 @@
 //! Messages of the sync protocol ⇄ bytes. One message is one frame: `length:u32 little-endian | postcard`.
 //!
-//! Versions of the protocol have different names in the handshake of a connection, so two devices that understand each
-//! other's messages only in part never exchange any.
+//! Each version of the protocol has its own name in the connection handshake (ALPN), so devices with different versions
+//! never exchange messages.
 //!
 //! **Invariant:** any bytes lead to a message or an error. [`MAX_FRAME`] limits the memory that a message takes. The
 //! order of variants and fields is the format.
@@ -92,12 +92,13 @@ pub enum MessagePart {
     Last,
 }
 
-/// State of a replica, by which the peer knows the envelopes that have arrived.
+/// Summary of the sender's replica, from which the receiver learns how far the sync has got.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReplicaState {
     /// Digest of everything.
     pub root: RootDigest,
-    /// Number of envelopes by the receiver's own device; `None` if the sender doesn't know yet which device that is.
+    /// Number of envelopes written by the receiver's device that the sender has; `None` if the sender doesn't know yet
+    /// which device that is.
     pub by_receiver: Option<u32>,
 }
 
@@ -135,7 +136,7 @@ pub enum FileMessage {
     },
 }
 
-/// Bytes that are no message.
+/// Reason why received bytes aren't a valid message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum WireError {
     #[error("the message is too long")]

@@ -81,7 +81,7 @@ struct Rule {
 const PACKAGES: &[&str] = &["model/", "sync/", "app/"];
 
 const RULES: &[Rule] = &[
-    // The option `--automerge` has the name of the library, too.
+    // A bare `automerge` isn't searched for, because the command line has an option `--automerge`.
     Rule {
         scope: PACKAGES,
         names: &["automerge::", "use automerge"],
@@ -144,7 +144,8 @@ const RULES: &[Rule] = &[
         names: &["chacha20poly1305"],
         allowed_in: &["sync/cipher"],
     },
-    // Only the simulation next to the program supplies its own random numbers.
+    // These entry points take an injected source of randomness. Outside their modules, only the simulation in
+    // `tests/world` may use them.
     Rule {
         scope: PACKAGES,
         names: &["Replica::open_with", "prepare_with", "verify_with", "CryptoProvider"],
@@ -244,10 +245,10 @@ fn top_level_modules(package: &str) -> BTreeSet<String> {
     names.collect()
 }
 
-fn is_in(path: &str, places: &[&str]) -> bool {
-    places.iter().any(|place| {
-        path.strip_prefix(place).is_some_and(|rest| {
-            place.ends_with('/')
+fn is_in(path: &str, prefixes: &[&str]) -> bool {
+    prefixes.iter().any(|prefix| {
+        path.strip_prefix(prefix).is_some_and(|rest| {
+            prefix.ends_with('/')
                 || rest.is_empty()
                 || rest.starts_with('/')
                 || rest.starts_with('.')
@@ -302,10 +303,10 @@ fn modules_depend_only_on_lower_layers() {
     for source in sources() {
         let Some(path) = source.path.strip_prefix("app/src/") else { continue };
         let module = path.split(['/', '.']).next().unwrap();
-        let Some(place) = APP_MODULES.iter().position(|it| *it == module) else { continue };
+        let Some(layer) = APP_MODULES.iter().position(|it| *it == module) else { continue };
         for name in modules_named(&source.code) {
-            let is_allowed_layer = APP_MODULES[..=place].contains(&name.as_str());
-            // Of the command line, one file starts the window.
+            let is_allowed_layer = APP_MODULES[..=layer].contains(&name.as_str());
+            // Only one file of the command line may use the window: the one that opens it.
             let may_use_window = name != "window" || module == "window" || path == "cli/window.rs";
             if !is_allowed_layer || !may_use_window {
                 problems.push(format!("{} names {name}", source.path));
@@ -391,14 +392,14 @@ fn doc_comments_begin_with_their_subject() {
             continue;
         }
         let text = fs::read_to_string(root().join(&source.path)).unwrap();
-        let mut before = "";
+        let mut previous_line = "";
         for line in text.lines() {
             let first = line.trim_start().trim_start_matches(['/', '!', ' ']);
             let first = first.split(|it: char| !it.is_alphabetic()).next().unwrap();
-            if is_doc(line) && !is_doc(before) && question_words.contains(&first) {
+            if is_doc(line) && !is_doc(previous_line) && question_words.contains(&first) {
                 found.push(format!("{}: {}", source.path, line.trim()));
             }
-            before = line;
+            previous_line = line;
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -438,13 +439,13 @@ fn packages_depend_downwards_only() {
     let manifest =
         |package: &str| fs::read_to_string(root().join(package).join("Cargo.toml")).unwrap();
     let (model, sync) = (manifest("model"), manifest("sync"));
-    for above in
+    for forbidden in
         ["muster-sync", "muster.workspace", "iroh", "rusqlite", "tokio", "egui", "getrandom"]
     {
-        assert!(!model.contains(above), "model depends on {above}");
+        assert!(!model.contains(forbidden), "model depends on {forbidden}");
     }
-    for above in ["muster.workspace", "egui", "eframe", "clap", "automerge"] {
-        assert!(!sync.contains(above), "sync depends on {above}");
+    for forbidden in ["muster.workspace", "egui", "eframe", "clap", "automerge"] {
+        assert!(!sync.contains(forbidden), "sync depends on {forbidden}");
     }
     assert!(!manifest("app").contains("automerge"), "app depends on automerge");
 }

@@ -1,5 +1,5 @@
-//! Attacks over real connections on this computer, by strangers, dishonest members and forged peers. The
-//! other devices go on, show no false data, and warn where a user has to know.
+//! Attacks over real connections on this computer, by strangers, dishonest members and forged peers. The other devices
+//! keep working, show no false data, and warn where a user has to know.
 
 mod closed_reviews;
 mod insiders;
@@ -145,25 +145,25 @@ impl TestNode {
         assert!(names.iter().all(|it| ["Ana", "Ben", "Mallory"].contains(it)), "{names:?}");
     }
 
-    /// Waits for a warning that contains `words`.
-    async fn check_warned(&mut self, words: &str) {
+    /// Waits for a warning that contains `text`.
+    async fn check_warned(&mut self, text: &str) {
         let warning = async {
             loop {
                 let event = self.events.recv().await;
                 if let Ok(NodeEvent::Warning { sentence, .. }) = event
-                    && sentence.contains(words)
+                    && sentence.contains(text)
                 {
                     return;
                 }
             }
         };
-        assert!(timeout(TIMEOUT, warning).await.is_ok(), "there is no warning with “{words}”");
+        assert!(timeout(TIMEOUT, warning).await.is_ok(), "there is no warning with “{text}”");
     }
 }
 
 /// Workspace under attack: Ana, its owner, and Ben are online.
 struct AttackScene {
-    place: TempDir,
+    temp_dir: TempDir,
     ana: TestNode,
     ben: TestNode,
     review: ReviewId,
@@ -194,7 +194,7 @@ impl AttackScene {
         let review = ana.snapshot().current_review().unwrap().id;
         ben.sync_with(&ana).await;
         let workspace = ana.snapshot().id;
-        Self { place: temp_dir, ana, ben, review, workspace }
+        Self { temp_dir, ana, ben, review, workspace }
     }
 
     /// Lets Mallory join as a member with all records.
@@ -205,7 +205,7 @@ impl AttackScene {
 
     /// Checks that Ana and Ben can still answer and sync, and that both show the same.
     async fn check_unharmed(self) {
-        let Self { place, ana, ben, review, .. } = self;
+        let Self { temp_dir, ana, ben, review, .. } = self;
         ana.answer(review, "Ana goes on").await;
         ben.answer(review, "Ben goes on").await;
         ben.sync_with(&ana).await;
@@ -221,7 +221,7 @@ impl AttackScene {
         assert_eq!(fingerprint(&ana), fingerprint(&ben));
         ana.node.stop().await;
         ben.node.stop().await;
-        drop(place);
+        drop(temp_dir);
     }
 }
 
@@ -304,7 +304,7 @@ async fn many_strangers_do_not_block_members() {
                 drop(net.connect(&ana_address).await);
             }
             // Then the stranger keeps a connection open.
-            let _line = net.connect(&ana_address).await;
+            let _connection = net.connect(&ana_address).await;
             tokio::time::sleep(Duration::from_secs(30)).await;
         });
     }
@@ -397,18 +397,18 @@ async fn protocol_violations_end_the_connection_early() {
         part: muster_sync::wire::MessagePart::More,
     }
     .frame();
-    let nothing = ReplicaState::default();
+    let empty_state = ReplicaState::default();
     let violations: [(&str, Vec<Vec<u8>>); 5] = [
         // A frame of nine bytes.
         ("bytes that are no message", vec![[0, 0, 0, 9].into_iter().chain([250; 9]).collect()]),
         ("a frame longer than allowed", vec![vec![0xff; 4]]),
         ("a message before hello", vec![junk]),
-        ("hello again and again", vec![hello(nothing); 400]),
-        ("data that wasn't requested", vec![hello(nothing), data]),
+        ("hello again and again", vec![hello(empty_state); 400]),
+        ("data that wasn't requested", vec![hello(empty_state), data]),
     ];
-    for (what, frames) in violations {
+    for (violation, frames) in violations {
         let ended = mallory.send_frames(&ana_address, &frames).await;
-        assert!(ended.is_some(), "{what}");
+        assert!(ended.is_some(), "{violation}");
     }
     scene.ana.check_warned("a connection was cut").await;
     scene.check_unharmed().await;
@@ -438,7 +438,7 @@ async fn a_leaked_ticket_works_neither_twice_nor_late() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_false_host_can_not_show_a_joiner_another_workspace() {
+async fn a_fake_host_cannot_make_a_device_join_another_workspace() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ben = TestNode::start(&temp_dir, "ben").await;
     let host = bind_endpoint(&stranger(204)).await;

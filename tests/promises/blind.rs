@@ -96,9 +96,12 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
     check_text_is_hidden(cleo, BENS_NOTE);
     let status = ben.json(&["review", "status"]);
     let people = status["people"].as_array().unwrap();
-    let cleos = people.iter().find(|it| it["name"] == json!("Cleo")).unwrap();
-    assert_eq!((&cleos["access"], &cleos["answered"]), (&json!("sealed"), &Value::Null));
-    assert!(!cleos["handed_in"].is_null(), "that Cleo submitted may be known");
+    let cleo_status = people.iter().find(|it| it["name"] == json!("Cleo")).unwrap();
+    assert_eq!(
+        (&cleo_status["access"], &cleo_status["answered"]),
+        (&json!("sealed"), &Value::Null)
+    );
+    assert!(!cleo_status["submitted"].is_null(), "that Cleo submitted may be known");
     // The notes exist: their author can read them.
     assert!(snapshot_text(cleo).contains(CLEOS_NOTE));
 
@@ -138,7 +141,7 @@ fn output_for_a_respondent_does_not_depend_on_the_answers_of_others() {
         let Team { ben, cleo, .. } = &team.copy();
         cleo.ok(&["--offline", "answer", QUESTION, level, "--note", "so it is"]);
         ben.sync_with(cleo);
-        // The other commands print times, which differ.
+        // `STATUS_COMMANDS` are left out: they print times, which differ between the copies.
         run_commands(ben, &RESULT_COMMANDS)
     });
     for ((command, with_1), (_, with_5)) in outputs[0].iter().zip(&outputs[1]) {

@@ -35,7 +35,8 @@ fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
         world.join("ana", "ben");
         let review = world.open_review(secrecy);
         world.sync_all();
-        // Ben's answer was tested 300 days ago. A test counts for a year: it is valid now, and too old half a year later.
+        // Ben's answer was tested 300 days ago. A test counts for a year: it is valid now, and too old half a year
+        // later.
         let framework = world.framework.clone();
         let questions = framework.questions();
         let question = questions.iter().find(|it| framework.scale_of(it).is_some()).unwrap();
@@ -61,9 +62,9 @@ fn a_review_signed_in_june_and_closed_in_december_is_the_same_on_all_devices() {
         world.sync_all();
         for name in ["ana", "ben"] {
             let snapshot = world.snapshot(name);
-            let now = &snapshot.reviews[&review];
-            assert_eq!(now.fingerprint, signed.fingerprint, "{name}, {secrecy:?}");
-            assert_eq!((now.as_of, &now.result), (signed.as_of, &signed.result));
+            let closed = &snapshot.reviews[&review];
+            assert_eq!(closed.fingerprint, signed.fingerprint, "{name}, {secrecy:?}");
+            assert_eq!((closed.as_of, &closed.result), (signed.as_of, &signed.result));
             let sign_off = &snapshot.sign_offs[&review];
             assert_eq!(sign_off.progress(), SignOffProgress::Signed);
             assert_eq!(sign_off.signatures[0].status, SignatureStatus::Holds);
@@ -345,7 +346,7 @@ fn answers_in_time_count_even_if_two_facilitators_reveal_and_close_separately() 
 }
 
 #[test]
-fn the_closing_asks_about_agreed_answers_with_two_values() {
+fn closing_a_review_asks_about_conflicting_agreed_answers() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["--offline", "members", "role", "Ben", "facilitator"]);

@@ -14,7 +14,8 @@ fn device(temp_dir: &tempfile::TempDir) -> Device {
     Device::new(temp_dir.path().join("ana"))
 }
 
-/// Checks that each command fails with one sentence and at most one remedy. `expected` lists the exit codes and sentences.
+/// Checks that each command fails with one sentence and at most one remedy. `expected` lists the exit codes and
+/// sentences.
 fn check_errors(device: &Device, commands: &[&[&str]], expected: &Expect) {
     let mut text = String::new();
     let folder = device.dir.parent().unwrap().to_str().unwrap();
@@ -198,10 +199,10 @@ fn a_sheet_with_problems_changes_nothing_and_all_are_listed_by_line() {
 }
 
 #[test]
-fn a_second_instance_works_beside_the_first_but_leaves_the_network_to_it() {
+fn a_second_process_can_edit_but_only_the_first_uses_the_network() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
-    // `online` is the first instance. Further commands of Ana are second ones.
+    // `online` is the first process. Each further command of Ana runs as a second process on the same data directory.
     let online = ana.serve();
     for args in [&["sync"][..], &["serve", "--for", "1s"]] {
         let output = ana.run(&[&LOOPBACK_ONLY, args].concat());

@@ -24,7 +24,7 @@ fn two_plants() -> (TempDir, Device) {
 }
 
 #[test]
-fn with_reviews_of_two_assessments_every_change_asks_which_and_names_it() {
+fn with_two_assessments_every_change_needs_a_review_and_its_output_names_it() {
     let (_temp_dir, ana) = two_plants();
     for change in [
         &["answer", "S2", "3"][..],
@@ -76,7 +76,7 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
     let output = ana.run(&close);
     assert!(output.code == 2 && output.err.contains("Several reviews are open"), "{output:?}");
 
-    // A longer name doesn't stand in for the removed one.
+    // A repeated removal must not match another object whose name begins with the removed name.
     ana.ok(&["review", "open", "2027 H1 Altona", "--assessment", "Hamburg"]);
     for name in ["Gus", "Gus Meyer"] {
         ana.ok(&["members", "add", name]);

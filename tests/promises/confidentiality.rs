@@ -32,15 +32,15 @@ const CONFIDENTIAL_TEXTS: [&str; 15] = [
 ];
 
 /// Checks that `bytes` contain none of the texts in any common encoding.
-fn check_unreadable(place: &str, bytes: &[u8]) {
+fn check_unreadable(source: &str, bytes: &[u8]) {
     let lower = bytes.to_ascii_lowercase();
     for word in CONFIDENTIAL_TEXTS {
         let word = word.to_ascii_lowercase();
-        let wide: Vec<u8> = word.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let utf16: Vec<u8> = word.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let base64 = data_encoding::BASE64_NOPAD.encode(word.as_bytes()).to_ascii_lowercase();
-        for needle in [word.as_bytes(), &wide, base64.as_bytes()] {
+        for needle in [word.as_bytes(), &utf16, base64.as_bytes()] {
             let found = lower.windows(needle.len()).any(|it| it == needle);
-            assert!(!found, "{place} contains the readable text “{word}”");
+            assert!(!found, "{source} contains the readable text “{word}”");
         }
     }
 }

@@ -42,7 +42,7 @@ fn two_devices_can_synchronise_through_a_third() {
 }
 
 #[test]
-fn before_the_reveal_only_the_facilitator_reads_and_afterwards_all_see_all() {
+fn only_the_facilitator_reads_other_answers_before_the_reveal_and_every_member_after_it() {
     let (mut world, review) = world_with_review(Secrecy::Blind);
     world.play_story(
         review,
@@ -81,7 +81,7 @@ fn before_the_reveal_only_the_facilitator_reads_and_afterwards_all_see_all() {
 }
 
 #[test]
-fn in_a_strict_review_the_facilitator_reads_nothing_and_absent_members_stay_sealed() {
+fn in_a_strict_review_answers_stay_sealed_until_their_author_receives_the_reveal() {
     let (mut world, review) = world_with_review(Secrecy::Strict);
     world.play_story(
         review,

@@ -199,12 +199,12 @@ fn future_dates_of_tests_are_refused_and_past_due_dates_give_a_warning() {
     ana.ok(&["answer", "S2", "3"]);
     let sheet = temp_dir.path().join("sheet.csv");
     std::fs::write(&sheet, "question,level,basis,date\nS2,4,tested,2999-01-01\n").unwrap();
-    for wrong in [
+    for args in [
         ["answer", "S2", "4", "--basis", "tested", "--date", "2999-01-01"].as_slice(),
         &["evidence", "add", "S2", "https://example.org/log", "--date", "2999-01-01"],
         &["answers", "import", sheet.to_str().unwrap()],
     ] {
-        let output = ana.run(wrong);
+        let output = ana.run(args);
         assert!(
             output.code != 0 && output.err.contains("2999-01-01 is in the future"),
             "{output:?}"

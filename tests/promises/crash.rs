@@ -86,7 +86,7 @@ fn saved_numbers(device: &Device) -> BTreeSet<u64> {
 /// The environment variable `MUSTER_KILLS` sets the number of kills.
 #[test]
 #[expect(clippy::print_stdout, reason = "the summary shows how much was tested")]
-fn whatever_was_reported_as_saved_is_there_after_kills_at_any_moment() {
+fn saved_answers_survive_kills_at_any_moment() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
@@ -96,7 +96,7 @@ fn whatever_was_reported_as_saved_is_there_after_kills_at_any_moment() {
     let mut reported = BTreeSet::new();
     let kills = std::env::var("MUSTER_KILLS").ok().and_then(|it| it.parse().ok());
     let runs: usize = kills.unwrap_or(20);
-    // With many kills, fewer answers before each.
+    // The more kills there are, the fewer answers are given before each, to limit the running time.
     let max_answers = (2_000 / runs).clamp(2, 100);
     for _ in 0..runs {
         let first = reported.last().map_or(0, |it| it + 1);
@@ -106,7 +106,7 @@ fn whatever_was_reported_as_saved_is_there_after_kills_at_any_moment() {
     let saved = saved_numbers(&ana);
     let lost: Vec<_> = reported.difference(&saved).collect();
     assert!(lost.is_empty(), "reported as saved and lost after {runs} kills: {lost:?}");
-    // Each kill can prevent the report of one saved answer.
+    // A kill can come between saving an answer and reporting it, so each run may save one unreported answer.
     assert!(saved.len() <= reported.len() + runs, "{} of {}", saved.len(), reported.len());
     let verified = ana.json(&["verify"]);
     assert_eq!(verified["ok"], json!(true), "{verified}");
@@ -120,12 +120,13 @@ enum ReadableRecords {
     None,
 }
 
-/// Damages the log of Ben's device, and checks that the damage is reported and that Ana's device returns what is missing.
+/// Damages the log of Ben's device, and checks that the damage is reported and that Ana's device returns what is
+/// missing.
 fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRecords) {
     let Team { ana, ben, .. } = team;
     let expected_count = ben.json(&["verify"])["found"]["envelopes"].as_u64().unwrap();
     let log = ben.log();
-    // Killed processes leave part of the database in a separate file. A regular end merges it.
+    // The last command ended normally, so SQLite has merged its write-ahead log, and this file is the whole database.
     let mut bytes = fs::read(&log).unwrap();
     damage(&mut bytes);
     fs::write(&log, &bytes).unwrap();
@@ -143,10 +144,10 @@ fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRe
     // If records are missing, `verify` reports them and fails.
     let verified: serde_json::Value =
         serde_json::from_str(&ben.run(&["verify", "--json"]).out).unwrap();
-    let left = verified["found"]["envelopes"].as_u64().unwrap();
+    let remaining = verified["found"]["envelopes"].as_u64().unwrap();
     assert!(
-        left <= expected_count && (left == 0) == (expected == ReadableRecords::None),
-        "{left} of {expected_count} are left"
+        remaining <= expected_count && (remaining == 0) == (expected == ReadableRecords::None),
+        "{remaining} of {expected_count} are left"
     );
 
     let online = ana.serve();
@@ -207,7 +208,8 @@ fn a_device_restored_from_an_old_backup_continues_and_both_branches_survive() {
     ben.ok(&["--offline", "answer", QUESTION, "2", "--note", "before the disk broke"]);
     ana.sync_with(ben);
 
-    // The backup lacks this answer, and Ben answers again before the next synchronisation. His log now has two branches.
+    // The backup lacks this answer, and Ben answers again before the next synchronisation. His log now has two
+    // branches.
     fs::remove_dir_all(&ben.dir).unwrap();
     copy_folder(&backup, &ben.dir);
     ben.ok(&["--offline", "answer", QUESTION, "4", "--note", "after the disk broke"]);

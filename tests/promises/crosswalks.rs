@@ -1,5 +1,5 @@
-//! Crosswalks, relations between frameworks: they show a review in the categories of another framework. Every relation has
-//! an answer and a source, and nothing is scored.
+//! Crosswalks, relations between frameworks: they show a review in the categories of another framework. Every relation
+//! has an answer and a source, and nothing is scored.
 
 use std::fs;
 
@@ -33,7 +33,7 @@ fn relation<'a>(reading: &'a Value, category: &str, question: &str) -> &'a Value
 }
 
 #[test]
-fn a_review_reads_as_csf_and_iso_with_an_answer_and_a_source_for_every_relation() {
+fn a_review_is_shown_in_csf_and_iso_categories_with_a_source_for_every_relation() {
     let (_temp_dir, ana) = answered_review();
     for (framework, category, category_count) in
         [("nist-csf-2", "GV.RR", 22), ("iso-27001-2022", "A.5.2", 93)]

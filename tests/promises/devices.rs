@@ -12,7 +12,7 @@ use muster_world::run_in_parallel;
 use serde_json::Value;
 use tempfile::TempDir;
 
-/// Path of the program `muster` with the additions of the tests.
+/// Path of the test binary: the program `muster` plus commands that only tests use, such as `answer-until-killed`.
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_muster-device");
 /// Default framework of the tests.
 pub(crate) const FRAMEWORK: &str = "five-dimensions";
@@ -119,7 +119,7 @@ impl Device {
         serde_json::from_str(&text).unwrap()
     }
 
-    /// Runs a command that prints JSON, then asks the user for a decision by its exit code.
+    /// Runs a command that must exit with code 3 (a decision is needed), and returns its JSON output.
     pub(crate) fn json_undecided(&self, args: &[&str]) -> Value {
         let output = self.run(&[args, &["--json"]].concat());
         assert_eq!(output.code, 3, "{args:?}: {output:?}");

@@ -1,5 +1,5 @@
-//! Evidence: links and attached files. Files are encrypted, fetched from any device that has them, and reported if they are
-//! missing or damaged. A passphrase can protect the key file of a device.
+//! Evidence: links and attached files. Files are encrypted, fetched from any device that has them, and reported if they
+//! are missing or damaged. A passphrase can protect the key file of a device.
 
 use std::{fs, path::PathBuf};
 
@@ -29,7 +29,7 @@ pub(crate) fn attach(device: &Device, name: &str, bytes: &[u8]) -> String {
 fn file_statuses(device: &Device) -> Vec<Value> {
     let output = device.json(&["--offline", "evidence", "list"]);
     let all = output["evidence"].as_array().unwrap().iter();
-    all.map(|it| it["standing"].clone()).collect()
+    all.map(|it| it["status"].clone()).collect()
 }
 
 /// Returns the content of an attached file.
@@ -67,8 +67,8 @@ fn a_file_reaches_only_members_who_can_read_the_answer() {
     team.ana.ok(&["--offline", "review", "reveal", "--yes"]);
     team.cleo.sync_with(&team.ana);
     assert_eq!(fetch_file(&team.cleo, &id), bytes);
-    let words = team.cleo.ok(&["--offline", "evidence", "list"]);
-    assert!(words.contains("minutes.pdf (file ") && words.contains("it is here"), "{words}");
+    let listing = team.cleo.ok(&["--offline", "evidence", "list"]);
+    assert!(listing.contains("minutes.pdf (file ") && listing.contains("it is here"), "{listing}");
 }
 
 #[test]
@@ -100,10 +100,10 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
     let id = attach(&team.ben, "log.txt", &bytes);
     team.ben.sync_with(&team.ana);
     for path in stored_files(&team.ana) {
-        let mut spoiled = fs::read(&path).unwrap();
-        let at = spoiled.len() - 9;
-        spoiled[at] ^= 1;
-        fs::write(path, spoiled).unwrap();
+        let mut damaged = fs::read(&path).unwrap();
+        let at = damaged.len() - 9;
+        damaged[at] ^= 1;
+        fs::write(path, damaged).unwrap();
     }
     let output = team.ana.run(&["--offline", "evidence", "get", &id, "--out", "-"]);
     assert_eq!(output.code, 1);
@@ -116,8 +116,8 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
         fs::remove_file(path).unwrap();
     }
     assert_eq!(file_statuses(&team.ana), ["elsewhere"]);
-    let words = team.ana.ok(&["--offline", "evidence", "list"]);
-    assert!(words.contains("not here yet; it comes when a device that has it"), "{words}");
+    let listing = team.ana.ok(&["--offline", "evidence", "list"]);
+    assert!(listing.contains("not here yet; it comes when a device that has it"), "{listing}");
     team.ana.sync_with(&team.ben);
     assert_eq!(fetch_file(&team.ana, &id), bytes);
     team.ana.ok(&["--offline", "verify"]);
@@ -148,7 +148,7 @@ fn bundles_with_files_can_be_imported_in_any_order() {
         assert_eq!(fetch_file(&copy.cleo, &one), first);
         assert_eq!(fetch_file(&copy.cleo, &two), second);
         let again = copy.cleo.json(&["bundle", "import", late.to_str().unwrap()]);
-        assert_eq!(again["carried"]["new_files"], json!(0));
+        assert_eq!(again["summary"]["new_files"], json!(0));
     }
     // A device that has the files lists them in its need file, so they aren't packed again.
     let need = team.ben.dir.join("ben.need");
@@ -212,8 +212,11 @@ fn after_the_reveal_evidence_added_or_removed_late_is_marked() {
             listed.as_array().unwrap().iter().map(|it| (&it["number"], &it["late"])).collect();
         let expected = [(&json!(null), &json!("removed")), (&json!(1), &json!("added"))];
         assert_eq!(output, expected, "{listed}");
-        let words = device.ok(&["--offline", "evidence", "list"]);
-        assert!(words.contains("list of December") && words.contains("it still counts"), "{words}");
+        let listing = device.ok(&["--offline", "evidence", "list"]);
+        assert!(
+            listing.contains("list of December") && listing.contains("it still counts"),
+            "{listing}"
+        );
     }
 }
 

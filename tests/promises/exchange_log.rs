@@ -19,7 +19,7 @@ fn both_devices_log_a_synchronisation_with_its_route_and_counts() {
     }
     let output = last_exchange(ben);
     assert_eq!(output["with"], json!("Ana"));
-    assert_eq!(output["way"], json!("this-machine"));
+    assert_eq!(output["transport"], json!("this-machine"));
     assert_eq!(output["outcome"], json!("equal"));
     assert!(output["sent"].as_u64().is_some_and(|it| it > 0), "{output}");
     let text = ben.ok(&["--offline", "log", "--with", "Ana"]);
@@ -40,14 +40,17 @@ fn bundles_are_logged_too() {
     ben.ok(&["--offline", "bundle", "import", file]);
     let (export, import) = (last_exchange(ana), last_exchange(ben));
     for exchange in [&export, &import] {
-        assert_eq!((&exchange["way"], &exchange["with"]), (&json!("bundle"), &json!("a bundle")));
+        assert_eq!(
+            (&exchange["transport"], &exchange["with"]),
+            (&json!("bundle"), &json!("a bundle"))
+        );
     }
     assert!(export["sent"].as_u64().is_some_and(|it| it > 0), "{export}");
     assert!(import["received"].as_u64().is_some_and(|it| it > 0), "{import}");
 }
 
 #[test]
-fn a_revoked_device_learns_that_from_a_bundle_for_the_others() {
+fn a_revoked_device_learns_of_its_revocation_from_a_bundle_for_other_devices() {
     let team = Team::new(&[]);
     let Team { ana, ben, cleo, .. } = &team;
     let file = ana.dir.join("for-all.bundle");
@@ -92,7 +95,7 @@ fn a_removed_member_gets_an_explanation_and_advice() {
     let log = ben.json(&["--offline", "log"]);
     let exchanges = log["exchanges"].as_array().unwrap();
     let refused = exchanges.iter().find(|it| it["outcome"] == "turned-away");
-    assert_eq!(refused.map(|it| &it["why"]), Some(&json!("removed")), "{log}");
+    assert_eq!(refused.map(|it| &it["reason"]), Some(&json!("removed")), "{log}");
     // The refusal is printed each time, also without an address.
     let without_address = ben.run(&["--bind", "127.0.0.1", "sync"]);
     assert!(

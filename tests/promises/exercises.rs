@@ -1,4 +1,6 @@
 //! Tabletop exercises by command line: decisions and findings are kept, and confirmed answers count as tested.
+//!
+//! The *record* of an exercise is its minutes, which are attached to the confirmed answers as evidence.
 
 use std::fs;
 
@@ -109,7 +111,7 @@ fn other_participants_note_decisions_and_confirm_their_own_answers() {
 }
 
 #[test]
-fn a_test_counts_for_the_highest_tier_only_with_a_record() {
+fn a_tested_answer_counts_for_the_highest_tier_only_with_an_attached_record() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = answered_review(&temp_dir, None);
     let day = Date::of_days(clock::now().date().days_since_epoch() - 2).to_string();
@@ -130,7 +132,7 @@ fn a_test_counts_for_the_highest_tier_only_with_a_record() {
 }
 
 #[test]
-fn a_corrected_answer_is_confirmed_again_and_gets_the_present_record() {
+fn confirming_a_corrected_answer_again_replaces_the_attached_record() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = answered_review(&temp_dir, None);
     ana.ok(&["exercise", "start", "supplier", "--participants", "Ana"]);

@@ -24,7 +24,7 @@ fn a_list_is_imported_exported_as_a_sheet_and_assessed() {
     .unwrap();
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     let preview = ana.json(&["framework", "import", &list, "--dry-run"]);
-    assert_eq!(preview["kept"], Value::Null);
+    assert_eq!(preview["saved_to"], Value::Null);
     let listed = |device: &Device| device.ok(&["framework", "list"]).contains("harbour");
     assert!(!listed(&ana), "a dry run keeps nothing");
     let imported = ana.json(&["framework", "import", &list]);
@@ -69,15 +69,15 @@ fn a_framework_exported_and_edited_as_a_sheet_is_imported_without_loss() {
         // One device exports every type of file, and a new device imports each.
         let first = Device::new(temp_dir.path().join(format!("first-{framework}")));
         first.ok(&["framework", "import", &sheet]);
-        for ending in ["xlsx", "yaml", "json", "csv"] {
-            let copy = file(&format!("{framework}-copy.{ending}"));
+        for extension in ["xlsx", "yaml", "json", "csv"] {
+            let copy = file(&format!("{framework}-copy.{extension}"));
             first.ok(&["framework", "export", "our-own", &copy]);
             first.ok(&["framework", "check", &copy]);
-            let next = Device::new(temp_dir.path().join(format!("{ending}-{framework}")));
+            let next = Device::new(temp_dir.path().join(format!("{extension}-{framework}")));
             next.ok(&["framework", "import", &copy]);
-            let again = file(&format!("{framework}-again-{ending}.csv"));
+            let again = file(&format!("{framework}-again-{extension}.csv"));
             next.ok(&["framework", "export", "our-own", &again]);
-            assert_eq!(fs::read_to_string(&again).unwrap(), edited, "{framework} by {ending}");
+            assert_eq!(fs::read_to_string(&again).unwrap(), edited, "{framework} by {extension}");
         }
         // A damaged line is reported by its number, and nothing is imported.
         let damaged = edited.replacen("node,", "knot,", 1);

@@ -8,10 +8,10 @@ use serde_json::{Value, json};
 
 use crate::devices::{Device, Team};
 
-/// Writes version 2 of the framework: S2 is reworded, S3 split into S3 and S3b, L4 and L5 merged into L45, and M3 removed.
-/// Returns the path.
-fn write_new_version(device: &Device, place: &Path) -> String {
-    let path = place.join("two.json").to_str().unwrap().to_owned();
+/// Writes version 2 of the framework: S2 is reworded, S3 split into S3 and S3b, L4 and L5 merged into L45, and M3
+/// removed. Returns the path.
+fn write_new_version(device: &Device, folder: &Path) -> String {
+    let path = folder.join("two.json").to_str().unwrap().to_owned();
     device.ok(&["framework", "export", "five-dimensions", &path]);
     let mut pack: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
     pack["version"] = "2".into();
@@ -133,7 +133,7 @@ fn check_rename(ana: &Device, ben: &Device) {
 }
 
 #[test]
-fn questions_of_a_renamed_framework_are_matched_by_their_words() {
+fn questions_of_a_renamed_framework_are_matched_by_their_text() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     let import = |name: &str, text: &str| {
@@ -169,8 +169,8 @@ fn questions_of_a_renamed_framework_are_matched_by_their_words() {
     ana.ok(&[&migrate[..], &["--open", "2027"]].concat());
     for (question, level) in [("A2", "met"), ("A3", "partly")] {
         ana.ok(&["answer", question, "--confirm"]);
-        let said = ana.json(&["answer", question]);
-        assert_eq!(said["values"][0]["answer"]["said"]["option"], level, "{said}");
+        let answer = ana.json(&["answer", question]);
+        assert_eq!(answer["values"][0]["answer"]["said"]["option"], level, "{answer}");
     }
     assert_eq!(ana.run(&["answer", "B1", "--confirm"]).code, 2, "nobody was asked that before");
     let before = ana.json(&["answer", "A3", "--review", "2026"]);
@@ -221,7 +221,7 @@ fn targets_and_open_actions_move_to_the_new_version_and_orphans_are_listed() {
     assert_eq!(ana.json(&["assessment", "list"])["assessments"].as_array().unwrap().len(), 1);
 
     let migrated = ana.json(&[&migrate[..], &["--open", "2027 H1"]].concat());
-    assert_eq!(migrated["along"], json!({"settings": 4, "actions": 2, "left": 1}));
+    assert_eq!(migrated["carried_over"], json!({"settings": 4, "actions": 2, "left_behind": 1}));
     let targets = ana.json(&["target", "list"]);
     let nodes: Vec<&str> = targets["targets"]
         .as_array()
@@ -290,8 +290,8 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     let result = ana.json(&["result"]);
     assert_eq!(result["framework"]["version"], "2", "the next review is by the new version");
     let all = listed();
-    let old = all.iter().find(|it| it["goes_on_as"].is_string()).unwrap();
-    let new = all.iter().find(|it| it["id"] == old["goes_on_as"]).unwrap();
+    let old = all.iter().find(|it| it["successor"].is_string()).unwrap();
+    let new = all.iter().find(|it| it["id"] == old["successor"]).unwrap();
     assert_eq!((&old["reviews"], &new["reviews"]), (&json!(1), &json!(1)));
 
     ana.ok(&["answer", "S1", "4"]);

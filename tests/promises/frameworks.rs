@@ -57,7 +57,7 @@ pub(crate) fn answer_by_sheet(device: &Device, framework: &str) {
             continue;
         }
         match question["levels"].as_array().map(Vec::as_slice).unwrap_or_default() {
-            // A text or a number.
+            // An open question takes a text or a number; “30” is valid as either.
             [] => writeln!(filled, "{id},,30").unwrap(),
             levels => {
                 let level = [levels.len() - 1, 1, levels.len() / 2][index % 3];
@@ -69,8 +69,9 @@ pub(crate) fn answer_by_sheet(device: &Device, framework: &str) {
     device.ok(&["answers", "import", path]);
 }
 
-/// Assesses a framework by command line, and describes the result in one line: tier, answered questions, answers to change
-/// for the next tier, and gates. A gate is a rung that comes next, with the questions that still fall short of it.
+/// Assesses a framework by command line, and describes the result in one line: tier, answered questions, answers to
+/// change for the next tier, and gates. A gate is a rung that comes next, with the questions that still fall short of
+/// it.
 fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
     let device = start_review_in(temp_dir, framework, None);
     answer_by_sheet(&device, framework);

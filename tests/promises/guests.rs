@@ -11,7 +11,7 @@ const QUESTION: &str = "staffing.capacity";
 fn answer_of_jana(disagreement: &Value) -> &Value {
     let rows = disagreement["disagreements"].as_array().unwrap();
     let row = rows.iter().find(|it| it["question"] == QUESTION).unwrap();
-    row["voices"].as_array().unwrap().iter().find(|it| it["name"] == "Jana Novak").unwrap()
+    row["choices"].as_array().unwrap().iter().find(|it| it["name"] == "Jana Novak").unwrap()
 }
 
 #[test]
@@ -112,9 +112,9 @@ fn a_removed_guest_can_be_added_again_and_keeps_the_answers() {
     ana.ok(&["--offline", "members", "remove", "Dora", "--yes"]);
     let output = ana.ok(&["members", "add", "dora", "--dimensions", "processes"]);
     assert!(output.contains("Dora is a guest again, with the earlier answers"), "{output}");
-    let now = members_named_dora();
-    assert_eq!((now.len(), now[0].get("removed")), (1, None));
-    assert_eq!((now[0]["id"].clone(), answer()), before);
+    let readded = members_named_dora();
+    assert_eq!((readded.len(), readded[0].get("removed")), (1, None));
+    assert_eq!((readded[0]["id"].clone(), answer()), before);
     let assigned = ana.json(&["assign", "--list", "Dora"])["assignments"][0]["nodes"].clone();
     assert_eq!(assigned, json!(["processes", "staffing"]));
     ana.ok(&["answer", QUESTION, "4", "--for", "Dora"]);
@@ -122,7 +122,7 @@ fn a_removed_guest_can_be_added_again_and_keeps_the_answers() {
 }
 
 #[test]
-fn different_records_of_one_guest_are_a_conflict_that_a_facilitator_resolves() {
+fn different_answers_recorded_for_one_guest_are_a_conflict_that_a_facilitator_resolves() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["members", "role", "Ben", "facilitator"]);

@@ -1,4 +1,5 @@
-//! Starts after a power cut or a killed process: they complete the data and remove temporary files.
+//! Recovery after a power cut or a killed process: the next start completes interrupted work and removes temporary
+//! files.
 
 use std::fs;
 
@@ -89,7 +90,7 @@ fn missing_records_are_reported_until_they_arrive() {
     let count = ben.json(&["verify"])["found"]["envelopes"].as_u64().unwrap();
     assert_eq!(ben.json(&["doctor"])["ok"], json!(true));
 
-    // The last but one record, which the last one follows.
+    // Removes the second to last record, so that the last one lacks its predecessor.
     let gap = usize::try_from(count).unwrap() - 1;
     keep_records(ben, |number| number != gap);
     let output = ben.run(&["verify"]);

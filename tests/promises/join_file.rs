@@ -59,34 +59,34 @@ fn two_people_who_are_never_online_together_join_and_converge_by_file() {
     ana.ok(&["answer", "staffing.capacity", "4", "--note", "the rota is full"]);
     let request = devices.request(ben, &devices.ticket(&["--dimensions", "all"]), "Ben");
     assert_eq!(ben.json(&["workspace", "list"])["workspaces"], json!([]), "nothing began yet");
-    let [answer, need, there, back] =
+    let [admission, need, for_ben, for_ana] =
         ["Ben.bundle", "ben.need", "for-ben.bundle", "for-ana.bundle"].map(|it| devices.file(it));
     // The bundle is written beside the request.
     assert!(ana.ok(&["members", "accept", &request]).contains("Ben is in"));
 
-    let preview = ben.ok(&["bundle", "import", &answer, "--dry-run"]);
+    let preview = ben.ok(&["bundle", "import", &admission, "--dry-run"]);
     assert!(preview.contains("would bring 1 answer"), "{preview}");
     assert_eq!(
         ben.json(&["workspace", "list"])["workspaces"],
         json!([]),
         "a dry run changes nothing"
     );
-    let joined = ben.ok(&["bundle", "import", &answer]);
+    let joined = ben.ok(&["bundle", "import", &admission]);
     assert!(joined.contains("You joined “Harbour” as respondent"), "{joined}");
     assert!(ben.ok(&["history", "--question", "staffing.capacity"]).contains("the rota is full"));
 
     ben.ok(&["answer", "staffing.capacity", "2", "--note", "two vacancies"]);
-    ben.ok(&["bundle", "export", &back]);
+    ben.ok(&["bundle", "export", &for_ana]);
     ben.ok(&["bundle", "need", &need]);
-    ana.ok(&["bundle", "import", &back]);
+    ana.ok(&["bundle", "import", &for_ana]);
     ana.ok(&["answer", "staffing.skills", "3"]);
-    ana.ok(&["bundle", "export", &there, "--for", &need]);
-    ben.ok(&["bundle", "import", &there]);
+    ana.ok(&["bundle", "export", &for_ben, "--for", &need]);
+    ben.ok(&["bundle", "import", &for_ben]);
     let fingerprint = |it: &Device| it.json(&["result"])["fingerprint"].clone();
     assert_eq!(fingerprint(ana), fingerprint(ben));
     assert!(ana.ok(&["disagreement"]).contains("two vacancies"));
 
-    // From now on a network serves as well.
+    // Once Ben has joined by file, he can also sync over the network.
     ben.ok(&["answer", "staffing.skills", "1"]);
     ben.sync_with(ana);
     assert_eq!(fingerprint(ana), fingerprint(ben));
@@ -196,7 +196,7 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     let (ticket, back) = (ana.run_online(&["members", "reinvite", "Cem"]), devices.file("back"));
     let refused = cem.run(&["join", ticket.trim(), "--me", "Cem", "--out", &back]);
     assert!(refused.code == 1 && refused.err.contains("muster workspace remove"), "{refused:?}");
-    // Nobody else can use the revoked ticket.
+    // No further device can use the revoked ticket.
     let late = devices.request(&devices.device("late"), &revoked, "Late");
     for device in [ana, fay] {
         send_bundle(ana, fay);
@@ -265,7 +265,7 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
     "]]
     .assert_eq(&output);
 
-    // Either answer admits the device, and importing the other one changes nothing.
+    // Either of the two bundles admits the device, and importing the other one changes nothing.
     for answer in [&again, &answer] {
         ben.ok(&["bundle", "import", answer]);
     }

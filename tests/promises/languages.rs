@@ -50,7 +50,7 @@ const TRANSLATED: &[&str] = &[
 /// Exceptions that still have to be translated. The list must not grow.
 const NOT_YET_TRANSLATED: &[&str] = &[];
 
-/// File with markup, which users don't see.
+/// File whose string literals are SVG markup, not texts for users.
 const MARKUP: &str = "charts/svg.rs";
 
 /// Calls whose arguments users never see: ids, logs, search patterns, messages for developers. `#` is an attribute.
@@ -89,12 +89,12 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
 }
 
-fn find_files(folder: &Path, ending: &str, found: &mut Vec<PathBuf>) {
+fn find_files(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
-            find_files(&path, ending, found);
-        } else if path.extension().is_some_and(|it| it == ending) {
+            find_files(&path, extension, found);
+        } else if path.extension().is_some_and(|it| it == extension) {
             found.push(path);
         }
     }

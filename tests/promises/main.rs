@@ -1,5 +1,5 @@
-//! Tests of the whole program, with one module per promise to the user. All modules are compiled into one binary. Each has
-//! `#[cfg(test)]` because Clippy allows `unwrap` in helper functions only there.
+//! Tests of the whole program, with one module per promise to the user. All modules are compiled into one binary. Each
+//! has `#[cfg(test)]` because Clippy allows `unwrap` in helper functions only there.
 
 #[cfg(test)]
 mod architecture;

@@ -216,8 +216,8 @@ fn malformed_envelopes_are_refused() {
                 assert_eq!(sealed.record(), bytes, "the record is kept as it was received");
                 assert!(bytes.len() <= MAX_RECORD);
                 parsed += 1;
-                // Verifying signatures is slow, so only one in eight is verified. The first envelope is valid. For altered
-                // ones, it is enough that there is no panic.
+                // Verifying signatures is slow, so only one in eight is verified. The first envelope is valid. For
+                // altered ones, it is enough that there is no panic.
                 if parsed % 8 == 1 {
                     let is_signed = sealed.verify(workspace).is_ok();
                     assert!(is_signed || parsed > 1, "the signature of valid input is correct");
@@ -426,7 +426,8 @@ fn malformed_bundles_and_need_files_are_refused() {
     try_malformed(15, &[bundle], unchanged, |bytes| {
         let has_cover = BundleCover::parse_cover(bytes).is_ok();
         tried += 1;
-        // Opening a bundle is slow, so only the first of each 64 are opened, among them the valid one.
+        // Opening a bundle is slow, so only 3 of every 64 inputs are opened. These include the valid one, which comes
+        // first.
         if tried % 64 > 2 {
             return has_cover;
         }

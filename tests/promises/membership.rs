@@ -36,9 +36,9 @@ fn member(name: &str, role: &str, devices: usize) -> MemberSummary {
     (name.to_owned(), role.to_owned(), devices, false)
 }
 
-/// Returns whether `device` shows an answer to [`QUESTION`] with the note `words`.
-fn can_read(device: &Device, words: &str) -> bool {
-    device.run(&["history", "--question", QUESTION, "--early"]).out.contains(words)
+/// Returns whether `device` shows an answer to [`QUESTION`] with the note `note`.
+fn can_read(device: &Device, note: &str) -> bool {
+    device.run(&["history", "--question", QUESTION, "--early"]).out.contains(note)
 }
 
 fn workspace_id(device: &Device) -> String {
@@ -196,7 +196,7 @@ fn the_recovery_code_restores_an_owner() {
     assert!(refused.code == 1 && refused.err.contains("was replaced by a new one"), "{refused:?}");
     let code = fs::read_to_string(&next).unwrap();
 
-    // The new device can also give the role of owner to a member.
+    // Making Ben an owner by command would need a confirmation. With the new code, he makes himself one.
     assert_eq!(new_laptop.run(&["members", "role", "Ben", "owner"]).code, 3);
     let done = run_online_with_input(&ben, &code.to_lowercase(), &["members", "recover"]);
     assert_eq!(done.code, 0, "{done:?}");

@@ -20,7 +20,7 @@ fn number_from_env(name: &str, default: usize) -> usize {
 }
 
 #[test]
-fn switching_the_network_off_ends_a_running_server_and_lasts() {
+fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
@@ -34,8 +34,8 @@ fn switching_the_network_off_ends_a_running_server_and_lasts() {
     assert!(refused.err.contains("muster network lan"), "{refused:?}");
     assert_eq!(stored_mode(), json!("off"));
 
-    // `serve` switches the network on for one run, with an option. The stored mode stays off, and setting it again ends the
-    // run.
+    // `Device::serve` passes `--bind`, which switches the network on for one run. The stored mode stays off, and
+    // `network off` still ends the run.
     let mut online = ana.serve();
     ana.ok(&["network", "off"]);
     assert!(online.wait_until_end().success());

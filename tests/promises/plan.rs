@@ -26,7 +26,7 @@ fn conflicting_changes_of_an_action_are_shown_to_both_facilitators() {
     assert_eq!(output[0], output[1]);
     let action = &output[0][0];
     assert_eq!((&action["effort"], &action["impact"]), (&json!("low"), &json!("high")));
-    let conflicts = action["torn"].as_object().unwrap();
+    let conflicts = action["conflicts"].as_object().unwrap();
     assert_eq!(conflicts.keys().collect::<Vec<_>>(), ["due"], "{action}");
     let mut due: Vec<&str> = conflicts["due"]
         .as_array()
@@ -60,10 +60,14 @@ fn conflicting_changes_of_an_action_are_shown_to_both_facilitators() {
     ana.ok(&["--offline", "action", "set", "Test", "--due", "2026-12-15"]);
     ben.sync_with(ana);
     let action = &actions(ben)[0];
-    assert_eq!((&action["due"], &action["torn"]), (&json!("2026-12-15"), &json!({})));
+    assert_eq!((&action["due"], &action["conflicts"]), (&json!("2026-12-15"), &json!({})));
     let history = action["history"].as_array().unwrap();
     let resolution = history.iter().filter(|it| it["field"] == "due").nth(2).unwrap();
-    assert_eq!(resolution["before"].as_array().unwrap().len(), 2, "it replaces both: {resolution}");
+    assert_eq!(
+        resolution["replaced"].as_array().unwrap().len(),
+        2,
+        "it replaces both: {resolution}"
+    );
 }
 
 /// Checks that a respondent who owns the action `id` can do nothing but report its progress.
@@ -86,8 +90,8 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
     let team = Team::new(&[]);
     let Team { ana, ben, .. } = &team;
     ana.ok(&["target", "staffing", "4"]);
-    let refused = ana.run(&["action", "list"]);
-    assert!(refused.out.contains("Nothing is planned yet"), "{}", refused.out);
+    let listed = ana.run(&["action", "list"]);
+    assert!(listed.out.contains("Nothing is planned yet"), "{}", listed.out);
     let added = ana.json(&[
         "action",
         "add",
@@ -148,15 +152,15 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
 fn a_plan_is_exported_in_four_formats_without_executable_formulas() {
     let team = Team::new(&[]);
     let Team { ana, .. } = &team;
-    let file = |ending: &str| ana.dir.join(format!("plan.{ending}")).display().to_string();
+    let file = |extension: &str| ana.dir.join(format!("plan.{extension}")).display().to_string();
     let none = ana.run(&["action", "export", &file("csv")]);
     assert_eq!(none.code, 1);
     assert!(none.err.contains("There are no actions yet"), "{}", none.err);
     ana.ok(&["action", "add", "=cmd|'/c calc'!A1", "--owner", "@SUM(1)", "--due", "2026-12-24"]);
-    for ending in ["csv", "xlsx", "ics", "json"] {
-        let output = ana.ok(&["action", "export", &file(ending)]);
+    for extension in ["csv", "xlsx", "ics", "json"] {
+        let output = ana.ok(&["action", "export", &file(extension)]);
         assert!(output.contains("1 action"), "{output}");
-        let again = ana.run(&["action", "export", &file(ending)]);
+        let again = ana.run(&["action", "export", &file(extension)]);
         assert!(again.err.contains("is there already"), "{}", again.err);
     }
     // An apostrophe keeps spreadsheets from running a text as a formula.

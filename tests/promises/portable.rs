@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::devices::PROGRAM;
 
-/// Program on a stick, and the home directory of the machine that the stick is plugged into.
+/// Program on a USB stick, and the home directory of the machine that the stick is plugged into.
 struct Stick {
     /// Removes the folders when it is dropped.
     _temp_dir: TempDir,
@@ -20,7 +20,7 @@ struct Stick {
 
 impl Stick {
     fn new() -> Self {
-        // In the folder of the program, so that a link can replace a copy.
+        // The folder is on the same file system as the program, so that a hard link can be used instead of a copy.
         let parent = Path::new(PROGRAM).parent().unwrap();
         let temp_dir = tempfile::tempdir_in(parent).unwrap();
         let [folder, home] = ["stick", "home"].map(|it| temp_dir.path().join(it));
@@ -57,7 +57,7 @@ fn a_portable_program_leaves_nothing_on_the_machine() {
 }
 
 #[test]
-fn without_the_marker_data_belongs_to_the_user() {
+fn without_the_marker_file_data_is_written_to_the_home_directory() {
     let stick = Stick::new();
     let created = stick.run(&["workspace", "create", "Harbour", "--me", "Ana"]);
     assert!(created.status.success(), "{created:?}");
@@ -66,7 +66,7 @@ fn without_the_marker_data_belongs_to_the_user() {
 }
 
 #[test]
-fn without_a_display_an_opened_file_leads_to_its_command() {
+fn opening_a_file_without_a_display_suggests_the_matching_command() {
     let stick = Stick::new();
     fs::write(stick.home.join("ben.ticket"), "").unwrap();
     let opened = stick.run(&[stick.home.join("ben.ticket").to_str().unwrap()]);

@@ -1,5 +1,6 @@
-//! Random histories: five devices work offline, reveal, close, sign, remove each other and change roles, in
-//! any order. After they have synchronised, all show the same members, reviews, results and fingerprints.
+//! Random histories: five devices work offline, reveal, close, sign, remove each other and change roles, in any order.
+//!
+//! After they have synchronised, all show the same members, reviews, results and fingerprints.
 //!
 //! `MUSTER_HISTORIES` sets the number of histories, `MUSTER_HISTORY` selects one by its seed.
 
@@ -125,7 +126,7 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
     let snapshot = device.snapshot();
     let member_id = member(&snapshot, other.name);
     let (question, value) = random_answer(&snapshot, rng);
-    // Devices with more permissions act more often.
+    // Steps that need a facilitator's rights are taken by Ana or Fay, the first two devices.
     let facilitator = &devices[rng.below(2)];
     let (author, edit) = match rng.below(24) {
         0..=5 => {
@@ -167,7 +168,7 @@ async fn take_random_step(devices: &[NodeDevice], review: ReviewId, rng: &mut Se
     format!("{line}: {accepted}")
 }
 
-/// Synchronises all devices until nothing changes any more.
+/// Synchronises all devices through Ana's. Three rounds also deliver what devices write in response, such as keys.
 async fn sync_all(devices: &[NodeDevice]) {
     for _ in 0..3 {
         for it in &devices[1..] {
@@ -179,7 +180,8 @@ async fn sync_all(devices: &[NodeDevice]) {
     }
 }
 
-/// Runs the random history with this seed on a copy of `team`. Returns a description of the differences, if there are any.
+/// Runs the random history with this seed on a copy of `team`. Returns a description of the differences, if there are
+/// any.
 async fn play_history(team: &Path, seed: u64) -> Result<(), String> {
     let temp_dir = tempfile::tempdir().unwrap();
     copy_folder(team, temp_dir.path());

@@ -1,4 +1,5 @@
-//! Removals, reveals and closings by devices that haven't synced: what an owner or facilitator had received still counts.
+//! Removals, reveals and closings by devices that haven't synced: what an owner or facilitator had received still
+//! counts.
 
 use serde_json::{Value, json};
 
@@ -23,14 +24,14 @@ fn submit_answer(device: &Device, level: &str) {
     device.ok(&["--offline", "submit"]);
 }
 
-/// Returns the value of the question in the result.
+/// Returns the combined level of [`QUESTION`] in the result, as text.
 fn counted_value(device: &Device) -> Value {
     let result = device.json(&["--offline", "result", "--early"]);
     result["explanation"]["questions"][QUESTION]["value"]["value"]["value"].clone()
 }
 
 #[test]
-fn submitted_answers_count_even_if_another_device_revokes_their_author_without_knowing_them() {
+fn submitted_answers_count_even_if_their_device_is_revoked_concurrently() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
     let phone = ben.add_phone();
@@ -53,8 +54,8 @@ fn submitted_answers_count_even_if_another_device_revokes_their_author_without_k
     }
 }
 
-/// Returns the parts of a closed review that must not change: tier, fingerprint, coverage, whether answers are sealed, and
-/// the states of its signatures.
+/// Returns the parts of a closed review that must not change: tier, fingerprint, coverage, whether answers are sealed,
+/// and the states of its signatures.
 fn closed_result(device: &Device) -> Value {
     let output = device.json(&["--offline", "--review", "2026 H2", "result"]);
     let signed = device.json(&["--offline", "sign", "--list"]);
@@ -69,7 +70,7 @@ fn closed_result(device: &Device) -> Value {
 }
 
 #[test]
-fn a_closed_result_stays_if_an_owner_removes_a_respondent_without_knowing_of_the_closing() {
+fn a_closed_result_survives_the_concurrent_removal_of_a_respondent() {
     // Ana is the owner. Cleo, a facilitator, reveals, signs and closes the review, while Ana removes Ben or his device.
     for (removal, by_file) in [("remove", true), ("revoke-device", false)] {
         let team = Team::new(&["--strict"]);
@@ -125,7 +126,7 @@ fn team_with_review_of_ben() -> Team {
     team
 }
 
-/// Returns the result of the review “Autumn”, and the names of the members who weren't removed.
+/// Returns fingerprint and coverage of the review “Autumn”, and whether the guest Jana is listed as a member.
 fn autumn_result(device: &Device) -> Value {
     let result = device.json(&["--offline", "--review", "Autumn", "result"]);
     let members = device.json(&["--offline", "members", "list"])["members"].clone();
@@ -138,7 +139,7 @@ fn autumn_result(device: &Device) -> Value {
 }
 
 #[test]
-fn a_review_stays_if_an_owner_removes_its_author_without_knowing_it() {
+fn a_review_survives_the_concurrent_removal_of_its_author() {
     let original = team_with_review_of_ben();
     let expected = autumn_result(&original.cleo);
     assert_eq!(expected[2], json!(true));
@@ -158,7 +159,7 @@ fn a_review_stays_if_an_owner_removes_its_author_without_knowing_it() {
 }
 
 #[test]
-fn a_closed_result_stays_if_an_owner_closes_the_review_again_without_knowing_of_it() {
+fn a_closed_result_survives_a_concurrent_second_closing_by_an_owner() {
     let team = Team::new(&[]);
     let Team { ana, ben, cleo, .. } = &team;
     ana.ok(&["--offline", "members", "role", "Cleo", "facilitator"]);
@@ -183,16 +184,16 @@ fn a_closed_result_stays_if_an_owner_closes_the_review_again_without_knowing_of_
 
 #[test]
 fn answers_count_if_an_owner_had_received_them_before_a_facilitator_ended_the_review() {
-    for ending in ["reveal", "close"] {
+    for final_step in ["reveal", "close"] {
         let team = Team::new(&["--blind"]);
         let Team { ana, ben, cleo, .. } = &team;
         ana.ok(&["--offline", "members", "role", "Cleo", "facilitator"]);
         send_bundle(ana, cleo);
         submit_answer(ben, "2");
         send_bundle(ben, ana);
-        cleo.ok(&["--offline", "review", ending, "--yes"]);
+        cleo.ok(&["--offline", "review", final_step, "--yes"]);
         send_bundle(cleo, ana);
-        if ending == "close" {
+        if final_step == "close" {
             // A review that was closed while sealed can be revealed afterwards.
             ana.ok(&["--offline", "review", "reveal", "--yes"]);
         }
@@ -200,13 +201,13 @@ fn answers_count_if_an_owner_had_received_them_before_a_facilitator_ended_the_re
             send_bundle(ana, device);
         }
         for device in [ana, ben, cleo] {
-            assert_eq!(counted_value(device), json!("2"), "{ending}");
+            assert_eq!(counted_value(device), json!("2"), "{final_step}");
         }
     }
 }
 
 #[test]
-fn of_two_simultaneous_closings_the_answers_known_to_either_count() {
+fn after_two_concurrent_closings_the_answers_known_to_either_count() {
     let team = Team::new(&[]);
     let Team { ana, ben, cleo, .. } = &team;
     ana.ok(&["--offline", "members", "role", "Cleo", "facilitator"]);
@@ -227,7 +228,7 @@ fn of_two_simultaneous_closings_the_answers_known_to_either_count() {
 }
 
 #[test]
-fn a_signed_result_stays_without_answers_that_only_others_had_received() {
+fn a_signed_result_is_not_changed_by_answers_that_the_signer_had_not_received() {
     let team = Team::new(&["--blind"]);
     let Team { ana, ben, cleo, .. } = &team;
     ana.ok(&["--offline", "members", "role", "Cleo", "facilitator"]);

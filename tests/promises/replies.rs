@@ -1,5 +1,7 @@
-//! Requests to guests by mail or sheet. Each carries a code, by which a reply is assigned to its guest and review. Importing a
-//! reply again changes nothing, and newer answers aren't replaced without a confirmation.
+//! Requests to guests by mail or sheet.
+//!
+//! Each carries a code, by which a reply is assigned to its guest and review. Importing a reply again changes nothing,
+//! and newer answers aren't replaced without a confirmation.
 
 use std::{fs, path::Path};
 
@@ -38,7 +40,8 @@ fn decode_draft(draft: &str) -> String {
     String::from_utf8(bytes).unwrap().replace("\r\n", "\n")
 }
 
-/// Returns a reply that quotes `request`. `answers` are questions and the texts behind their lines, such as “Answer S1:”.
+/// Returns a reply that quotes `request`. Each of `answers` is a question and the text typed after its prompt, such as
+/// “Answer S1:”.
 fn reply(request: &str, from: &str, answers: &[(&str, &str)]) -> String {
     let mut quoted = String::new();
     for line in request.lines() {
@@ -112,7 +115,7 @@ fn write_drafts(ana: &Device, name: &str) -> String {
 }
 
 #[test]
-fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_is_imported_at_once() {
+fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_can_be_imported() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let mail = write_drafts(&ana, "Ben Adler.eml");
@@ -124,7 +127,7 @@ fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_is_imported_at_
         .map(|it| it.unwrap().file_name().into_string().unwrap())
         .collect();
     assert_eq!(names.len(), 2, "{names:?}");
-    // Nobody has filled in these sheets.
+    // The sheets are still empty.
     let empty = ana.json(&["answers", "import", sheets.to_str().unwrap()]);
     assert_eq!(
         (empty["changed"].clone(), empty["responses"].as_array().unwrap().len()),
@@ -151,7 +154,7 @@ fn guests_with_many_questions_get_a_sheet_and_a_folder_of_sheets_is_imported_at_
 }
 
 #[test]
-fn a_reply_to_every_question_is_submitted() {
+fn a_reply_that_answers_every_question_is_submitted_automatically() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let request = decode_draft(&write_drafts(&ana, "Jana Novak.eml"));
@@ -348,7 +351,7 @@ fn a_guest_can_repeat_all_last_answers_with_one_sentence() {
 }
 
 #[test]
-fn a_reply_without_a_code_names_its_review_or_asks_for_it() {
+fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let code = request_code(&write_drafts(&ana, "Ben Adler.eml")).to_owned();

@@ -1,4 +1,4 @@
-//! Reports: they contain all entries of people and no hidden ones, and the same review gives the same file.
+//! Reports: they contain everything that people entered but no sealed answers, and a review always gives the same file.
 
 #[cfg(test)]
 mod anonymous;
@@ -186,7 +186,7 @@ fn report_text(
     readable_text(&make_report(snapshot, review, options, format), format)
 }
 
-/// Returns the text of a report: that of all parts of an archive, or of the file itself.
+/// Returns the text of a report. For the Office formats, which are ZIP archives, it joins the text of all files.
 fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
     match format {
         ReportFormat::Xlsx | ReportFormat::Docx | ReportFormat::Pptx => {
@@ -200,7 +200,7 @@ fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
     }
 }
 
-/// Returns the text of each file in an archive by name. That of a workbook in a presentation is the text of its parts.
+/// Returns the text of each file in an archive by name. A workbook embedded in a presentation is unpacked too.
 pub(crate) fn archive_files(bytes: &[u8]) -> BTreeMap<String, String> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
     let mut files = BTreeMap::new();

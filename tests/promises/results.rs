@@ -8,7 +8,8 @@ use tempfile::TempDir;
 
 use crate::devices::{Device, start_review};
 
-/// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a guest, answered S2 with 2.
+/// Returns a review in which Ana answered all questions with level 4, except S2 with 3. Jana, a guest, answered S2 with
+/// 2.
 fn answered_review() -> (TempDir, Device) {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
@@ -70,7 +71,7 @@ fn the_advice_of_the_x_ray_resolves_its_findings() {
 }
 
 #[test]
-fn reports_and_the_command_line_rank_gaps_alike() {
+fn reports_and_the_command_line_list_gaps_in_the_same_order() {
     let (temp_dir, ana) = answered_review();
     let report = || {
         let path = temp_dir.path().join("report.md");
@@ -149,7 +150,7 @@ fn empty_and_overlong_texts_are_refused() {
     "]]
     .assert_eq(&output);
     assert!(ana.ok(&["action", "list"]).contains("Budget"));
-    // The limit counts letters, not bytes.
+    // The limit counts characters, not bytes.
     ana.ok(&["review", "open", &"ä".repeat(200)]);
     ana.ok(&["action", "remove", "Budget"]);
     assert!(!ana.ok(&["action", "list", "--all"]).contains("Budget"));
@@ -298,7 +299,7 @@ fn a_team_below_the_tier_of_the_whole_review_sees_the_reason() {
 #[test]
 fn an_answer_without_a_test_date_is_listed_once_and_few_answers_give_no_advice() {
     let (_temp_dir, ana) = start_review("five-dimensions");
-    // P7 has to be tested regularly and needs evidence: both need the same day.
+    // P7 needs both a regular test and dated evidence. Both dates are missing, but the question is listed only once.
     ana.ok(&["answer", "P7", "4"]);
     let result = ana.ok(&["result"]);
     let due: Vec<&str> = result.lines().filter(|it| it.starts_with("  P7 ")).collect();

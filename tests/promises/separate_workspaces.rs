@@ -1,5 +1,5 @@
-//! A consultant with two clients, whose workspaces are in one data directory: the workspaces share no data, and removing
-//! one removes all of its files.
+//! A consultant with two clients, whose workspaces are in one data directory: the workspaces share no data, and
+//! removing one removes all of its files.
 
 use std::{
     fs,
@@ -32,33 +32,33 @@ nodes:
 
 /// Creates the workspace of a client, and enters a text that begins with `prefix` into each field.
 fn create_workspace(laptop: &Device, files: &Path, prefix: &str) {
-    let word = &|what: &str| format!("{prefix} {what}");
+    let prefixed = &|what: &str| format!("{prefix} {what}");
     let file = |name: &str, bytes: &[u8]| {
-        let path = files.join(word(name));
+        let path = files.join(prefixed(name));
         fs::write(&path, bytes).unwrap();
         path.to_str().unwrap().to_owned()
     };
     // The client has the same name as its workspace.
-    let client = word("client");
-    let create = ["workspace", "create", &client, "--me", &word("consultant")];
-    laptop.ok(&[&create[..], &["--device", &word("laptop")]].concat());
+    let client = prefixed("client");
+    let create = ["workspace", "create", &client, "--me", &prefixed("consultant")];
+    laptop.ok(&[&create[..], &["--device", &prefixed("laptop")]].concat());
     let ok = |args: &[&str]| laptop.ok(&[&["--workspace", &client], args].concat());
     if client.starts_with(NEEDLE) {
         ok(&["framework", "import", &file("questions.yaml", QUESTIONS.as_bytes())]);
     }
-    let title = word("assessment");
+    let title = prefixed("assessment");
     let create = ["assessment", "create", "--framework", "five-dimensions", "--title", &title];
-    ok(&[&create[..], &["--scope", &word("scope")]].concat());
-    ok(&["review", "open", &word("review"), "--assign", "me=all"]);
-    ok(&["answer", "L1", "2", "--note", &word("note"), "--evidence", &word("folder")]);
-    ok(&["evidence", "add", "L1", &file("minutes.txt", word("minutes").as_bytes())]);
-    ok(&["comment", "L1", &word("comment")]);
-    ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", &word("reason")]);
-    ok(&["action", "add", &word("action"), "--owner", &word("owner")]);
+    ok(&[&create[..], &["--scope", &prefixed("scope")]].concat());
+    ok(&["review", "open", &prefixed("review"), "--assign", "me=all"]);
+    ok(&["answer", "L1", "2", "--note", &prefixed("note"), "--evidence", &prefixed("folder")]);
+    ok(&["evidence", "add", "L1", &file("minutes.txt", prefixed("minutes").as_bytes())]);
+    ok(&["comment", "L1", &prefixed("comment")]);
+    ok(&["agree", "L1", "3", "--kind", "agreed", "--reason", &prefixed("reason")]);
+    ok(&["action", "add", &prefixed("action"), "--owner", &prefixed("owner")]);
     ok(&["review", "reveal", "--yes"]);
     let code = ok(&["sites", "code"]);
-    let card = files.join(word("site.card")).to_str().unwrap().to_owned();
-    ok(&["sites", "export", &card, "--for", code.trim(), "--site", &word("site")]);
+    let card = files.join(prefixed("site.card")).to_str().unwrap().to_owned();
+    ok(&["sites", "export", &card, "--for", code.trim(), "--site", &prefixed("site")]);
     ok(&["sites", "import", &card]);
 }
 

@@ -1,5 +1,5 @@
-//! Answers that one person, Ben or Ana, gives on several devices: a second one, or a replacement for a lost one. All answers
-//! that were submitted in time count.
+//! Answers that one person, Ben or Ana, gives on several devices: a second one, or a replacement for a lost one. All
+//! answers that were submitted in time count.
 
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ fn answer_all(device: &Device, answers: &[(&str, &str)]) {
     }
 }
 
-/// Returns the values of S1 to S3 in the result.
+/// Returns the combined levels of S1 to S3 in the result, as text.
 fn counted_values(device: &Device) -> [Value; 3] {
     let result = device.json(&["--offline", "result", "--early"]);
     ["staffing.roles", "staffing.capacity", "staffing.skills"]
@@ -56,7 +56,7 @@ fn corrections_on_two_devices_both_count_and_a_conflict_is_reported() {
     ben.sync_with(ana);
     phone.sync_with(ana);
 
-    // Ben sees on the phone that he gave two answers to S3; Ana learns that he did, and not which.
+    // Ben sees on the phone that he gave two answers to S3; Ana sees that he has a conflict, but not his answers.
     assert_eq!(phone.json_undecided(&["conflicts"])["conflicts"].as_array().map(Vec::len), Some(1));
     assert!(ana.ok(&["conflicts"]).contains("Ben gave different answers to the same question"));
     let xray = ana.ok(&["xray", "--early"]);
@@ -131,7 +131,7 @@ fn answers_known_to_others_count_even_if_the_revoking_device_lacked_them() {
 }
 
 #[test]
-fn answers_given_at_once_on_an_old_and_a_new_laptop_are_both_offered() {
+fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
     let team = Team::new(&["--strict"]);
     let Team { ana, ben, .. } = &team;
     answer_all(ben, &[("S2", "3")]);
@@ -150,8 +150,10 @@ fn answers_given_at_once_on_an_old_and_a_new_laptop_are_both_offered() {
     }
 }
 
-/// Reveals and closes a review in which a member submitted answers on the device `old` and can't read them on `new`. Checks
-/// that they count once `old` syncs again, and that all devices report them as missing until then.
+/// Reveals a review in which a member submitted answers on the device `old` and can't read them on `new`. Checks that
+/// they count once `old` syncs again, and that all devices report them as missing until then.
+///
+/// `other` is the device of another member, through which both sync.
 fn check_old_answers_count(old: &Device, new: &Device, other: &Device, revealer: &Device) {
     assert!(new.ok(&["review", "status"]).contains("can only be read there"));
     answer_all(new, &[("S1", "5")]);

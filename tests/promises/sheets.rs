@@ -11,7 +11,7 @@ use crate::{
 
 const QUESTION: &str = "staffing.capacity";
 
-/// Returns the present answer to [`QUESTION`].
+/// Returns the current answer to [`QUESTION`] as JSON. Its key `said` holds the value, such as the chosen level.
 fn answer(device: &Device) -> Value {
     device.json(&["answer", QUESTION])["values"][0]["answer"].clone()
 }
@@ -86,7 +86,7 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
             assert_eq!(levels(), newer, "{name}");
         }
 
-        // An edited row is new, or replaces the answer that it was made from.
+        // An edited row is imported without `--yes` if its answer hasn't changed since the export.
         let sheet = fs::read_to_string(file("monday.csv")).unwrap();
         let (roles, skills) = ("staffing.roles,level2", "staffing.skills,,");
         assert!([roles, skills].iter().all(|it| sheet.contains(it)), "{sheet}");
@@ -153,7 +153,7 @@ fn a_german_sheet_can_be_imported_by_the_english_command_line() {
         assert!(output["same"] == 1 || output["imported"] == 1, "{output}");
     }
     assert_eq!(answer(&ana), answer_before);
-    assert_eq!(ana.json(&["target", "list"])["targets"][0]["aim"], targets_before[0]["aim"]);
+    assert_eq!(ana.json(&["target", "list"])["targets"][0]["target"], targets_before[0]["target"]);
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Signatures of reviews: later edits can neither forge nor invalidate them, all devices show the same, and a
-//! file alone is enough to verify them.
+//! Signatures of reviews: later edits can neither forge nor invalidate them, all devices show the same signatures, and
+//! a JSON report is enough to verify them.
 
 use serde_json::{Value, json};
 

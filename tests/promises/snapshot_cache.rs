@@ -1,5 +1,7 @@
-//! The cached snapshot: the file `shown` beside the log contains what the last process showed, so that the next start needs
-//! not read the whole log. It never overrides the log, and may be missing or damaged.
+//! The cached snapshot: the file `shown` beside the log contains what the last process showed, so that the next start
+//! needn't read the whole log.
+//!
+//! It never overrides the log, and may be missing or damaged.
 
 use std::{fs, path::PathBuf};
 
@@ -93,15 +95,15 @@ fn answers_given_after_a_start_from_the_cache_count() {
     assert_eq!(ben.json(&["result"]), result, "received answers count with and without the cache");
 }
 
-/// Time at which the program is asked to end.
+/// Moment at which the node is asked to stop: concurrently with the commands, or after their replies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Shutdown {
     WithTheCommands,
     AfterTheReplies,
 }
 
-/// Starts a node, and sends it a reveal, an answer and a request for the history at once. Returns the snapshot after the next
-/// start.
+/// Starts a node, and sends it a reveal, an answer and a request for the history without waiting for replies. Returns
+/// the snapshot after the next start.
 fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {

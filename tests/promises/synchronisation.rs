@@ -22,7 +22,8 @@ fn check_same_result(team: &Team) -> Value {
     result
 }
 
-/// Answers all questions with the levels 1 to 4 in turn. The first answer is level `offset + 1`, so that people disagree.
+/// Answers all questions with the levels 1 to 4 in turn. The first answer is level `offset + 1`, so that people
+/// disagree.
 fn answer_by_sheet(device: &Device, offset: usize) {
     let questions = device.json(&["framework", "questions", "five-dimensions"]);
     let mut sheet = "question,level,note\n".to_owned();
@@ -105,9 +106,9 @@ fn answers_arrive_through_a_colleague_while_their_author_is_offline() {
         let rows = output["disagreements"].as_array().unwrap();
         assert_eq!(rows.len(), 1, "{output}");
         assert_eq!(rows[0]["question"], json!(QUESTION));
-        let mut voices: Vec<_> = rows[0]["voices"].as_array().unwrap().iter().collect();
-        voices.sort_by_key(|it| it["name"].to_string());
-        let answers: Vec<_> = voices.iter().map(|it| (&it["name"], &it["option"])).collect();
+        let mut choices: Vec<_> = rows[0]["choices"].as_array().unwrap().iter().collect();
+        choices.sort_by_key(|it| it["name"].to_string());
+        let answers: Vec<_> = choices.iter().map(|it| (&it["name"], &it["option"])).collect();
         let (ana, ben) = (json!("Ana"), json!("Ben"));
         assert_eq!(answers, [(&ana, &json!("level4")), (&ben, &json!("level2"))]);
         assert_eq!(rows[0]["without_answer"][0]["name"], json!("Cleo"));
@@ -160,7 +161,7 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
             .iter()
             .map(|it| {
                 let note = it["answer"]["note"].as_str().unwrap().to_owned();
-                (note, it["standing"].as_bool().unwrap())
+                (note, it["counts"].as_bool().unwrap())
             })
             .collect();
         notes.sort();

@@ -1,4 +1,7 @@
 //! Targets, gaps, facts and teams by command line, also on several devices.
+//!
+//! A *fact* is a number that a framework's rules use but no question asks for, such as days lost. In the JSON of
+//! `gaps`, a *gate* is the next rung of a ladder, with the questions that still fall short of it.
 
 use serde_json::{Value, json};
 
@@ -160,7 +163,7 @@ fn conflicting_settings_of_two_facilitators_are_shown_to_both() {
     let lists = [ana, ben].map(|it| it.ok(&["target", "list", "--json"]));
     assert_eq!(lists[0], lists[1]);
     let list: Value = serde_json::from_str(&lists[0]).unwrap();
-    assert_eq!(list["targets"][0]["rivals"].as_array().unwrap().len(), 1, "{list}");
+    assert_eq!(list["targets"][0]["conflicting_values"].as_array().unwrap().len(), 1, "{list}");
     let fingerprints = [ana, ben].map(|it| it.json(&["result"])["fingerprint"].clone());
     assert_eq!(fingerprints[0], fingerprints[1]);
     let output = ana.ok(&["members", "list"]);
@@ -170,8 +173,8 @@ fn conflicting_settings_of_two_facilitators_are_shown_to_both() {
     ana.ok(&["--offline", "members", "team", "Cleo", "Plant"]);
     ben.sync_with(ana);
     let list = ben.json(&["target", "list"]);
-    assert_eq!(list["targets"][0]["aim"], json!({"option": "level5"}));
-    assert_eq!(list["targets"][0]["rivals"], json!([]));
+    assert_eq!(list["targets"][0]["target"], json!({"option": "level5"}));
+    assert_eq!(list["targets"][0]["conflicting_values"], json!([]));
     assert!(!ben.ok(&["members", "list"]).contains("Office"));
 }
 

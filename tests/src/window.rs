@@ -1,4 +1,7 @@
 //! Tests of the window without a display. They find widgets by their accessible names, as a screen reader does.
+//!
+//! In the tests, `window` is an `egui_kittest` harness: `window.state()` is the [`App`], and `window.state().state()`
+//! its `WindowState`. Most tests run over a [`FakeNode`] and check the requests that it received.
 
 mod agree;
 mod answer;
@@ -214,7 +217,7 @@ fn reply(
     window.run();
 }
 
-/// Pause between two polls. A node wakes the window earlier, other threads don't.
+/// Pause between two polls. A node ends the pause early when it has news; other background threads don't.
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// Number of polls before a wait fails: two minutes.
 const MAX_POLLS: usize = 24_000;
@@ -267,9 +270,9 @@ fn drop_file(harness: &mut Harness<'_, App>, path: &Path) {
     harness.run_steps(1);
 }
 
-/// Presses Tab until the widget called `name` has the keyboard.
+/// Presses Tab until the widget called `name` has the focus.
 fn tab_to(harness: &mut Harness<'_, App>, name: &str) {
-    // No page has as many widgets.
+    // No page has more than 120 widgets.
     for _ in 0..120 {
         let has_focus = harness.query_all_by_label(name).any(|it| it.accesskit_node().is_focused());
         if has_focus {

@@ -14,8 +14,8 @@ pub struct ChartBar {
     pub share: Option<f32>,
     /// Lowest and highest possible value while answers are missing, 0 to 1.
     pub possible: Option<(f32, f32)>,
-    /// The value in words: `2.6 of 5`.
-    pub words: String,
+    /// The value as text: `2.6 of 5`.
+    pub value_label: String,
 }
 
 const ROW_HEIGHT: f32 = 30.0;
@@ -41,9 +41,15 @@ pub fn draw_bars(title: &str, bars: &[ChartBar], width: f32) -> ChartScene {
             vec![text_mark(point(0.0, middle), &title, TextAnchor::Start, 13.0, ChartInk::Text)];
         group.extend(bar_marks(bar, left, right, middle));
         let value_position = point(width, middle);
-        group.push(text_mark(value_position, &bar.words, TextAnchor::End, 12.5, ChartInk::Muted));
+        group.push(text_mark(
+            value_position,
+            &bar.value_label,
+            TextAnchor::End,
+            12.5,
+            ChartInk::Muted,
+        ));
         marks.push(ChartMark::Group {
-            label: format!("{}: {}", bar.title, bar.words),
+            label: format!("{}: {}", bar.title, bar.value_label),
             marks: group,
         });
     }
@@ -51,11 +57,11 @@ pub fn draw_bars(title: &str, bars: &[ChartBar], width: f32) -> ChartScene {
     ChartScene { title: title.to_owned(), width, height, marks }
 }
 
-/// Draws `bar` without its texts, `width` wide, for a table row that has them.
+/// Draws `bar` without its texts, `width` wide, for a table row that shows the texts itself.
 pub fn draw_track(bar: &ChartBar, width: f32) -> ChartScene {
     let width = width.max(24.0);
     let marks = bar_marks(bar, 0.0, width, TRACK_HEIGHT / 2.0);
-    let group = ChartMark::Group { label: bar.words.clone(), marks };
+    let group = ChartMark::Group { label: bar.value_label.clone(), marks };
     ChartScene { title: bar.title.clone(), width, height: TRACK_HEIGHT, marks: vec![group] }
 }
 
@@ -83,8 +89,8 @@ mod tests {
     use super::*;
 
     fn bar(title: &str, share: Option<f32>) -> ChartBar {
-        let words = share.map_or("no value".to_owned(), |it| format!("{it:.1}"));
-        ChartBar { title: title.to_owned(), share, possible: None, words }
+        let value_label = share.map_or("no value".to_owned(), |it| format!("{it:.1}"));
+        ChartBar { title: title.to_owned(), share, possible: None, value_label }
     }
 
     fn right_end(scene: &ChartScene, ink: ChartInk) -> Option<f32> {

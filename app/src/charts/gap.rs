@@ -11,11 +11,11 @@ pub struct ChartGap {
     /// Title.
     pub title: String,
     /// Current value, 0 to 1; `None` if there is none.
-    pub now: Option<f32>,
+    pub current: Option<f32>,
     /// Target, 0 to 1; `None` if there is none.
     pub target: Option<f32>,
-    /// Both in words: `2.6, aimed at 4`.
-    pub words: String,
+    /// Both values as text: `2.6, aimed at 4`.
+    pub value_label: String,
 }
 
 const ROW_HEIGHT: f32 = 30.0;
@@ -35,24 +35,30 @@ pub fn draw_gaps(title: &str, gaps: &[ChartGap], width: f32) -> ChartScene {
         let mut group =
             vec![text_mark(point(0.0, middle), &name, TextAnchor::Start, 13.0, ChartInk::Text)];
         group.push(line(horizontal(left, right), ChartInk::Grid, 1.0));
-        if let (Some(now), Some(target)) = (gap.now, gap.target) {
-            group.push(line(horizontal(x(now), x(target)), ChartInk::MainSoft, 6.0));
+        if let (Some(current), Some(target)) = (gap.current, gap.target) {
+            group.push(line(horizontal(x(current), x(target)), ChartInk::MainSoft, 6.0));
         }
         if let Some(target) = gap.target {
             let target_line = vec![point(x(target), middle - 9.0), point(x(target), middle + 9.0)];
             group.push(line(target_line, ChartInk::Main, 2.5));
         }
-        if let Some(now) = gap.now {
+        if let Some(current) = gap.current {
             group.push(ChartMark::Circle {
-                centre: point(x(now), middle),
+                centre: point(x(current), middle),
                 radius: 5.5,
                 fill: ChartInk::Main,
             });
         }
-        let words_position = point(width, middle);
-        group.push(text_mark(words_position, &gap.words, TextAnchor::End, 12.5, ChartInk::Muted));
+        let value_position = point(width, middle);
+        group.push(text_mark(
+            value_position,
+            &gap.value_label,
+            TextAnchor::End,
+            12.5,
+            ChartInk::Muted,
+        ));
         marks.push(ChartMark::Group {
-            label: format!("{}: {}", gap.title, gap.words),
+            label: format!("{}: {}", gap.title, gap.value_label),
             marks: group,
         });
     }
@@ -64,8 +70,8 @@ pub fn draw_gaps(title: &str, gaps: &[ChartGap], width: f32) -> ChartScene {
 mod tests {
     use super::*;
 
-    fn gap(title: &str, now: Option<f32>, target: Option<f32>) -> ChartGap {
-        ChartGap { title: title.to_owned(), now, target, words: "in words".to_owned() }
+    fn gap(title: &str, current: Option<f32>, target: Option<f32>) -> ChartGap {
+        ChartGap { title: title.to_owned(), current, target, value_label: "in words".to_owned() }
     }
 
     /// Returns the horizontal positions of the discs, and the number of lines.

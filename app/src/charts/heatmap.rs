@@ -53,8 +53,8 @@ pub fn draw_heatmap(
 ) -> ChartScene {
     // Titles get the width that the cells leave, and are wrapped if that isn't enough.
     let longest = rows.iter().map(|it| to_f32(it.title.chars().count())).fold(0.0, f32::max);
-    let room = CELL_SIZE.mul_add(-to_f32(columns.len()), PAGE_WIDTH).max(240.0);
-    let left = CHARACTER_WIDTH.mul_add(longest, 8.0).clamp(240.0, room);
+    let max_title_width = CELL_SIZE.mul_add(-to_f32(columns.len()), PAGE_WIDTH).max(240.0);
+    let left = CHARACTER_WIDTH.mul_add(longest, 8.0).clamp(240.0, max_title_width);
     let mut marks = Vec::new();
     for (nth, column) in columns.iter().enumerate() {
         let place = point(CELL_SIZE.mul_add(to_f32(nth), left + CELL_SIZE / 2.0), 10.0);
@@ -91,7 +91,7 @@ pub fn draw_heatmap(
     ChartScene { title: title.to_owned(), width, height: top, marks }
 }
 
-/// Returns the lines of a row's title, around the height `middle`.
+/// Returns the lines of a row's title, centred vertically at `middle`.
 fn title_marks(lines: &[String], middle: f32) -> Vec<ChartMark> {
     let first = LINE_HEIGHT.mul_add(-to_f32(lines.len().saturating_sub(1)) / 2.0, middle);
     let line = |(nth, text): (usize, &String)| {

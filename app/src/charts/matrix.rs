@@ -1,4 +1,4 @@
-//! Effort-impact matrix: one field for each pair of grades, with a numbered dot for each action.
+//! Effort-impact matrix: a grid of 3 × 3 fields (low, medium and high), with a numbered dot for each action.
 
 use crate::text::i18n::tr;
 
@@ -36,7 +36,7 @@ pub fn draw_matrix(title: &str, dots: &[MatrixDot], width: f32) -> ChartScene {
     for impact in (0..3).rev() {
         let top = FIELD_HEIGHT * to_f32(2 - impact);
         let place = point(LABEL_WIDTH - 10.0, top + FIELD_HEIGHT / 2.0);
-        marks.push(text_mark(place, grade_word(impact), TextAnchor::End, 12.0, ChartInk::Muted));
+        marks.push(text_mark(place, grade_label(impact), TextAnchor::End, 12.0, ChartInk::Muted));
         for effort in 0..3 {
             let from = point(field_width.mul_add(to_f32(effort), LABEL_WIDTH), top);
             let dots_here: Vec<&MatrixDot> =
@@ -47,7 +47,13 @@ pub fn draw_matrix(title: &str, dots: &[MatrixDot], width: f32) -> ChartScene {
     let bottom = FIELD_HEIGHT * 3.0;
     for effort in 0..3 {
         let place = point(field_width.mul_add(to_f32(effort) + 0.5, LABEL_WIDTH), bottom + 14.0);
-        marks.push(text_mark(place, grade_word(effort), TextAnchor::Middle, 12.0, ChartInk::Muted));
+        marks.push(text_mark(
+            place,
+            grade_label(effort),
+            TextAnchor::Middle,
+            12.0,
+            ChartInk::Muted,
+        ));
     }
     let axis = point(LABEL_WIDTH + field_width * 1.5, bottom + 34.0);
     marks.push(text_mark(axis, tr!("charts-effort"), TextAnchor::Middle, 12.5, ChartInk::Text));
@@ -93,7 +99,7 @@ fn matrix_field(
     ChartMark::Group { label: field_label(dots, effort, impact), marks }
 }
 
-fn grade_word(grade: usize) -> &'static str {
+fn grade_label(grade: usize) -> &'static str {
     match grade {
         0 => tr!("words-grade-low"),
         1 => tr!("words-grade-medium"),
@@ -129,8 +135,8 @@ fn field_label(dots: &[&MatrixDot], effort: usize, impact: usize) -> String {
     let names: Vec<String> = dots.iter().map(|it| format!("{} {}", it.number, it.title)).collect();
     tr!(
         "charts-pair",
-        impact = grade_word(impact),
-        effort = grade_word(effort),
+        impact = grade_label(impact),
+        effort = grade_label(effort),
         what = names.join(", ")
     )
 }

@@ -20,8 +20,8 @@ pub struct RadarAxis {
     pub title: String,
     /// Value between lowest and highest, 0 to 1; `None` if there is none.
     pub share: Option<f32>,
-    /// The value in words: `2.6 of 5`.
-    pub words: String,
+    /// The value as text: `2.6 of 5`.
+    pub value_label: String,
 }
 
 /// Draws `axes` on a radar `height` high, with labels at both sides. `None` with fewer than three axes or more than
@@ -73,10 +73,10 @@ fn axis_label(
     centre: ChartPoint,
     radius: f32,
     nth: usize,
-    of: usize,
+    axis_count: usize,
     axis: &RadarAxis,
 ) -> ChartMark {
-    let end = spoke_point(centre, radius + 14.0, nth, of);
+    let end = spoke_point(centre, radius + 14.0, nth, axis_count);
     let anchor = if (end.x - centre.x).abs() < radius * 0.2 {
         TextAnchor::Middle
     } else if end.x > centre.x {
@@ -84,7 +84,7 @@ fn axis_label(
     } else {
         TextAnchor::End
     };
-    let label = format!("{}: {}", axis.title, axis.words);
+    let label = format!("{}: {}", axis.title, axis.value_label);
     ChartMark::Group {
         label,
         marks: vec![text_mark(
@@ -103,9 +103,9 @@ fn label_width(axes: &[RadarAxis]) -> f32 {
     to_f32(longest.unwrap_or(0)).mul_add(6.6, 18.0)
 }
 
-/// Returns the point `radius` from `centre` on spoke `nth` of `of`; the first points up, then clockwise.
-fn spoke_point(centre: ChartPoint, radius: f32, nth: usize, of: usize) -> ChartPoint {
-    let angle = std::f32::consts::TAU * to_f32(nth) / to_f32(of);
+/// Returns the point `radius` from `centre` on spoke `nth`. The first spoke points up; the others follow clockwise.
+fn spoke_point(centre: ChartPoint, radius: f32, nth: usize, axis_count: usize) -> ChartPoint {
+    let angle = std::f32::consts::TAU * to_f32(nth) / to_f32(axis_count);
     point(centre.x + radius * angle.sin(), centre.y - radius * angle.cos())
 }
 
@@ -117,7 +117,7 @@ mod tests {
         let axis = |(nth, share): (usize, &f32)| RadarAxis {
             title: format!("Dimension {}", nth + 1),
             share: Some(*share),
-            words: format!("{share}"),
+            value_label: format!("{share}"),
         };
         shares.iter().enumerate().map(axis).collect()
     }

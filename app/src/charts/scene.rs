@@ -30,7 +30,7 @@ pub enum ChartInk {
     Muted,
     /// Grid and axes.
     Grid,
-    /// Tracks and empty cells.
+    /// Background of empty areas: the unfilled track of a bar, and empty cells.
     Well,
     /// The main data.
     Main,
@@ -154,7 +154,7 @@ pub struct ChartScene {
 }
 
 impl ChartScene {
-    /// Returns the chart in words: its title, then every group.
+    /// Describes the chart for screen readers: its title, then the label of every group.
     pub fn describe(&self) -> String {
         let groups: Vec<&str> = self
             .marks

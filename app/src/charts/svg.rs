@@ -126,8 +126,8 @@ fn color_attributes(name: &str, ink: ChartInk) -> String {
 /// Escapes the special characters of XML, and removes the forbidden ones.
 fn escape_xml(text: &str) -> String {
     let mut out = String::new();
-    for letter in text.chars().filter(|it| !it.is_control()) {
-        match letter {
+    for character in text.chars().filter(|it| !it.is_control()) {
+        match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
@@ -151,25 +151,26 @@ mod tests {
 
     /// Returns a chart of each kind, with one item called `title`.
     fn one_of_each(title: &str) -> Vec<ChartScene> {
-        let (title, words) = (title.to_owned(), "half".to_owned());
-        let axis = RadarAxis { title: title.clone(), share: Some(0.5), words: words.clone() };
+        let (title, value_label) = (title.to_owned(), "half".to_owned());
+        let axis =
+            RadarAxis { title: title.clone(), share: Some(0.5), value_label: value_label.clone() };
         let bar = ChartBar {
             title: title.clone(),
             share: Some(0.5),
             possible: None,
-            words: words.clone(),
+            value_label: value_label.clone(),
         };
         let gap = ChartGap {
             title: title.clone(),
-            now: Some(0.2),
+            current: Some(0.2),
             target: Some(0.5),
-            words: words.clone(),
+            value_label: value_label.clone(),
         };
         let row = HeatmapRow {
             title: title.clone(),
-            cells: vec![HeatmapCell::Level { step: 1, number: words.clone() }],
+            cells: vec![HeatmapCell::Level { step: 1, number: value_label.clone() }],
         };
-        let point = TrendReview { title, share: Some(0.5), words };
+        let point = TrendReview { title, share: Some(0.5), value_label };
         vec![
             draw_bars("Bars", &[bar], 400.0),
             draw_gaps("Gaps", &[gap], 400.0),
@@ -198,9 +199,9 @@ mod tests {
     fn soft_lines_are_translucent() {
         let gap = ChartGap {
             title: String::new(),
-            now: Some(0.2),
+            current: Some(0.2),
             target: Some(0.5),
-            words: String::new(),
+            value_label: String::new(),
         };
         assert!(draw_gaps("", &[gap], 400.0).svg().contains("stroke-opacity=\"0.2\""));
     }

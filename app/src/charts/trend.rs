@@ -12,13 +12,13 @@ pub struct TrendReview {
     pub title: String,
     /// Its value, 0 to 1; `None` where there is none.
     pub share: Option<f32>,
-    /// The value in words.
-    pub words: String,
+    /// The value as text.
+    pub value_label: String,
 }
 
-/// Height of the highest possible value, from the upper edge.
+/// Distance of the highest possible value from the upper edge.
 const TOP: f32 = 14.0;
-/// Height of the lowest possible value, from the upper edge.
+/// Distance of the lowest possible value from the upper edge.
 const BOTTOM: f32 = 110.0;
 /// Distance of the first and the last value from the edges, for their texts.
 const MARGIN: f32 = 48.0;
@@ -45,10 +45,16 @@ pub fn draw_trend(title: &str, reviews: &[TrendReview], width: f32) -> ChartScen
             let centre = point_of(nth, share);
             group.push(ChartMark::Circle { centre, radius: 4.0, fill: ChartInk::Main });
             let above = point(centre.x, centre.y - 12.0);
-            group.push(text_mark(above, &review.words, TextAnchor::Middle, 11.5, ChartInk::Text));
+            group.push(text_mark(
+                above,
+                &review.value_label,
+                TextAnchor::Middle,
+                11.5,
+                ChartInk::Text,
+            ));
         }
         marks.push(ChartMark::Group {
-            label: format!("{}: {}", review.title, review.words),
+            label: format!("{}: {}", review.title, review.value_label),
             marks: group,
         });
     }
@@ -60,12 +66,12 @@ mod tests {
     use super::*;
 
     fn review(title: &str, share: Option<f32>) -> TrendReview {
-        let words = share.map_or("no result".to_owned(), |it| format!("{it}"));
-        TrendReview { title: title.to_owned(), share, words }
+        let value_label = share.map_or("no result".to_owned(), |it| format!("{it}"));
+        TrendReview { title: title.to_owned(), share, value_label }
     }
 
     #[test]
-    fn a_review_without_a_result_leaves_a_gap_and_says_so() {
+    fn a_review_without_a_result_has_no_point_but_is_described() {
         let points = [review("H1", Some(0.0)), review("H2", None), review("H3", Some(1.0))];
         let scene = draw_trend("Overall", &points, 296.0);
         assert_eq!(scene.describe(), "Overall: H1: 0; H2: no result; H3: 1");

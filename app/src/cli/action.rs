@@ -51,12 +51,12 @@ pub(super) enum ActionCommand {
         /// Text of the comment
         words: String,
     },
-    /// Take back an action that was added by mistake; its history stays
+    /// Remove an action that was added by mistake; its history stays
     Remove {
         /// Full title, or the id
         action: String,
     },
-    /// Take actions from a sheet (CSV or XLSX), as export and the Excel report write them; rows without id are new
+    /// Import actions from a sheet (CSV or XLSX), as export and the Excel report write them; rows without id are new
     Import {
         /// The sheet, or - for standard input
         #[arg(value_name = "FILE|-")]
@@ -86,7 +86,7 @@ pub(super) enum ActionCommand {
 /// Fields of an action.
 #[derive(Debug, Args)]
 struct ActionOptions {
-    /// Question or other part of the framework that it is about
+    /// Dimension, question or other part of the framework that the action is about
     #[arg(long, value_name = "PLACE")]
     about: Option<String>,
     /// Owner: a member, or the name of another person
@@ -141,7 +141,7 @@ enum StatusArgument {
 }
 
 impl StatusArgument {
-    /// Returns the status, if it is set on `day`.
+    /// Converts the argument to a status. A done or dropped action gets `day` as its closing date.
     fn on_day(self, day: Date) -> ActionState {
         match self {
             Self::Open => ActionState::Open,
@@ -181,10 +181,14 @@ pub(super) struct AddAction {
 
 /// List actions: open ones first, and of these the ones with the most impact for their effort
 ///
-/// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title,
-/// description, origin {kind, of}, review, node, owner {kind, who}, owner_name, due, effort, impact, status, closed,
-/// overdue, leads_to, torn {field: [{value, by, at}]}, history [{field, value, by, at, before, stands}], beyond}]`;
-/// `action show --json` is one of these.
+/// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title, description,
+/// origin {kind, of}, review, node, owner {kind, who}, owner_name, due, effort, impact, status, closed, overdue,
+/// helps_reach_tiers, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}],
+/// comments [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
+///
+/// `all` is the number of actions before filtering. `node` is the part of the framework that the action is about.
+/// `conflicts` has the fields that were set to different values concurrently. `has_newer_content` is true if a newer
+/// version of Muster wrote something that this version can't show.
 #[derive(Debug, Args)]
 pub(super) struct ListActions {
     /// Only your own actions
@@ -314,7 +318,7 @@ impl PlanSession<'_> {
         let mut entries =
             vec![ActionEntry::Title(title), ActionEntry::Review(self.planning.review_id())];
         entries.extend(origin.map(|it| ActionEntry::Origin(Some(it))));
-        // `--about` names another place than the one with the gap or the disagreement.
+        // `--about` overrides the node of the gap or the disagreement.
         let node = node.filter(|_| args.fields.about.is_none());
         entries.extend(node.map(|it: &Node| ActionEntry::Node(Some(it.id.clone()))));
         entries.extend(self.option_entries(&args.fields)?);

@@ -40,7 +40,7 @@ enum BasisArgument {
 }
 
 /// Maximum number of characters that are printed of a level's text.
-const MAX_MEANING: usize = 80;
+const MAX_LEVEL_TEXT_CHARS: usize = 80;
 
 /// Answer a question, or see what you answered
 ///
@@ -49,7 +49,7 @@ const MAX_MEANING: usize = 80;
 #[derive(Debug, clap::Args)]
 #[command(group(ArgGroup::new("said").args(["level", "na", "dont_know", "text", "number", "keep", "clear", "confirm"])))]
 pub(super) struct AnswerCommand {
-    /// Question, by id or reference, or by a unique ending of either
+    /// Question, by id or reference, or by a unique suffix of either
     question: String,
     /// Level, by number, label or id
     level: Option<String>,
@@ -83,7 +83,7 @@ pub(super) struct AnswerCommand {
     /// Day of the test, with --basis tested
     #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
     date: Option<Date>,
-    /// Link or words to add as evidence; can be repeated. `muster evidence remove` takes a piece out
+    /// Link or text to add as evidence; can be repeated. `muster evidence remove` takes a piece out
     #[arg(long)]
     evidence: Vec<String>,
     #[command(flatten)]
@@ -92,7 +92,7 @@ pub(super) struct AnswerCommand {
 
 /// Action that the arguments ask for.
 enum AnswerRequest {
-    /// Print the present answer.
+    /// Print the current answer.
     Show,
     /// Save this answer.
     Set(Answer),
@@ -139,11 +139,11 @@ impl AnswerCommand {
             Some(answer) => {
                 let text = words::answer(&context.framework, Some(question), answer);
                 out.line(format!("{name}: {}. {saved_here}", text.trim_end_matches('.')))?;
-                if let Some(meaning) = level_meaning(&context.framework, question, answer) {
+                if let Some(meaning) = level_text_excerpt(&context.framework, question, answer) {
                     out.line(format!("  {meaning}"))?;
                 }
-                let before = state.and_then(|it| it.now.answer.as_deref());
-                if let Some(note) = before.and_then(|it| self.dropped_basis(it, answer)) {
+                let old_answer = state.and_then(|it| it.now.answer.as_deref());
+                if let Some(note) = old_answer.and_then(|it| self.dropped_basis(it, answer)) {
                     out.note(note)?;
                 }
                 if let Some(note) = missing_record(&context, question, answer) {
@@ -190,19 +190,20 @@ impl AnswerCommand {
         }
     }
 
-    /// Returns a note if the answer `now` has lost the basis of the answer `before`, which was given for another level.
-    fn dropped_basis(&self, before: &Answer, now: &Answer) -> Option<String> {
-        let option = match before.basis {
+    /// Returns a note if the level changed, so that the `new` answer loses the basis (documented or tested) of the
+    /// `old` one.
+    fn dropped_basis(&self, old: &Answer, new: &Answer) -> Option<String> {
+        let option = match old.basis {
             AnswerBasis::Documented => "--basis documented".to_owned(),
             AnswerBasis::Tested(day) => format!("--basis tested --date {day}"),
             AnswerBasis::Claimed => return None,
         };
-        let sentence = former_basis(before, now).filter(|_| self.basis.is_none())?;
+        let sentence = former_basis(old, new).filter(|_| self.basis.is_none())?;
         Some(format!("{sentence} If it holds for this one too, add {option}."))
     }
 
-    /// Adds the evidence from the arguments to that of the previous answer. A description never replaces an
-    /// attached file.
+    /// Appends the pieces from `--evidence` to `evidence`, skipping blank ones and duplicates. Existing pieces are
+    /// kept.
     fn with_evidence(&self, mut evidence: Vec<Evidence>) -> Vec<Evidence> {
         for piece in self.evidence.iter().map(|it| Evidence::new(it.as_str())) {
             if !piece.is_blank() && !evidence.contains(&piece) {
@@ -212,7 +213,8 @@ impl AnswerCommand {
         evidence
     }
 
-    /// Returns the action that the arguments ask for. Details that they don't give are those of the answer in `state`.
+    /// Returns the action that the arguments ask for. Fields that they leave out are taken from the current answer in
+    /// `state`.
     fn read_request(
         &self,
         framework: &Framework,
@@ -225,15 +227,15 @@ impl AnswerCommand {
         if let Some(number) = self.keep {
             return keep_version(state, number);
         }
-        let before = state.and_then(|it| it.now.answer.as_deref().cloned());
+        let current = state.and_then(|it| it.now.answer.as_deref().cloned());
         let value = match self.value(framework, question)? {
             Some(value) => value,
             None if !self.has_details() => return Ok(AnswerRequest::Show),
-            None => before.as_ref().map(|it| it.value.clone()).ok_or_else(|| {
+            None => current.as_ref().map(|it| it.value.clone()).ok_or_else(|| {
                 Failure::usage("There is no answer yet to add this to", "Give a level too")
             })?,
         };
-        let old = before.unwrap_or_else(|| Answer::new(value.clone()));
+        let old = current.unwrap_or_else(|| Answer::new(value.clone()));
         Ok(AnswerRequest::Set(Answer {
             note: self.note.clone().unwrap_or_else(|| old.note.clone()),
             basis: self.basis()?.unwrap_or_else(|| old.basis_for(&value)),
@@ -330,18 +332,19 @@ fn read_number(
     })
 }
 
-/// Returns a sentence about the basis of `before`, if it doesn't hold for the answer `now`.
-fn former_basis(before: &Answer, now: &Answer) -> Option<String> {
-    let basis = match before.basis {
+/// Returns a sentence that names the basis of the `old` answer, if it doesn't carry over to the `new` one.
+fn former_basis(old: &Answer, new: &Answer) -> Option<String> {
+    let basis = match old.basis {
         AnswerBasis::Documented => "documented".to_owned(),
         AnswerBasis::Tested(day) => format!("tested {day}"),
         AnswerBasis::Claimed => return None,
     };
-    let is_lost = before.basis_for(&now.value) == AnswerBasis::Claimed;
+    let is_lost = old.basis_for(&new.value) == AnswerBasis::Claimed;
     is_lost.then(|| format!("“{basis}” was the basis of another answer."))
 }
 
-/// Returns a note if `answer` is marked as tested, but lacks the record that the question asks for.
+/// Returns a note if `answer` is marked as tested, but lacks the kind of evidence that the question asks for, such as
+/// the record of an exercise.
 fn missing_record(context: &ReviewContext, question: &Node, answer: &Answer) -> Option<String> {
     let kind = &question.evidence.as_ref()?.kind;
     let is_tested = matches!(answer.basis, AnswerBasis::Tested(_));
@@ -374,7 +377,7 @@ fn own_answers(context: &ReviewContext) -> Option<&BTreeMap<NodeId, AnswerState>
     Some(context.review.lanes.get(&context.respondent()?)?.answers.as_ref())
 }
 
-/// Returns the present values of an answer: several if two devices wrote it at the same time.
+/// Returns the current versions of an answer: several if two devices wrote it concurrently.
 fn answer_versions(state: Option<&AnswerState>) -> Vec<&AnswerVersion> {
     let Some(state) = state else { return Vec::new() };
     let others = state.conflicting_values.iter().filter(|_| state.is_conflict());
@@ -396,14 +399,14 @@ fn keep_version(state: Option<&AnswerState>, number: usize) -> Result<AnswerRequ
 }
 
 /// Returns the beginning of the chosen level's text, so that the user notices a mistyped level.
-fn level_meaning(framework: &Framework, question: &Node, answer: &Answer) -> Option<String> {
+fn level_text_excerpt(framework: &Framework, question: &Node, answer: &Answer) -> Option<String> {
     let AnswerValue::Option(option) = &answer.value else { return None };
     let text = framework.pack().in_english(question.anchors.get(option)?);
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if text.chars().count() <= MAX_MEANING {
+    if text.chars().count() <= MAX_LEVEL_TEXT_CHARS {
         return Some(text);
     }
-    let start: String = text.chars().take(MAX_MEANING).collect();
+    let start: String = text.chars().take(MAX_LEVEL_TEXT_CHARS).collect();
     let whole_words = start.rsplit_once(' ').map_or(start.as_str(), |(before, _)| before);
     Some(format!("{} …", whole_words.trim_end_matches([',', ';', '.'])))
 }

@@ -31,10 +31,10 @@ use crate::{
 ///
 /// Guests get their questions and answer by reply. Members get a reminder. Muster never sends a mail: open the drafts
 /// with your mail program. More than 20 questions are in an attached Excel sheet. If the review has a due date, a
-/// calendar entry is written, too. `muster answers import` takes the replies in.
+/// calendar entry is written, too. `muster answers import` imports the replies.
 #[derive(Debug, clap::Args)]
 pub(super) struct AskCommand {
-    /// Members to ask [default: all members with open questions who haven't submitted]
+    /// Members to ask [default: all members with unanswered questions who haven't submitted]
     #[arg(value_name = "NAME")]
     names: Vec<String>,
     /// E-mail address of the one member named; it is kept on this device
@@ -160,7 +160,8 @@ impl AskCommand {
         out.json(json!({ "files": [{ "file": path, "member": guest.map(|it| it.id) }] }))
     }
 
-    /// Returns the named ones of the `missing` respondents, or without names all who haven't submitted.
+    /// Selects the recipients from `missing`, the respondents with unanswered questions: those that the arguments name,
+    /// or else all who haven't submitted.
     fn find_recipients<'a>(
         &self,
         context: &ReviewContext,
@@ -184,7 +185,7 @@ impl AskCommand {
         Ok(missing)
     }
 
-    /// Returns the address book, after storing the address given in it.
+    /// Returns the address book, after saving the address from `--address` in it.
     fn update_addresses(
         &self,
         recipients: &[MissingRespondent<'_>],

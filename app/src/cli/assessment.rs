@@ -40,14 +40,14 @@ pub(super) enum AssessmentCommand {
         /// New scope: the assessed unit, site or programme; an empty text removes it
         #[arg(long)]
         scope: Option<String>,
-        /// Assessment, by its present title or id [default: the only one]
+        /// Assessment, by its current title or id [default: the only one]
         #[arg(long, value_name = "TITLE|ID")]
         assessment: Option<String>,
     },
     Migrate(migrate::MigrateCommand),
     /// List the assessments
     List,
-    /// Show what is set beside the answers: baseline, counted numbers, targets
+    /// Show the settings of an assessment: baseline, numbers counted outside the questions, targets
     Show {
         #[command(flatten)]
         assessment: AssessmentArgument,
@@ -62,7 +62,7 @@ pub(super) struct AssessmentArgument {
     /// Title or id of the assessment [default: the only one]
     #[arg(value_name = "TITLE|ID")]
     assessment: Option<String>,
-    /// The same as an option, because commands with other arguments take it like this
+    /// Alternative to the positional argument, for consistency with commands that take --assessment
     #[arg(
         long = "assessment",
         value_name = "TITLE|ID",
@@ -149,7 +149,7 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
             "created": assessment.created,
         });
         if let (Some(next), Some(fields)) = (successor, assessment_json.as_object_mut()) {
-            fields.insert("goes_on_as".to_owned(), json!(next.id));
+            fields.insert("successor".to_owned(), json!(next.id));
         }
         json.push(assessment_json);
     }

@@ -64,7 +64,7 @@ pub(super) struct AgreeCommand {
     /// Reason for the decision
     #[arg(long, default_value = "")]
     reason: String,
-    /// Member who disagrees, with their words; can be repeated
+    /// Member who disagrees, with their reason; can be repeated
     #[arg(long, value_name = "NAME: WORDS")]
     dissent: Vec<String>,
     /// Take the agreed answer back
@@ -168,12 +168,12 @@ impl AgreeCommand {
 
 /// Parses `NAME: WORDS`.
 fn parse_dissent(context: &ReviewContext, text: &str) -> Result<(MemberId, String), Failure> {
-    let Some((name, words)) = text.split_once(':') else {
+    let Some((name, reason)) = text.split_once(':') else {
         let headline = format!("“{text}” does not say who disagrees");
         return Err(Failure::usage(headline, "Write --dissent \"NAME: WORDS\""));
     };
     let member = find::member(context.workspace(), name.trim())?;
-    Ok((member.id, words.trim().to_owned()))
+    Ok((member.id, reason.trim().to_owned()))
 }
 
 /// Comment on a question

@@ -1,4 +1,6 @@
 //! `muster bundle`: synchronisation through files, for devices without a network connection.
+//!
+//! A *need file* lists the changes that a device already has, so that a bundle for it can leave them out.
 
 use std::path::{Path, PathBuf};
 
@@ -188,18 +190,20 @@ async fn import_bundle(
     if let Some(joined) = imported.filter(|_| !before.workspaces.contains_key(&workspace)) {
         out.line(invitation::describe_joined(joined))?;
     }
-    let known = before.workspaces.get(&workspace).map(|it| &it.workspace);
-    let events = known.zip(imported).map(|(before, now)| news::describe_new_events(before, now));
+    let workspace_before = before.workspaces.get(&workspace).map(|it| &it.workspace);
+    let events = workspace_before
+        .zip(imported)
+        .map(|(before, after)| news::describe_new_events(before, after));
     let events = events.unwrap_or_default();
-    let whose = imported.map_or_else(|| "The".to_owned(), |it| format!("For “{}” the", it.name));
+    let prefix = imported.map_or_else(|| "The".to_owned(), |it| format!("For “{}” the", it.name));
     let verb = match mode {
         BundleImportMode::DryRun => "would bring",
         BundleImportMode::Apply => "brought",
     };
-    // Events such as a removal bring keys that are sealed for the other members. That this device can't read those is
-    // no problem to report.
-    let unread = if events.is_empty() { summary.unread } else { 0 };
-    out.line(format!("{whose} bundle {verb} {}", describe_import(&summary, unread)))?;
+    // Events such as a removal bring keys that are sealed for the other members. This device can't read those by
+    // design, so they aren't reported as unreadable.
+    let unreadable = if events.is_empty() { summary.unread } else { 0 };
+    out.line(format!("{prefix} bundle {verb} {}", describe_import(&summary, unreadable)))?;
     events.iter().try_for_each(|it| out.line(format!("  {it}")))?;
     for sentence in &summary.refused {
         out.line(format!("Turned away: {sentence}"))?;
@@ -208,12 +212,13 @@ async fn import_bundle(
         out.note("Nothing was changed.")?;
     }
     out.json(
-        json!({ "workspace": workspace, "dry_run": mode == BundleImportMode::DryRun, "carried": summary }),
+        json!({ "workspace": workspace, "dry_run": mode == BundleImportMode::DryRun, "summary": summary }),
     )
 }
 
-/// Summarises an import in one line. Answers and decisions come first. `unread` changes can't be read here.
-fn describe_import(summary: &BundleSummary, unread: usize) -> String {
+/// Summarises an import in one line. Answers and decisions come first. `unreadable` is the number of changes that this
+/// device can't decrypt.
+fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     if summary.new == 0 && summary.new_files == 0 {
         return "nothing new".to_owned();
     }
@@ -229,7 +234,7 @@ fn describe_import(summary: &BundleSummary, unread: usize) -> String {
     add_count(changes.reviews.len(), "review", "reviews");
     add_count(changes.decisions, "decision or comment", "decisions and comments");
     add_count(changes.conflicts, "conflict", "conflicts");
-    add_count(unread, "change that can't be read here", "changes that can't be read here");
+    add_count(unreadable, "change that can't be read here", "changes that can't be read here");
     add_count(summary.new_files, "attached file", "attached files");
     let all = count(summary.new, "change", "changes");
     if parts.is_empty() { all } else { format!("{} ({all})", parts.join(", ")) }
@@ -240,7 +245,7 @@ fn show_bundle(session: &CliSession, file: &Path, out: &mut CliOutput) -> Result
     let (cover, _locked) = BundleCover::parse_cover(&bytes).map_err(CommandError::from)?;
     let node_state = session.node_state();
     let known = node_state.workspaces.get(&cover.workspace);
-    let whose = known.map_or_else(
+    let workspace_label = known.map_or_else(
         || format!("a workspace that is not on this device ({})", cover.workspace.short()),
         |it| format!("“{}”", it.workspace.name),
     );
@@ -248,9 +253,9 @@ fn show_bundle(session: &CliSession, file: &Path, out: &mut CliOutput) -> Result
         LockKind::Members => "locked to the devices of its members",
         LockKind::Passphrase => "locked under a passphrase",
     };
-    out.line(format!("A bundle of {whose}, made {}, {lock}", cover.created))?;
+    out.line(format!("A bundle of {workspace_label}, made {}, {lock}", cover.created))?;
     out.json(json!({
-        "workspace": cover.workspace, "known": known.is_some(), "made": cover.created.0,
+        "workspace": cover.workspace, "known": known.is_some(), "created": cover.created.0,
         "locked": match cover.lock_kind { LockKind::Members => "members", LockKind::Passphrase => "passphrase" },
         "bytes": bytes.len(),
     }))

@@ -1,5 +1,5 @@
-//! `muster conflicts`: values that two devices wrote at the same time, and the choice between them. An answer, an
-//! agreed answer or a field of an action can have such a conflict.
+//! `muster conflicts`: values that two devices wrote concurrently, and the choice between them. An answer, an agreed
+//! answer or a field of an action can have such a conflict.
 
 use clap::Subcommand;
 use muster_model::{
@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{system::local_time, text::labels};
 
-/// See what was written in two places at once, and choose
+/// List values that were edited concurrently on two devices, and choose between them
 ///
 /// Values that you don't keep stay in the history of the question.
 #[derive(Debug, clap::Args)]
@@ -78,7 +78,7 @@ impl ConflictsCommand {
                 let mut conflicts = workspace.conflicts();
                 conflicts.retain(|it| it.review == context.review.id && it.question == question.id);
                 conflicts.retain(|it| !agreed || it.subject == ConflictSubject::Agreed);
-                let conflict = own_conflict(&context, conflicts)?;
+                let conflict = first_resolvable_conflict(&context, conflicts)?;
                 keep_value(session, &context, &conflict, number, out).await
             }
         }
@@ -96,7 +96,7 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         let title = framework.zip(node).map_or("", |(framework, it)| words::title(framework, it));
         out.line(format!("{}, {name}  {title}", review.title))?;
         let refusal = workspace.resolve_refusal(conflict);
-        out.line(format!("  {}", describe_owner(workspace, conflict, refusal)))?;
+        out.line(format!("  {}", describe_subject(workspace, conflict, refusal)))?;
         for (number, version) in (1..).zip(&conflict.values) {
             let text = describe_value(workspace, framework, node, &version.content);
             out.line(format!("  {number}: {text} ({})", describe_author(workspace, version)))?;
@@ -115,7 +115,9 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         out.line("No conflicts.")?;
     }
     out.json(json!({
-        "conflicts": json, "hidden": workspace.hidden_conflicts(), "fixed": workspace.fixed_conflicts(),
+        "conflicts": json,
+        "hidden_until_reveal": workspace.hidden_conflicts(),
+        "frozen_by_reveal": workspace.fixed_conflicts(),
     }))?;
     let own_answers = all.iter().filter(|it| workspace.resolve_refusal(it).is_none()).count();
     let own_fields = if workspace.may_resolve() { fields.len() } else { 0 };
@@ -131,19 +133,24 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
 /// Prints a conflicting field of an action, and returns it as JSON.
 fn list_field_conflict(
     workspace: &Workspace,
-    it: &ConflictingField,
+    conflict: &ConflictingField,
     out: &mut CliOutput,
 ) -> Result<Value, Failure> {
-    let review = workspace.reviews.values().find(|review| review.assessment == it.assessment);
+    let review = workspace.reviews.values().find(|review| review.assessment == conflict.assessment);
     let framework = review.and_then(|it| workspace.framework_of(it));
-    out.line(format!("Plan, {} “{}”: {}", it.action.short(), it.title, it.field))?;
+    out.line(format!(
+        "Plan, {} “{}”: {}",
+        conflict.action.short(),
+        conflict.title,
+        conflict.field
+    ))?;
     out.line(if workspace.may_resolve() {
         "  set differently by two at once"
     } else {
         "  set differently by two at once; a facilitator chooses"
     })?;
     let mut values = Vec::new();
-    for (number, authored) in (1..).zip(&it.values) {
+    for (number, authored) in (1..).zip(&conflict.values) {
         let text = framework.map_or_else(String::new, |framework| {
             labels::describe_entry(workspace, framework, &authored.entry)
         });
@@ -158,8 +165,8 @@ fn list_field_conflict(
         }));
     }
     Ok(json!({
-        "kind": "action", "assessment": it.assessment, "action": it.action, "title": it.title,
-        "field": it.field, "mine": workspace.may_resolve(), "values": values,
+        "kind": "action", "assessment": conflict.assessment, "action": conflict.action, "title": conflict.title,
+        "field": conflict.field, "mine": workspace.may_resolve(), "values": values,
     }))
 }
 
@@ -232,7 +239,10 @@ pub(super) fn nothing_to_choose(state: ReviewState) -> Failure {
 }
 
 /// Returns the first of the conflicts about a question. Fails if the user can't settle it.
-fn own_conflict(context: &ReviewContext, conflicts: Vec<Conflict>) -> Result<Conflict, Failure> {
+fn first_resolvable_conflict(
+    context: &ReviewContext,
+    conflicts: Vec<Conflict>,
+) -> Result<Conflict, Failure> {
     let workspace = context.workspace();
     let Some(conflict) = conflicts.into_iter().next() else {
         return Err(nothing_to_choose(context.review.state));
@@ -249,7 +259,8 @@ fn own_conflict(context: &ReviewContext, conflicts: Vec<Conflict>) -> Result<Con
     }
 }
 
-fn describe_owner(
+/// Describes whose value is in conflict, and who can resolve it.
+fn describe_subject(
     workspace: &Workspace,
     conflict: &Conflict,
     refusal: Option<ResolveRefusal>,

@@ -1,5 +1,5 @@
-//! Corrections of several groups of commands: `rename`, `review due`, `review remove` and `review restore`, `answers
-//! clear`.
+//! Subcommands that correct earlier input, from several command groups: `rename`, `review due`, `review remove` and
+//! `review restore`, `answers clear`.
 
 use muster_model::{
     answer::Answer,
@@ -55,10 +55,10 @@ pub(super) async fn rename_workspace(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.find_workspace(which)?;
-    let (id, before) = (synced.workspace.id, &synced.workspace.name);
+    let (id, old_name) = (synced.workspace.id, &synced.workspace.name);
     let name = write_name(session, id, RenameTarget::Workspace, name).await?;
-    out.line(format!("Renamed the workspace “{before}” to “{name}”"))?;
-    out.json(json!({ "workspace": id, "name": name, "before": before }))
+    out.line(format!("Renamed the workspace “{old_name}” to “{name}”"))?;
+    out.json(json!({ "workspace": id, "name": name, "before": old_name }))
 }
 
 /// Renames a member.
@@ -70,10 +70,10 @@ pub(super) async fn rename_member(
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let member = find::member(&synced.workspace, who)?;
-    let (id, before) = (member.id, &member.name);
+    let (id, old_name) = (member.id, &member.name);
     let name = write_name(session, synced.workspace.id, RenameTarget::Member(id), name).await?;
-    out.line(format!("Renamed {before} to {name}"))?;
-    out.json(json!({ "member": id, "name": name, "before": before }))
+    out.line(format!("Renamed {old_name} to {name}"))?;
+    out.json(json!({ "member": id, "name": name, "before": old_name }))
 }
 
 /// Renames a device: this one, unless another one is named.
@@ -85,12 +85,12 @@ pub(super) async fn rename_device(
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
-    let this = workspace.device.to_string();
-    let (_, card) = find::device(workspace, which.unwrap_or(&this))?;
-    let (id, before) = (card.device, &card.name);
+    let this_device = workspace.device.to_string();
+    let (_, card) = find::device(workspace, which.unwrap_or(&this_device))?;
+    let (id, old_name) = (card.device, &card.name);
     let name = write_name(session, workspace.id, RenameTarget::Device(id), name).await?;
-    out.line(format!("Renamed the device “{before}” to “{name}”"))?;
-    out.json(json!({ "device": id, "name": name, "before": before }))
+    out.line(format!("Renamed the device “{old_name}” to “{name}”"))?;
+    out.json(json!({ "device": id, "name": name, "before": old_name }))
 }
 
 /// Corrects the title or the scope of an assessment.
@@ -106,10 +106,11 @@ pub(super) async fn rename_assessment(
     let assessment = find::assessment(workspace, which)?;
     let id = assessment.id;
     let (mut new_title, mut new_scope) = (assessment.title.clone(), assessment.scope.clone());
-    // A refused command must change nothing. If the title is taken, the command fails when the title is saved, so the
-    // scope isn't saved before.
-    let is_free = title.is_none_or(|it| !workspace.is_taken(RenameTarget::Assessment(id), it));
-    if let (Some(scope), true) = (scope, is_free) {
+    // A refused command must change nothing. A title that is already taken is refused only when it is saved below, so
+    // in that case the scope must not be saved first.
+    let is_title_free =
+        title.is_none_or(|it| !workspace.is_taken(RenameTarget::Assessment(id), it));
+    if let (Some(scope), true) = (scope, is_title_free) {
         new_scope = write_name(session, workspace.id, RenameTarget::Scope(id), scope).await?;
     }
     if let Some(title) = title {
@@ -285,7 +286,7 @@ pub(super) async fn clear_answers(
         let remedy = format!("`{export}` keeps a copy. To go on, use --yes");
         return Err(Failure::decision(headline, remedy));
     }
-    // In an open review, a change after the submission is submitted at once.
+    // In an open review, a change after the submission is submitted automatically.
     let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
     let is_resubmitted = is_submitted && review.state == ReviewState::Open;
     session.edit(workspace.id, context.answer_edit(answers)).await?;
@@ -293,10 +294,10 @@ pub(super) async fn clear_answers(
     if review.revealed.is_some() {
         out.note("The result stays as it is: it counts what was said at the reveal.")?;
     }
-    out.json(json!({ "review": review.id, "cleared": n, "handed_in_again": is_resubmitted }))
+    out.json(json!({ "review": review.id, "cleared": n, "resubmitted": is_resubmitted }))
 }
 
-/// Returns each question with an answer in `lane`, without the answer. Saving that takes the answers back.
+/// Returns `(question, None)` for each answered question in `lane`. Saving these pairs takes the answers back.
 fn cleared_answers(lane: &LaneView) -> Vec<(NodeId, Option<Answer>)> {
     let given = lane.answers.iter().filter(|(_, it)| it.now.answer.is_some() || it.is_conflict());
     given.map(|(id, _)| (id.clone(), None)).collect()

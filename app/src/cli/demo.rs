@@ -44,7 +44,7 @@ impl DemoCommand {
         Ok(first.filter(|_| opens_window))
     }
 
-    /// Returns the folder for the data directories, which is created if the user named none.
+    /// Returns the folder for the data directories: the one from `--dir`, or else a new temporary folder.
     fn folder(&self) -> Result<PathBuf, Failure> {
         if let Some(dir) = &self.dir {
             return Ok(dir.clone());
@@ -90,11 +90,10 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
         .iter()
         .map(|it| {
             let folder = dir.join(it.folder).display().to_string();
-            // “met” are the people whose devices this one synced with.
             json!({
                 "person": it.person, "post": it.post, "data_dir": folder, "tier": it.tier,
                 "fingerprint": it.fingerprint, "answered": it.answered, "applicable": it.applicable,
-                "sealed": it.sealed, "met": it.partners,
+                "sealed": it.sealed, "synced_with": it.partners,
             })
         })
         .collect();
@@ -105,7 +104,7 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
         "dir": dir.display().to_string(),
         "workspace": result.workspace,
         "devices": devices,
-        "meetings": result.exchanges,
+        "exchanges": result.exchanges,
         "disagreements": result.disagreements,
         "splits_tier": result.tier_splits,
         "duration_ms": result.duration_ms,

@@ -31,8 +31,8 @@ use super::{
 };
 use crate::{system::local_time, text::file_status};
 
-/// Minimum length of the beginning that names a file or a piece of evidence, in characters.
-const MIN_BEGINNING: usize = 4;
+/// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
+const MIN_PREFIX_CHARS: usize = 4;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum EvidenceCommand {
@@ -52,7 +52,7 @@ pub(super) enum EvidenceCommand {
         #[arg(long = "for", value_name = "NAME")]
         guest: Option<String>,
     },
-    /// See the evidence of every answer that can be read here, and which files are here; after the reveal, what counts
+    /// List the evidence of all readable answers, which files are on this device, and changes that came too late
     List {
         /// Only of this question
         question: Option<String>,
@@ -60,7 +60,7 @@ pub(super) enum EvidenceCommand {
         #[arg(long)]
         early: bool,
     },
-    /// Open a file and write it
+    /// Decrypt an attached file and save it
     Get {
         /// The file's id as `muster evidence list` shows it, or how it begins
         id: String,
@@ -74,7 +74,7 @@ pub(super) enum EvidenceCommand {
         #[arg(long)]
         early: bool,
     },
-    /// Take a piece of evidence out of an answer; what others have of it they keep
+    /// Remove a piece of evidence from an answer; copies that others have received stay with them
     Remove {
         /// The question, by id or reference
         question: String,
@@ -136,7 +136,8 @@ impl EvidenceCommand {
     }
 }
 
-/// Prints a note if the question asks for a dated record, and the new `piece` of evidence for `answer` isn't one.
+/// Prints a note if the question asks for dated evidence of a certain kind, and the new `piece` for `answer` has
+/// another kind or no date.
 fn note_incomplete_record(
     question: &Node,
     answer: Answer,
@@ -261,7 +262,7 @@ async fn add_file(
 /// A piece of evidence in the list.
 struct ListedEvidence<'a> {
     piece: &'a Evidence,
-    /// Position in the present answer, from 1; `None` if the piece was removed from it.
+    /// Position in the current answer, from 1; `None` if the piece was removed from it.
     number: Option<usize>,
     /// Change after the reveal or the closing, if there was one.
     late: Option<LateEvidence>,
@@ -285,20 +286,20 @@ impl LateEvidence {
 }
 
 /// Returns the evidence of an answer: first the pieces that count, then those added too late. The lane has both the
-/// answers that count and the present ones, which may have changed after the reveal.
+/// answers that count and the current ones, which may have changed after the reveal.
 fn listed_evidence<'a>(lane: &'a LaneView, question: &NodeId) -> Vec<ListedEvidence<'a>> {
     fn pieces<'a>(answers: &'a BTreeMap<NodeId, AnswerState>, question: &NodeId) -> &'a [Evidence] {
         let answer = answers.get(question).and_then(|it| it.now.answer.as_ref());
         answer.map(|it| it.evidence.as_slice()).unwrap_or_default()
     }
-    let (counted, now) = (pieces(&lane.counted, question), pieces(&lane.answers, question));
+    let (counted, current) = (pieces(&lane.counted, question), pieces(&lane.answers, question));
     let number =
-        |piece: &Evidence| now.iter().position(|it| it == piece).map(|it| it.saturating_add(1));
+        |piece: &Evidence| current.iter().position(|it| it == piece).map(|it| it.saturating_add(1));
     let listed = counted.iter().map(|piece| {
         let number = number(piece);
         ListedEvidence { piece, number, late: number.is_none().then_some(LateEvidence::Removed) }
     });
-    let added = now.iter().filter(|it| !counted.contains(it)).map(|piece| ListedEvidence {
+    let added = current.iter().filter(|it| !counted.contains(it)).map(|piece| ListedEvidence {
         piece,
         number: number(piece),
         late: Some(LateEvidence::Added),
@@ -365,8 +366,8 @@ fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -
                 map.insert("file".to_owned(), json!(file.id));
                 map.insert("file_name".to_owned(), json!(file.name));
                 map.insert("size".to_owned(), json!(file.size));
-                map.insert("standing".to_owned(), json!(status.word));
-                map.insert("standing_text".to_owned(), json!(status.sentence));
+                map.insert("status".to_owned(), json!(status.word));
+                map.insert("status_text".to_owned(), json!(status.sentence));
             }
             (status.sentence, json)
         }
@@ -377,7 +378,7 @@ fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct EvidenceFile {
     file: FileId,
-    /// Whether the user has to answer before they can open it.
+    /// Whether it belongs to another member's answer in a blind review in which the user hasn't submitted yet.
     is_hidden: bool,
     /// Member who attached it.
     owner: MemberId,
@@ -386,7 +387,7 @@ struct EvidenceFile {
 }
 
 /// Finds the file whose id begins with `id`. In a blind review, files of others are refused until the user has
-/// answered.
+/// submitted, unless `--early` is given.
 fn find_file(
     context: &ReviewContext,
     id: &str,
@@ -399,16 +400,16 @@ fn find_file(
         let hides_others = check_early_look(workspace, review, early).is_err();
         for (member, lane) in &review.lanes {
             let is_hidden = hides_others && workspace.me != Some(*member);
-            let stated = lane.answers.values().chain(lane.counted.values());
+            let answer_states = lane.answers.values().chain(lane.counted.values());
             let values =
-                stated.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
+                answer_states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
             let pieces = values.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
             let files = pieces.filter_map(Evidence::file_ref);
             let (owner, review) = (*member, review.id);
             found.extend(files.map(|it| EvidenceFile { file: it.id, is_hidden, owner, review }));
         }
     }
-    found.retain(|it| id.len() >= MIN_BEGINNING && it.file.to_string().starts_with(&id));
+    found.retain(|it| id.len() >= MIN_PREFIX_CHARS && it.file.to_string().starts_with(&id));
     // Several answers may refer to the same file. Visible ones are sorted before hidden ones, so that the file isn't
     // hidden if any of them is visible.
     found.sort();
@@ -472,8 +473,8 @@ async fn remove_evidence(
     out.json(json!({ "question": question.id, "removed": removed, "saved": saved }))
 }
 
-/// Finds the piece that `which` names, and returns its position. Names are the printed text and the id of the file; the
-/// beginning is enough if no piece has the full name.
+/// Returns the index of the piece that `which` names, by its printed text or its file id. A prefix is enough if no
+/// piece matches in full.
 fn find_piece(pieces: &[Evidence], which: &str) -> Result<usize, Failure> {
     // Returns the rest of the name, if it begins with `which`.
     let rest_of_name = |it: &Evidence| {
@@ -490,7 +491,7 @@ fn find_piece(pieces: &[Evidence], which: &str) -> Result<usize, Failure> {
         numbered.filter(|(_, it)| is_meant(it)).map(|(position, _)| position).collect()
     };
     let mut found = positions(&has_full_name);
-    if found.is_empty() && which.chars().count() >= MIN_BEGINNING {
+    if found.is_empty() && which.chars().count() >= MIN_PREFIX_CHARS {
         found = positions(&|it| rest_of_name(it).is_some());
     }
     if let [only] = found.as_slice() {

@@ -1,4 +1,8 @@
 //! `muster exercise`: tabletop exercises, from the choice of a scenario to answers that count as tested.
+//!
+//! An exercise is stored as an action in the assessment's plan, and its decisions as comments on that action. Each step
+//! of a scenario *tries* some questions: it puts their answers to the test. The *record* of an exercise is its minutes,
+//! which are attached as evidence to the answers that it confirmed.
 
 use std::{collections::BTreeSet, path::PathBuf};
 
@@ -51,7 +55,7 @@ pub(super) enum ExerciseCommand {
         #[arg(long, value_name = "NAMES")]
         participants: String,
     },
-    /// Note a decision with the present time
+    /// Note a decision with the current time
     Decide {
         /// Number of the step
         step: usize,
@@ -62,7 +66,7 @@ pub(super) enum ExerciseCommand {
     End,
     /// Mark answers as tested by the latest exercise, with its record as evidence
     ///
-    /// The exercise has to be finished. Confirming again replaces the record by the present one.
+    /// The exercise has to be finished. Confirming again replaces the attached record with an up-to-date one.
     Confirm {
         /// Questions whose answers the exercise confirmed, by id or reference
         #[arg(required = true)]
@@ -143,7 +147,7 @@ fn scenario_json(scenario: &Scenario) -> Value {
         let reaction: Vec<&str> = it.reaction.iter().map(scenario_text).collect();
         json!({
             "title": scenario_text(&it.title), "situation": scenario_text(&it.situation),
-            "question": scenario_text(&it.question), "reaction": reaction, "tries": it.tries,
+            "question": scenario_text(&it.question), "reaction": reaction, "tested_questions": it.tries,
         })
     };
     json!({

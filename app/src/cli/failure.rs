@@ -55,7 +55,7 @@ impl Failure {
     /// Returns the exit code: 0 done, 1 failed, 2 invalid arguments, 3 a decision is needed.
     pub fn exit_code(&self) -> u8 {
         match self {
-            // A reader such as `head` has seen enough.
+            // A reader such as `head` closed the pipe on purpose, which is no error.
             Self::OutputClosed => 0,
             Self::Command(_) | Self::Failed(_) | Self::AlreadyReported | Self::Output(_) => 1,
             Self::Usage(_) => 2,

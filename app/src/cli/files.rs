@@ -66,8 +66,8 @@ fn open_file(path: &Path) -> Result<fs::File, Failure> {
     fs::File::open(path).map_err(to_failure)
 }
 
-/// Returns whether the path is a named pipe. The pipes that a shell makes for `<(command)` have a writer
-/// already.
+/// Returns whether the path is a named pipe. The pipes that a shell makes for `<(command)` don't count: they have a
+/// writer already, so opening them doesn't block.
 #[cfg(unix)]
 fn is_named_pipe(path: &Path) -> bool {
     use std::os::unix::fs::FileTypeExt as _;
@@ -209,7 +209,7 @@ impl From<bool> for Overwrite {
     }
 }
 
-/// Refuses a file with the extension of another format than the chosen one, `wanted`.
+/// Fails if `path` has one of the `known` extensions other than `wanted`, the extension of the format from `--format`.
 pub(super) fn check_extension(path: &Path, wanted: &str, known: &[&str]) -> Result<(), Failure> {
     let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
     match extension.filter(|it| it != wanted && known.contains(&it.as_str())) {

@@ -1,4 +1,4 @@
-//! Finds an object by the name or id that the user gave, `wanted`, or fails with a list of the available ones.
+//! Finds an object by the name or id that the user typed (`wanted`), or fails with a list of the available ones.
 //!
 //! `matching` compares names. Commands that remove or end something use `exact`, which accepts no abbreviations.
 
@@ -198,8 +198,8 @@ pub(super) fn framework_of<'a>(
     })
 }
 
-/// Finds the given assessment, or the only one. Of several that continue each other with newer versions of a
-/// framework, it returns the latest, unless the id of another is given.
+/// Finds the given assessment, or the only one. Of an assessment that was migrated to newer framework versions, it
+/// returns the latest successor, unless the id of an earlier one is given.
 pub(super) fn assessment<'a>(
     workspace: &'a Workspace,
     wanted: Option<&str>,
@@ -208,7 +208,7 @@ pub(super) fn assessment<'a>(
     let latest = workspace.latest_assessments();
     let name = |it: &&Assessment| format!("{} ({})", it.title, it.id.short());
     if let Some(wanted) = wanted {
-        // The title alone isn't enough: assessments that continue each other share it.
+        // The title alone isn't enough: a migrated assessment and its successor share it.
         let has_id = |it: &&Assessment| {
             match_name(&it.id.to_string(), wanted).is_some()
                 || match_printed(&name(it), wanted) == Some(MatchQuality::Exact)
@@ -239,7 +239,7 @@ pub(super) fn assessment<'a>(
     }
 }
 
-/// Finds a member by name or id. If a present and a removed member fit alike, it is the present one.
+/// Finds a member by name or id. If a current and a removed member match equally well, the current one wins.
 pub(super) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a Member, Failure> {
     if matches!(wanted, "me" | "myself")
         && let Some(me) = workspace.own_member()
@@ -257,17 +257,17 @@ pub(super) fn member<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a M
     pick_match("member", wanted, all, fits, |it| format!("{} ({})", it.name, it.id.short()))
 }
 
-/// Returns the members that an unknown name may refer to: it is a part of theirs, or has a typing error.
+/// Returns the members that an unknown name may refer to: it is part of their name, or a misspelling.
 pub(super) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'a Member> {
     let wanted = wanted.trim().to_lowercase();
     // Number of letters that may be wrong, missing or swapped.
     let max_errors = if wanted.chars().count() > 4 { 2 } else { 1 };
     let is_near = |name: &str| strsim::osa_distance(&name.to_lowercase(), &wanted) <= max_errors;
-    let is_alike = |it: &&Member| {
+    let is_similar = |it: &&Member| {
         let mut long_words = it.name.split_whitespace().filter(|it| it.chars().count() > 2);
         match_any_word(&it.name, &wanted).is_some() || is_near(&it.name) || long_words.any(is_near)
     };
-    workspace.members.values().filter(|it| it.removed.is_none()).filter(is_alike).collect()
+    workspace.members.values().filter(|it| it.removed.is_none()).filter(is_similar).collect()
 }
 
 /// Finds a member's device by its name, its id or the name of its owner.
@@ -289,7 +289,7 @@ pub(super) fn device<'a>(
     pick_match("device", wanted, all, fits, name)
 }
 
-/// Finds a device that waits for a decision, by the name it gave or by its id.
+/// Finds a pending request to join, by the requester's name or the id of their device.
 pub(super) fn request<'a>(
     workspace: &'a Workspace,
     wanted: &str,
@@ -324,7 +324,7 @@ pub(super) fn site(names: BTreeSet<String>, wanted: &str) -> Result<String, Fail
     pick_match("site", wanted, names, |it| match_any_word(it, wanted), Clone::clone)
 }
 
-/// Finds a question by id, reference, or an ending of either.
+/// Finds a question by id, reference, or a suffix of either.
 pub(super) fn question<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a Node, Failure> {
     pick_match(
         "question",
@@ -362,7 +362,7 @@ pub(super) fn place<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a No
         .or_else(|failure| question(framework, wanted).map_err(|_not_a_question| failure))
 }
 
-/// Returns the parts of a framework that a member answers: the one that `find_one` finds, or every dimension for `all`.
+/// Resolves the argument of an assignment: every dimension for `all`, else the node that `find_one` finds.
 pub(super) fn answered_parts(
     framework: &Framework,
     wanted: &str,
@@ -395,7 +395,7 @@ pub(super) fn node<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a Nod
             match_node(it, wanted).or_else(|| match_name(words::title(framework, it), wanted))
         };
         let found = pick_match("place", wanted, all, fits, |it| words::node(framework, it));
-        // The first failure lists the dimensions, not every node.
+        // Keeps the error of `place`, which lists only the dimensions instead of every node.
         found.map_err(|_no_node| failure)
     })
 }
@@ -452,7 +452,7 @@ pub(super) fn baseline(framework: &Framework, wanted: &str) -> Result<Name, Fail
     found.map(|(name, _)| name.clone())
 }
 
-/// Finds a number that is counted outside the questions of a framework.
+/// Finds a fact: a number that a framework's rules use but no question asks for, such as days lost.
 pub(super) fn fact(framework: &Framework, wanted: &str) -> Result<Name, Failure> {
     let all = framework.fact_names();
     if all.is_empty() {
@@ -599,7 +599,7 @@ mod tests {
     }
 
     #[test]
-    fn a_unique_beginning_or_ending_of_a_name_is_enough() {
+    fn a_unique_prefix_or_suffix_of_a_name_is_enough() {
         let names = ["Ana", "Anatol", "Björn", "gov.risk-01", "ops.risk-02"];
         assert_eq!(find_name("Ana", &names), Ok("Ana".to_owned()));
         assert_eq!(find_name("anat", &names), Ok("Anatol".to_owned()));

@@ -1,4 +1,6 @@
 //! `muster framework`: lists, shows, checks, compares, imports and exports frameworks.
+//!
+//! A *pack* is a framework in Muster's own file format (TOML, YAML or JSON). A *sheet* is a framework as CSV or XLSX.
 
 pub(super) mod diff;
 mod import;
@@ -30,7 +32,7 @@ pub(super) enum FrameworkCommand {
     List,
     /// Show a framework: what it is for, dimensions, tiers and their rules
     Show {
-        /// Id, an ending of it, title, hash, or a pack on disk
+        /// Id, a suffix of it, title, hash, or a pack on disk
         id: String,
     },
     /// Check a pack or a sheet on disk, and list its problems
@@ -47,7 +49,7 @@ pub(super) enum FrameworkCommand {
     },
     /// List the questions of a framework with their levels
     Questions {
-        /// Id, an ending of it, title, hash, or a pack on disk [default: the one of the review]
+        /// Id, a suffix of it, title, hash, or a pack on disk [default: the one of the review]
         id: Option<String>,
         /// Only those of this dimension
         #[arg(long, value_name = "DIM")]
@@ -56,7 +58,7 @@ pub(super) enum FrameworkCommand {
     Import(import::ImportCommand),
     /// Write a framework to a file: a pack as JSON or YAML, or a sheet as CSV or XLSX that can be edited and imported
     Export {
-        /// Id, an ending of it, title or hash
+        /// Id, a suffix of it, title or hash
         id: String,
         /// File to write; its extension is its format: .json, .yaml, .csv or .xlsx
         file: PathBuf,
@@ -67,7 +69,7 @@ pub(super) enum FrameworkCommand {
 }
 
 impl FrameworkCommand {
-    /// Returns whether the command also works without a workspace.
+    /// Returns whether the command runs without opening the data directory.
     pub(super) fn needs_no_workspace(&self) -> bool {
         matches!(self, Self::Check { .. })
     }
@@ -166,7 +168,7 @@ pub(super) fn find_framework(
 ) -> Result<Arc<Framework>, Failure> {
     let path = Path::new(wanted);
     if !path.is_file() {
-        // Others with the same id are named with their hash.
+        // A bare id means the shipped framework. Another framework with the same id has to be named with its hash.
         if let Some(shipped) = framework::shipped_framework(wanted) {
             return Ok(shipped);
         }
@@ -457,7 +459,7 @@ fn question_json(framework: &Framework, dimension: &Node, question: &Node) -> Va
         "text": words::title(framework, question),
         "guidance": framework.pack().in_english(&question.guidance),
         "dimension": dimension.id,
-        "takes": answer_format(framework, question),
+        "answer_format": answer_format(framework, question),
         "levels": levels,
     })
 }

@@ -22,9 +22,9 @@ const MAX_LISTED: usize = 20;
 /// Limit of a list with `--all`.
 const NO_LIMIT: usize = usize::MAX;
 
-/// See what is short of its target, and what the next tier asks for
+/// List dimensions and questions below their target, and the conditions of the next tier
 ///
-/// A gap is the target minus the present value. If tiers require certain questions, only those of the next tier are
+/// A gap is the target minus the current value. If tiers require certain questions, only those of the next tier are
 /// listed.
 #[derive(Debug, clap::Args)]
 pub(super) struct GapsCommand {
@@ -109,25 +109,33 @@ impl GapsPrinter<'_> {
         out.table(&rows)
     }
 
-    /// Returns the row of a dimension: its score, target and gap. If the target is a tier, tiers are named before the
-    /// scores, and a gap without a score is a number of tiers.
-    fn dimension_row(it: &DimensionGap) -> Vec<String> {
-        let (mut now, mut target) =
-            (format_figure(it.now.as_ref()), format_figure(it.target.as_ref()));
-        let mut gap = format_figure(it.gap.as_ref());
-        if let Some(rung) = &it.target_rung {
-            let rung_name = it.rung.as_ref().map_or("-", |it| &it.name);
-            now = format!("{rung_name} ({now})");
+    /// Returns the row of a dimension: its score, target and gap.
+    ///
+    /// If the target is a tier, the cells show the tier's name with the score in brackets. If there is no numeric gap
+    /// then, the gap is the number of tiers still to reach.
+    fn dimension_row(dimension: &DimensionGap) -> Vec<String> {
+        let (mut current, mut target) =
+            (format_figure(dimension.now.as_ref()), format_figure(dimension.target.as_ref()));
+        let mut gap = format_figure(dimension.gap.as_ref());
+        if let Some(rung) = &dimension.target_rung {
+            let rung_name = dimension.rung.as_ref().map_or("-", |it| &it.name);
+            current = format!("{rung_name} ({current})");
             target = format!(
                 "{}{}",
                 rung.name,
-                it.target.as_ref().map(minimum_text).unwrap_or_default()
+                dimension.target.as_ref().map(minimum_text).unwrap_or_default()
             );
-            if it.gap.is_none() && (it.rung.is_some() || it.rungs > 0) {
-                gap = words::count(it.rungs, "tier", "tiers");
+            if dimension.gap.is_none() && (dimension.rung.is_some() || dimension.rungs > 0) {
+                gap = words::count(dimension.rungs, "tier", "tiers");
             }
         }
-        vec![it.title.clone(), now, target, gap, it.questions_below_target.to_string()]
+        vec![
+            dimension.title.clone(),
+            current,
+            target,
+            gap,
+            dimension.questions_below_target.to_string(),
+        ]
     }
 
     fn print_questions(&self, out: &mut CliOutput) -> Result<(), Failure> {
@@ -154,8 +162,8 @@ impl GapsPrinter<'_> {
         Ok(())
     }
 
-    fn question_row(&self, it: &QuestionGap) -> Vec<String> {
-        let node = self.context.framework.node(&it.id);
+    fn question_row(&self, question_gap: &QuestionGap) -> Vec<String> {
+        let node = self.context.framework.node(&question_gap.id);
         let level = |id: &OptionId| match node {
             Some(node) => {
                 words::target_level(&self.context.framework, node, &TargetLevel::Option(id.clone()))
@@ -163,31 +171,33 @@ impl GapsPrinter<'_> {
             None => id.to_string(),
         };
         let result = self.context.review.result.as_ref();
-        let value = result.and_then(|result| match &result.questions.get(&it.id)?.value {
-            QuestionValue::Value { value, .. } => value.as_ref(),
-            QuestionValue::NotApplicable | QuestionValue::Blank => None,
-        });
-        // The value may lie between two levels, so it is shown as it is.
-        let now = match (value, &it.now) {
+        let value =
+            result.and_then(|result| match &result.questions.get(&question_gap.id)?.value {
+                QuestionValue::Value { value, .. } => value.as_ref(),
+                QuestionValue::NotApplicable | QuestionValue::Blank => None,
+            });
+        // The combined value, such as a median, may lie between two levels, so it is shown as a number.
+        let now = match (value, &question_gap.now) {
             (Some(value), Some(_)) => {
-                round_figure(&self.context.framework.as_level_number(&it.id, value))
+                round_figure(&self.context.framework.as_level_number(&question_gap.id, value))
             }
             (None, Some(now)) => level(now),
             (_, None) => "not answered".to_owned(),
         };
-        let gap = it.gap.as_ref().map_or_else(
-            || match &it.now {
-                Some(_) => words::count(it.steps, "level", "levels"),
+        let gap = question_gap.gap.as_ref().map_or_else(
+            || match &question_gap.now {
+                Some(_) => words::count(question_gap.steps, "level", "levels"),
                 None => "-".to_owned(),
             },
             |it| format_figure(Some(it)),
         );
-        let tier_note = if it.helps_next_tier { "leads to the next tier" } else { "" };
-        let planned = it.planned.as_ref().map(|it| format!("planned: {}", it.action.short()));
+        let tier_note = if question_gap.helps_next_tier { "leads to the next tier" } else { "" };
+        let planned =
+            question_gap.planned.as_ref().map(|it| format!("planned: {}", it.action.short()));
         vec![
-            self.title(&it.id),
+            self.title(&question_gap.id),
             now,
-            level(&it.target),
+            level(&question_gap.target),
             gap,
             planned.unwrap_or_default(),
             tier_note.to_owned(),

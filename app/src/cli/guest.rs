@@ -12,7 +12,7 @@ use muster_model::{
 use super::{answer::in_future, failure::Failure, find, words};
 use crate::system::local_time;
 
-/// Route of an answer, as an argument.
+/// Channel by which a guest's answer arrived, as an argument.
 #[derive(Debug, Clone, Copy, ValueEnum)]
 enum RouteArgument {
     Interview,
@@ -32,7 +32,7 @@ impl From<RouteArgument> for AnswerRoute {
     }
 }
 
-/// The guest whose answers are recorded.
+/// Options that name the guest whose answers are recorded, and how and when they answered.
 #[derive(Debug, clap::Args)]
 pub(super) struct ForGuest {
     /// Record it for a guest, who doesn't use Muster; `muster members add` adds one

@@ -11,7 +11,7 @@ use crate::text::guide::Guide;
 /// The guides are Markdown, to read here or to hand out. Without a name the command lists them.
 #[derive(Debug, clap::Args)]
 pub(super) struct GuideCommand {
-    /// Reader of the guide
+    /// Role for which the guide is written
     #[arg(value_name = "GUIDE", value_enum)]
     guide: Option<Guide>,
     #[command(flatten)]

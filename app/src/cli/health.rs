@@ -1,4 +1,4 @@
-//! `muster verify` checks everything that a workspace contains, and `muster doctor` this installation.
+//! `muster verify` checks everything that a workspace contains. `muster doctor` checks this installation.
 
 mod environment;
 
@@ -65,7 +65,7 @@ impl VerifyCommand {
             out.line(format!("wrong: {problem}"))?;
         }
         let synced = session.synced_workspace()?;
-        let alarms = entry_alarms(&synced.workspace);
+        let alarms = tampering_alarms(&synced.workspace);
         for alarm in &alarms {
             out.line(format!("ALARM: {alarm}"))?;
         }
@@ -98,8 +98,9 @@ impl VerifyCommand {
     }
 }
 
-/// Returns warnings about entries of a revealed review that only a modified program can have written.
-fn entry_alarms(workspace: &Workspace) -> Vec<String> {
+/// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an
+/// entry.
+fn tampering_alarms(workspace: &Workspace) -> Vec<String> {
     let mut out = Vec::new();
     for review in workspace.reviews.values() {
         for lane in review.lanes.values() {

@@ -23,7 +23,7 @@ use crate::{
     text::{explain, news},
 };
 
-/// See what happened, or what was ever said to a question
+/// Show the events of the workspace, or every answer ever given to a question
 ///
 /// Events are in causal order. Their times are those of the devices on which they were recorded.
 #[derive(Debug, clap::Args)]
@@ -58,7 +58,7 @@ impl HistoryCommand {
     }
 }
 
-/// Prints events in causal order, with the agreed answers between them: each before the first event with a later time.
+/// Prints the events in causal order. Each agreed answer is inserted before the first event that has a later time.
 async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
@@ -97,57 +97,61 @@ fn print_event(
     out.line(format!("{}  {}{suffix}", local_time::format_minute(event.at), what))?;
     Ok(json!({
         "at": event.at, "by": event.by, "name": words::author(workspace, event.by),
-        "text": what, "void": event.reject_reason.map(|it| it.to_string()),
+        "text": what, "reject_reason": event.reject_reason.map(|it| it.to_string()),
     }))
 }
 
 fn print_agreement(
     workspace: &Workspace,
-    it: &PastAgreement,
+    past: &PastAgreement,
     out: &mut CliOutput,
 ) -> Result<Value, Failure> {
-    let review = workspace.reviews.get(&it.review);
+    let review = workspace.reviews.get(&past.review);
     let framework = review.and_then(|it| workspace.framework_of(it));
-    let node = framework.and_then(|framework| framework.node(&it.question));
-    let question = node.map_or_else(|| it.question.to_string(), words::name);
+    let node = framework.and_then(|framework| framework.node(&past.question));
+    let question = node.map_or_else(|| past.question.to_string(), words::name);
     let title = review.map_or("", |it| it.title.as_str());
-    let by = words::author(workspace, it.by);
-    let what = describe_agreement(workspace, node, it);
-    let mark = match it.status {
+    let by = words::author(workspace, past.by);
+    let what = describe_agreement(workspace, node, past);
+    let mark = match past.status {
         AgreementStatus::Current | AgreementStatus::Replaced => "",
         AgreementStatus::Late => " (too late to count)",
     };
     let text = format!("{by} recorded the agreed answer to {question} in “{title}”: {what}");
-    out.line(format!("{}  {text}{mark}", local_time::format_minute(it.at)))?;
-    let mut json = agreement_json(workspace, it);
+    out.line(format!("{}  {text}{mark}", local_time::format_minute(past.at)))?;
+    let mut json = agreement_json(workspace, past);
     if let Value::Object(fields) = &mut json {
         fields.insert("text".to_owned(), text.into());
-        fields.insert("void".to_owned(), Value::Null);
-        fields.insert("review".to_owned(), json!(it.review));
-        fields.insert("question".to_owned(), json!(it.question));
+        fields.insert("reject_reason".to_owned(), Value::Null);
+        fields.insert("review".to_owned(), json!(past.review));
+        fields.insert("question".to_owned(), json!(past.question));
     }
     Ok(json)
 }
 
 /// Describes an agreed answer with its reason and the one it replaced: `4 (Managed), agreed: …; in place of 2
 /// (Partial)`.
-fn describe_agreement(workspace: &Workspace, node: Option<&Node>, it: &PastAgreement) -> String {
-    let review = workspace.reviews.get(&it.review);
+fn describe_agreement(workspace: &Workspace, node: Option<&Node>, past: &PastAgreement) -> String {
+    let review = workspace.reviews.get(&past.review);
     let framework = review.and_then(|it| workspace.framework_of(it));
     let Some(framework) = framework else { return "(its framework is not here yet)".to_owned() };
-    let now = words::agreement(workspace, framework, node, it.agreed.as_ref());
-    let replaced = it.replaced.iter().flatten().map(|it| match &it.value {
+    let current = words::agreement(workspace, framework, node, past.agreed.as_ref());
+    let replaced = past.replaced.iter().flatten().map(|it| match &it.value {
         Some(value) => words::value(framework, node, value),
         None => words::decision(it.decision).to_owned(),
     });
     let replaced: Vec<String> = replaced.collect();
-    if replaced.is_empty() { now } else { format!("{now}; in place of {}", replaced.join(" and ")) }
+    if replaced.is_empty() {
+        current
+    } else {
+        format!("{current}; in place of {}", replaced.join(" and "))
+    }
 }
 
-fn agreement_json(workspace: &Workspace, it: &PastAgreement) -> Value {
+fn agreement_json(workspace: &Workspace, past: &PastAgreement) -> Value {
     json!({
-        "at": it.at, "by": it.by, "name": words::author(workspace, it.by), "agreed": it.agreed,
-        "replaced": it.replaced, "status": it.status,
+        "at": past.at, "by": past.by, "name": words::author(workspace, past.by), "agreed": past.agreed,
+        "replaced": past.replaced, "status": past.status,
     })
 }
 
@@ -178,7 +182,7 @@ fn print_question(
             out.line(format!("  {at}  {by}: {text}  {mark}").trim_end())?;
             values.push(json!({
                 "at": value.at, "device": value.device, "answer": value.answer,
-                "change": value.change, "standing": past.counts, "late": past.is_late,
+                "change": value.change, "counts": past.counts, "late": past.is_late,
             }));
         }
         members.push(json!({ "member": member, "name": by, "values": values }));

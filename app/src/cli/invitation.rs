@@ -1,4 +1,7 @@
 //! `muster invite` and `muster join`: creates tickets, and joins a workspace with one.
+//!
+//! The *verification words* (`words`) are derived from the workspace and the joining device. The joiner and the person
+//! who admits them compare the words to make sure that the right device is let in.
 
 use std::{
     path::{Path, PathBuf},
@@ -136,7 +139,7 @@ impl InviteCommand {
         }
         let workspace = synced.workspace.id;
         let ticket = self.ticket_options(&synced.workspace)?;
-        // An invitation is valid even if its ticket can't be written, so the files are checked first.
+        // The output files are checked first. Otherwise a valid invitation could be created whose ticket is lost.
         for path in self.out.iter().chain(&self.qr_svg) {
             files::check_can_write(path, self.force.into())?;
         }
@@ -295,7 +298,7 @@ async fn revoke_invitation(
     let invite = find::invite(workspace, wanted)?.id;
     session.edit(workspace.id, Edit::RevokeInvite(invite)).await?;
     out.line("The invitation is revoked")?;
-    out.json(json!({ "taken_back": invite }))
+    out.json(json!({ "revoked": invite }))
 }
 
 /// Join a workspace with a ticket
@@ -366,7 +369,7 @@ impl JoinCommand {
         let workspace = ticket.workspace;
         let command = NodeCommand::Join { ticket, name, device, mode };
         let reply = match wait_for_reply(session.call_node(command), out).await {
-            // Only the other device knows whether the ticket is for a new member.
+            // Only the inviting device knows whether the ticket is for a new member, who needs a name.
             Err(Failure::Command(CommandError::Ticket(why)))
                 if self.me.is_none() && why == EditRefusal::nameless_member().to_string() =>
             {
@@ -420,8 +423,8 @@ impl JoinCommand {
     }
 }
 
-/// Adds a remedy to the error of a device that can't join because it was removed, or is in the workspace already: how
-/// to join as a new device. Returns other errors unchanged.
+/// Explains how to join as a new device if `failure` says that this device was removed or is a member already. Returns
+/// other errors unchanged.
 fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Failure) -> Failure {
     let Failure::Command(CommandError::Refused(
         why @ (EditRefusal::DeviceWasRemoved | EditRefusal::MemberAlready),
@@ -445,7 +448,7 @@ fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Fail
     Failure::failed(headline, remedy)
 }
 
-/// Names the former members: with a new invitation, they would count as other people.
+/// Warns that a removed member who joins with this ticket would count as a new person, and names the removed members.
 fn note_former_members(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
     let former = workspace.members.values().filter(|it| it.removed.is_some() && !it.guest);
     let names: Vec<&str> = former.map(|it| it.name.as_str()).collect();
@@ -519,8 +522,8 @@ fn print_joined(
     out.json(json!({ "workspace": id, "name": name, "role": role, "joined": true }))
 }
 
-/// Names the joined workspace and the role in it, and explains it if the person can't answer what the invitation asked
-/// for.
+/// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
+/// answers.
 pub(super) fn describe_joined(workspace: &Workspace) -> String {
     let role = workspace.my_role().map(words::role);
     let as_role = role.map_or_else(String::new, |it| format!(" as {it}"));
@@ -552,7 +555,7 @@ fn read_ticket(given: &str) -> Result<Ticket, Failure> {
     if path.is_file() {
         return find_ticket(&files::read_file(path, MAX_TICKET_FILE)?);
     }
-    // A ticket is one word without a dot.
+    // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
     if path.extension().is_some() && !given.contains("://") {
         let headline = format!("There is no file {given}");
         return Err(Failure::failed(headline, "Give the path of the ticket, or the ticket itself"));

@@ -24,7 +24,7 @@ pub(super) struct LanguageOption {
 }
 
 impl LanguageOption {
-    /// Returns the language for the headings and words of a sheet.
+    /// Returns the language for the headings and labels of a sheet.
     pub(super) fn sheet_language(self) -> SheetLanguage {
         SheetLanguage::from_code(self.locale().code())
     }

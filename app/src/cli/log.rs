@@ -54,10 +54,10 @@ fn describe_peer(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> String 
     exchange.device.map_or_else(|| "a bundle".to_owned(), |it| device_owner(&synced.workspace, it))
 }
 
-fn exchange_row(synced: &SyncedWorkspace, it: &ExchangeRecord) -> Vec<String> {
-    let who = describe_peer(synced, it);
-    let outcome = match &it.outcome {
-        ExchangeOutcome::Equal if it.device.is_none() => String::new(),
+fn exchange_row(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Vec<String> {
+    let who = describe_peer(synced, exchange);
+    let outcome = match &exchange.outcome {
+        ExchangeOutcome::Equal if exchange.device.is_none() => String::new(),
         ExchangeOutcome::Equal => "both have the same".to_owned(),
         ExchangeOutcome::Partly => "ended before all was exchanged".to_owned(),
         ExchangeOutcome::TurnedAway(reason) => advice::on_disconnect(&who, reason).headline,
@@ -66,11 +66,11 @@ fn exchange_row(synced: &SyncedWorkspace, it: &ExchangeRecord) -> Vec<String> {
         }
     };
     vec![
-        local_time::format_minute(it.ended),
+        local_time::format_minute(exchange.ended),
         who,
-        transport_name(it.transport).to_owned(),
-        it.sent.to_string(),
-        it.received.to_string(),
+        transport_name(exchange.transport).to_owned(),
+        exchange.sent.to_string(),
+        exchange.received.to_string(),
         outcome,
     ]
 }
@@ -85,8 +85,8 @@ fn transport_name(transport: Transport) -> &'static str {
     }
 }
 
-fn exchange_json(synced: &SyncedWorkspace, it: &ExchangeRecord) -> Value {
-    let (outcome, why, description) = match &it.outcome {
+fn exchange_json(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Value {
+    let (outcome, why, description) = match &exchange.outcome {
         ExchangeOutcome::Equal => ("equal", None, None),
         ExchangeOutcome::Partly => ("partly", None, None),
         ExchangeOutcome::TurnedAway(reason) => {
@@ -97,8 +97,8 @@ fn exchange_json(synced: &SyncedWorkspace, it: &ExchangeRecord) -> Value {
         }
     };
     json!({
-        "begun": it.begun, "ended": it.ended, "device": it.device, "with": describe_peer(synced, it), "way": it.transport,
-        "sent": it.sent, "received": it.received, "outcome": outcome, "why": why,
-        "why_words": description,
+        "begun": exchange.begun, "ended": exchange.ended, "device": exchange.device, "with": describe_peer(synced, exchange), "transport": exchange.transport,
+        "sent": exchange.sent, "received": exchange.received, "outcome": outcome, "reason": why,
+        "reason_text": description,
     })
 }

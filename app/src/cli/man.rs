@@ -45,7 +45,7 @@ fn describe_window(out: &mut Roff) {
     out.prose("Without a command the window opens. These are its pages, each with its own keys.");
     for screen in Screen::ALL {
         let it = help::page_help(screen);
-        out.raw(&format!(".SS {}\n", escape_roff(screen.word())));
+        out.raw(&format!(".SS {}\n", escape_roff(screen.title())));
         out.prose(it.about);
         if !it.hint.is_empty() {
             out.paragraph(it.hint);
@@ -107,9 +107,9 @@ impl Roff {
         self.raw(&format!(".TP\n\\fB{}\\fR\n{}\n", escape_roff(term), escape_roff(description)));
     }
 
-    fn argument(&mut self, it: &Arg) {
-        let description = it.get_help().map(ToString::to_string).unwrap_or_default();
-        self.item(&argument_term(it), &description);
+    fn argument(&mut self, arg: &Arg) {
+        let description = arg.get_help().map(ToString::to_string).unwrap_or_default();
+        self.item(&argument_term(arg), &description);
     }
 
     /// Adds a command with its subcommands. `parent` is the command line before its name.
@@ -136,12 +136,12 @@ impl Roff {
 }
 
 /// Returns the notation of an argument: `-v, --verbose`, `--due <DAY>` or `<FILE>`.
-fn argument_term(it: &Arg) -> String {
-    let takes_value = it.get_action().takes_values();
-    let names = it.get_value_names().filter(|_| takes_value).unwrap_or_default();
+fn argument_term(arg: &Arg) -> String {
+    let takes_value = arg.get_action().takes_values();
+    let names = arg.get_value_names().filter(|_| takes_value).unwrap_or_default();
     let values: Vec<String> = names.iter().map(|it| format!("<{it}>")).collect();
-    let short = it.get_short().map(|it| format!("-{it}"));
-    let long = it.get_long().map(|it| format!("--{it}"));
+    let short = arg.get_short().map(|it| format!("-{it}"));
+    let long = arg.get_long().map(|it| format!("--{it}"));
     let flags: Vec<String> = short.into_iter().chain(long).collect();
     format!("{} {}", flags.join(", "), values.join(" ")).trim().to_owned()
 }
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn the_manual_knows_every_command_and_every_page() {
+    fn the_manual_describes_every_command_and_every_page() {
         let page = write_manual(CliArgs::command());
         for it in CliArgs::command().get_subcommands() {
             assert!(

@@ -87,8 +87,8 @@ impl SyncCommand {
             "idle": summary.idle, "only_here": synced.sync.only_here,
         }))?;
         if let Some(rejection) = find_rejection(&synced, &dialled_endpoints) {
-            // A peer that the user didn't name may not know this device yet. That is no error if another one has
-            // all changes.
+            // A peer may reject this device only because it hasn't received its admission yet. That is no error if the
+            // user didn't dial that peer and another peer has all changes.
             let is_up_to_date = |it: &DeviceId| {
                 let peer = synced.sync.peers.get(it);
                 peer.is_some_and(|it| it.has_everything && it.last_disconnect.is_none())
@@ -160,7 +160,8 @@ fn find_rejection(
 }
 
 /// Switches the network on while this command runs, if it is off. The mode of the workspace isn't changed. If the user
-/// switched the network off, that needs their `consent`. Without it the command fails, with `remedy` as advice.
+/// had switched the network off explicitly, this needs their `consent`; without it the command fails with `remedy` as
+/// advice.
 pub(super) async fn go_online(
     session: &CliSession,
     workspace: WorkspaceId,
@@ -191,14 +192,15 @@ pub(super) fn refuse_offline(activity: &str) -> Failure {
     )
 }
 
-/// Waits up to a few seconds for the connection to a public relay. Other devices can't reach this one before.
+/// Waits up to a few seconds for the connection to a public relay. Until then, devices in other networks can't reach
+/// this one.
 pub(super) async fn wait_for_relay(session: &CliSession, workspace: WorkspaceId) {
     for _ in 0..MAX_RELAY_CHECKS {
         let node_state = session.node_state();
         let Some(synced) = node_state.workspaces.get(&workspace) else { return };
         // Without an address, the network isn't running, and no relay will be found.
-        let is_settled = synced.sync.address.as_ref().is_none_or(|it| it.relay.is_some());
-        if synced.sync.mode != NetworkMode::Public || is_settled {
+        let is_done_waiting = synced.sync.address.as_ref().is_none_or(|it| it.relay.is_some());
+        if synced.sync.mode != NetworkMode::Public || is_done_waiting {
             return;
         }
         tokio::time::sleep(RELAY_CHECK_INTERVAL).await;

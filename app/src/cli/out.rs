@@ -73,7 +73,7 @@ impl CliOutput {
         Ok(writeln!(self.results, "{}", mask_control(&text.to_string()))?)
     }
 
-    /// Prints the bytes of a file. Only a terminal gets them without control characters.
+    /// Prints the bytes of a file. Control characters are masked if standard output is a terminal.
     pub fn raw(&mut self, bytes: &[u8]) -> Result<(), Failure> {
         if self.to_terminal {
             let text = String::from_utf8_lossy(bytes);

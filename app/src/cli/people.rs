@@ -73,14 +73,14 @@ pub(super) enum MembersCommand {
     /// Rename a device of yours
     #[command(allow_missing_positional = true)]
     RenameDevice {
-        /// Present name, or the beginning of name or id [default: this device]
+        /// Current name, or the beginning of name or id [default: this device]
         #[arg(value_name = "DEVICE")]
         which: Option<String>,
         /// New name
         #[arg(value_name = "NAME")]
         name: String,
     },
-    /// Set the team of a member; some frameworks give each team one voice
+    /// Set the team of a member; some frameworks count each team as one respondent
     Team {
         /// Member: a name, or the beginning of a name or id
         who: String,
@@ -99,7 +99,7 @@ pub(super) enum MembersCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Take out a device that is lost, stolen or no longer used
+    /// Revoke a device that is lost, stolen or no longer used
     RevokeDevice {
         /// Its full name or id, or its owner if they have only one
         device: String,
@@ -193,16 +193,16 @@ async fn add_guest(
     let edit = GuestEdit::Add { name: name.to_owned(), dimensions };
     session.edit(before.workspace.id, Edit::Guest(edit)).await?;
     let synced = session.synced_workspace()?;
-    let earlier = |it: &&Member| before.workspace.members.get(&it.id);
+    let entry_before = |it: &&Member| before.workspace.members.get(&it.id);
     let is_added = |it: &&Member| {
-        it.guest && it.removed.is_none() && earlier(it).is_none_or(|it| it.removed.is_some())
+        it.guest && it.removed.is_none() && entry_before(it).is_none_or(|it| it.removed.is_some())
     };
     let Some(guest) = synced.workspace.members.values().find(is_added) else {
         return out.line(format!("{} is a guest now", name.trim()));
     };
     let name = &guest.name;
     let command = format!("`muster answer QUESTION LEVEL --for \"{name}\"`");
-    if earlier(&guest).is_some() {
+    if entry_before(&guest).is_some() {
         out.line(format!("{name} is a guest again, with the earlier answers: {command}"))?;
         out.note(format!(
             "Is it another {name}? Remove this one, and add the other with a surname or department."
@@ -247,17 +247,18 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
     for member in all {
         let mut peers = synced.sync.peers.values().filter(|it| it.member == member.id);
         let online = peers.clone().any(|it| it.online);
-        let seen = peers.clone().filter_map(|it| it.last_seen).max();
+        let last_seen = peers.clone().filter_map(|it| it.last_seen).max();
         let has_everything = peers.any(|it| it.has_everything);
         let is_me = workspace.me == Some(member.id);
-        let presence =
-            explain_removal(workspace, member).unwrap_or_else(|| match (is_me, online, seen) {
+        let presence = explain_removal(workspace, member).unwrap_or_else(|| {
+            match (is_me, online, last_seen) {
                 (true, _, _) => "this is you".to_owned(),
                 (false, true, _) => "here now".to_owned(),
                 (false, false, Some(at)) => local_time::format_minute(at),
                 (false, false, None) if member.guest => describe_recorders(workspace, member),
                 (false, false, None) => "never from this device".to_owned(),
-            });
+            }
+        });
         let mut devices: Vec<&str> = member.own_devices().map(|it| it.name.as_str()).collect();
         devices.extend(member.guest.then_some("guest"));
         let mut row = vec![
@@ -273,7 +274,7 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
             member.devices.iter().map(|it| json!({ "id": it.device, "name": it.name })).collect();
         let mut member_json = json!({
             "id": member.id, "name": member.name, "role": member.role, "devices": devices, "me": is_me,
-            "guest": member.guest, "online": online, "last_seen": seen, "has_everything": has_everything,
+            "guest": member.guest, "online": online, "last_seen": last_seen, "has_everything": has_everything,
         });
         if let (Some(removed), Value::Object(fields)) = (member.removed, &mut member_json) {
             fields.insert("removed".to_owned(), json!({ "at": removed.at, "by": removed.by }));
@@ -323,11 +324,12 @@ fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
 
 /// Returns a warning for each name that several members have.
 fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
-    let present: Vec<&Member> =
+    let current_members: Vec<&Member> =
         workspace.members.values().filter(|it| it.removed.is_none()).collect();
     let mut warnings = Vec::new();
-    for member in &present {
-        let mut namesakes = present.iter().filter(|it| is_same_name(&it.name, &member.name));
+    for member in &current_members {
+        let mut namesakes =
+            current_members.iter().filter(|it| is_same_name(&it.name, &member.name));
         let n = namesakes.clone().count();
         // The warning is about all of them, so it is given for the first one only.
         if n > 1 && namesakes.next().is_some_and(|it| it.id == member.id) {
@@ -363,7 +365,7 @@ fn explain_removal(workspace: &Workspace, member: &Member) -> Option<String> {
     })
 }
 
-/// Returns the team of a member, with conflicting values.
+/// Returns the team of a member, followed by any other teams that were set for them concurrently.
 fn describe_team(workspace: &Workspace, member: &Member) -> String {
     let mut text = member.team_name().unwrap_or("-").to_owned();
     for it in member.conflicting_teams() {
@@ -373,7 +375,7 @@ fn describe_team(workspace: &Workspace, member: &Member) -> String {
     text
 }
 
-/// Say who answers what
+/// Assign dimensions or questions to a member
 ///
 /// This applies to the open review, or to the one named with --review.
 #[derive(Debug, clap::Args)]

@@ -55,13 +55,12 @@ impl ReportFormatArgument {
 
 /// Write a report: PDF, HTML, Word, PowerPoint, Excel, CSV, JSON or Markdown
 ///
-/// The same review with the same options gives the same file, byte for byte. Until all who were asked have signed the
-/// review off, each page is marked as a draft. Before the reveal of a blind review, its report has only your own
-/// answers.
+/// The same review with the same options gives the same file, byte for byte. Until every requested signature is there,
+/// each page is marked as a draft. Before the reveal of a blind review, its report has only your own answers.
 ///
-/// PowerPoint gets slides for the board: the tier and its reason, the dimensions now and before in a chart that can be
-/// edited, disagreements, three gaps, and the plan. The speaker notes name the sources, and have the full text of
-/// whatever was too long for a slide.
+/// PowerPoint gets slides for the board: the tier and its reason, the current and previous scores of the dimensions in
+/// a chart that can be edited, disagreements, three gaps, and the plan. The speaker notes name the sources, and have
+/// the full text of whatever was too long for a slide.
 ///
 /// Sections can be chosen for PDF, HTML, Word, Markdown and Excel, which has a sheet or two for each. CSV and JSON hold
 /// all answers. Answers in Excel and CSV can be imported again with `muster answers import`.
@@ -167,8 +166,8 @@ impl ReportCommand {
             out.note(format!("These words were kept and may point to people: {list}."))?;
         }
         out.json(json!({
-            "doubtful": finished.doubtful,
-            "file": file.display().to_string(), "form": format.extension(), "bytes": bytes.len(),
+            "possible_names": finished.doubtful,
+            "file": file.display().to_string(), "extension": format.extension(), "bytes": bytes.len(),
             "parts": finished.counts.parts, "questions": finished.counts.questions, "answers": finished.counts.answers,
         }))
     }

@@ -40,11 +40,13 @@ use crate::{system::local_time, text::explain::describe_alarm};
 /// With `--as`, `--json` has `review {id, title, state, as_of}, framework {id, version, hash, licence}, sealed, as {id,
 /// version, title}, dimensions [{title, categories [{id, title, answers [{question, title, relation, to, within,
 /// through, sources, level, respondents, documented, evidence [{name, level}]}], untouched}]}], sources`. A relation is
-/// `equal`, `subset` (the question asks for less), `superset` or `intersects`.
+/// `equal`, `subset` (the question asks for less), `superset` or `intersects`. `to` is the related category or a part
+/// of it. `within` is the question's group, if the relation was stated for the group. `through` is the framework in
+/// between, if two crosswalks were combined. `untouched` lists the requirements that no question relates to.
 ///
 /// With `--team`, `--json` has `review, framework, sealed, teams [{team, people, result {tier, tier_id, dimensions
-/// [{id, title, score}]}}]`. In a team of fewer than 5 respondents, `result` is null; a question counts if 5 chose a
-/// level.
+/// [{id, title, score}]}}]`. In a team of fewer than 5 respondents, `result` is null; a question counts only if at
+/// least 5 of the team chose a level.
 #[derive(Debug, clap::Args)]
 pub(super) struct ResultCommand {
     /// Explain it: print every rule with its numbers
@@ -57,7 +59,7 @@ pub(super) struct ResultCommand {
     /// revealed or signed; read-only
     #[arg(long, value_name = "MOMENT", conflicts_with = "what_if")]
     at: Option<String>,
-    /// Show which answers touch the categories of another framework, with their relation, level and evidence
+    /// Show which answers relate to the categories of another framework, with their relation, level and evidence
     #[arg(long = "as", value_name = "FRAMEWORK", conflicts_with_all = ["what_if", "explain"])]
     other_framework: Option<String>,
     /// Show the result that the answers of each team would have alone; teams of fewer than 5 respondents are left out
@@ -76,7 +78,7 @@ pub(crate) struct ResultJson<'a> {
     tier_id: Option<String>,
     /// Reason why the tier can't be determined.
     undetermined: Option<&'a Clause>,
-    /// Worst and best tier while answers are missing; null when none is.
+    /// Worst and best possible tier while answers are missing; null if no answer is missing.
     provisional: Option<ProvisionalJson<'a>>,
     coverage: Coverage,
     dimensions: Vec<DimensionJson<'a>>,
@@ -84,7 +86,7 @@ pub(crate) struct ResultJson<'a> {
     measures: &'a [Arc<MeasureOutcome>],
     /// Explanation: ladders with their conditions, and the origin of each question's value.
     explanation: ExplanationJson<'a>,
-    /// Activities and evidence to repeat.
+    /// Tests and evidence that are overdue or undated, and have to be renewed.
     stale: &'a [DueItem],
     framework: FrameworkJson<'a>,
     review: ReviewJson<'a>,
@@ -101,7 +103,7 @@ pub(crate) struct ResultJson<'a> {
     /// Whether this device can't decrypt some of the answers, so that its result may differ from that of
     /// others.
     sealed: bool,
-    /// Problems with the lanes of the revealed review.
+    /// Problems with members' answers in a revealed review, such as a reveal that altered or left out a submission.
     alarms: Vec<AlarmJson>,
     /// Agreed answers and settings that came too late to count.
     late_decisions: &'a [LateDecision],
@@ -112,7 +114,6 @@ struct AlarmJson {
     member: MemberId,
     text: &'static str,
     /// Whether only a modified program can have caused this.
-    #[serde(rename = "foul")]
     is_tampering: bool,
 }
 
@@ -120,6 +121,7 @@ struct AlarmJson {
 struct ProvisionalJson<'a> {
     worst: Option<&'a str>,
     best: Option<&'a str>,
+    /// Whether the range is exact. Otherwise it may be wider than what is possible.
     exact: bool,
 }
 
@@ -130,13 +132,15 @@ struct DimensionJson<'a> {
     tier: Option<&'a str>,
     tier_id: Option<String>,
     score: Option<&'a Exact>,
+    /// Lowest score that the missing answers allow.
     worst: Option<&'a Exact>,
+    /// Highest score that the missing answers allow.
     best: Option<&'a Exact>,
     /// Number of people who answered any of its questions.
     n: usize,
     answered: usize,
     applicable: usize,
-    /// Worst and best tier of it while answers are missing; null when none is.
+    /// Worst and best possible tier of the dimension while answers are missing; null if no answer is missing.
     provisional: Option<ProvisionalJson<'a>>,
 }
 
@@ -247,9 +251,9 @@ impl<'a> DimensionJson<'a> {
 }
 
 impl<'a> ProvisionalJson<'a> {
-    fn new(it: &'a ProvisionalTiers) -> Self {
-        let (worst, best) = (tier_name(it.worst.as_ref()), tier_name(it.best.as_ref()));
-        Self { worst, best, exact: it.exact }
+    fn new(tiers: &'a ProvisionalTiers) -> Self {
+        let (worst, best) = (tier_name(tiers.worst.as_ref()), tier_name(tiers.best.as_ref()));
+        Self { worst, best, exact: tiers.exact }
     }
 }
 
@@ -275,7 +279,8 @@ impl ResultCommand {
             out.line(format!("If everybody said {}:\n", assumptions.join(", ")))?;
             &assumed
         };
-        // Answers that were sealed then may be readable now, and vice versa.
+        // `partial` describes the current review. A past state (`--at`) can have sealed answers even if the current one
+        // has none.
         let partial = partial.or_else(|| {
             let is_sealed = context.review.sealed;
             is_sealed.then_some("Sealed: not all answers of that time can be read here")
@@ -314,7 +319,7 @@ impl ResultCommand {
         }
     }
 
-    /// Returns the review at the point in time that the user asked for, and that time.
+    /// Returns the review at the point in time of `--at`, and that time. Without `--at`, returns `current` and `None`.
     async fn context_at(
         &self,
         session: &CliSession,

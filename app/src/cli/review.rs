@@ -50,7 +50,7 @@ pub(super) enum ReviewCommand {
     /// Reports written from now on have the new title; `muster history` keeps the former one.
     #[command(allow_missing_positional = true)]
     Rename {
-        /// Present title or id [default: the one opened last that is not closed]
+        /// Current title or id [default: the one opened last that is not closed]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
         /// The title from now on
@@ -66,8 +66,8 @@ pub(super) enum ReviewCommand {
     /// Remove a review that was opened by mistake
     ///
     /// Its answers, and what was agreed and said about them, are shown on no device any more and count nowhere. Targets
-    /// and actions stay. Facilitators can remove an open review, owners one that is revealed or closed, too. A review
-    /// that was signed stays.
+    /// and actions stay. Facilitators can remove an open review; owners can also remove a revealed or closed one. A
+    /// signed review can't be removed.
     Remove {
         /// Title or id [default: the one opened last that is not closed]
         #[arg(value_name = "REVIEW")]
@@ -258,8 +258,8 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
     }))
 }
 
-/// Returns the number of answered and of assigned questions. For members without an assignment it returns the
-/// number of answers.
+/// Returns the number of answered and of assigned questions. For a member without an assignment, it returns the number
+/// of all their answers, and 0.
 fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
     let questions = context.review.questions_of(&context.framework, lane.member);
     let answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
@@ -318,7 +318,7 @@ fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
         "access": lane.access,
         "assigned": assigned,
         "answered": answered,
-        "handed_in": lane.submitted.as_ref().map(|(at, _)| at),
+        "submitted": lane.submitted.as_ref().map(|(at, _)| at),
         "late": lane.late,
         "alarm": lane.alarm.map(describe_alarm),
     })
@@ -362,8 +362,8 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
         let (by, day) = (words::member(workspace, it.by), local_time::local_day(it.at));
         out.line(format!("Removed: {}, by {by} on {day}", it.title))?;
     }
-    for (after, it) in &next_reviews(workspace) {
-        out.line(format!("\n{}", describe_next_review(workspace, *after, *it)))?;
+    for (last_review, it) in &next_reviews(workspace) {
+        out.line(format!("\n{}", describe_next_review(workspace, *last_review, *it)))?;
     }
     let json: Vec<Value> = all.iter().map(|it| review_json(it)).collect();
     let mut output = json!({ "reviews": json });
@@ -385,12 +385,12 @@ fn next_reviews(workspace: &Workspace) -> Vec<(ReviewId, NextReview)> {
 }
 
 /// Describes when the review after `last` is due, with its assessment if there are several.
-fn describe_next_review(workspace: &Workspace, last: ReviewId, it: NextReview) -> String {
+fn describe_next_review(workspace: &Workspace, last: ReviewId, next: NextReview) -> String {
     let assessment = workspace.reviews.get(&last).map(|it| it.assessment);
     let assessment = assessment.and_then(|it| workspace.assessments.get(&it));
     match assessment.filter(|_| workspace.latest_assessments().len() > 1) {
-        Some(of) => format!("{}: {}", of.title, it.due_text()),
-        None => it.due_text(),
+        Some(of) => format!("{}: {}", of.title, next.due_text()),
+        None => next.due_text(),
     }
 }
 
@@ -403,8 +403,8 @@ fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), F
             None => "No review has taken place yet.".to_owned(),
         })?;
     }
-    for (after, it) in &due {
-        out.line(describe_next_review(workspace, *after, *it))?;
+    for (last_review, it) in &due {
+        out.line(describe_next_review(workspace, *last_review, *it))?;
     }
     let due: Vec<Value> =
         due.iter().map(|(id, it)| json!({ "after": id, "due": it.due, "days": it.days })).collect();
@@ -424,7 +424,7 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
 /// Submit your answers as they are now
 ///
 /// This tells the others that your answers are ready to be discussed. You can still change them while the review is
-/// open; a change is submitted at once.
+/// open; a change is submitted automatically.
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
     /// Submit although two of your devices have different answers

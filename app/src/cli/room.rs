@@ -29,9 +29,9 @@ use crate::{
 
 /// Let phones in this network answer during a meeting
 ///
-/// Phones open a page with the questions by scanning the QR code. What they submit is recorded at once, and people with
-/// a new name become guests. The answers are encrypted on the phone. The page itself isn't: an attacker who controls
-/// the network could replace it. The command ends with Ctrl-C, at the reveal, or with `muster network off`.
+/// Phones open a page with the questions by scanning the QR code. What they submit is recorded immediately, and people
+/// with a new name become guests. The answers are encrypted on the phone. The page itself isn't: an attacker who
+/// controls the network could replace it. The command ends with Ctrl-C, at the reveal, or with `muster network off`.
 #[derive(Debug, clap::Args)]
 pub(super) struct RoomCommand {
     /// Address of this computer in the network of the phones [default: detected]
@@ -127,7 +127,8 @@ async fn record_answers(
     let mut states = session.node().watch_state();
     let mut reported = 0;
     loop {
-        // A change of the workspace matters too: new guests are in it, or the review was revealed.
+        // A change of the workspace wakes the loop too: newly added guests may now be in it, so that their answers can
+        // be recorded, or the review may have been revealed.
         tokio::select! {
             Some(answers) = server.deliveries.recv() => intake.receive(answers),
             watched = states.changed() => if watched.is_err() { return Ok(()) },

@@ -214,7 +214,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_unit_names_program_and_folder_whatever_they_are_called() {
+    fn a_unit_escapes_special_characters_in_paths() {
         let text = systemd_unit(
             Path::new("/opt/my apps/muster"),
             Path::new("/srv/100% \"ours\""),

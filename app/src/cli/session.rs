@@ -1,4 +1,7 @@
 //! The session of a command: the node of the data directory, and the chosen workspace.
+//!
+//! [`CliSession`] talks to the node. [`ReviewContext`] and [`PlanningContext`] hold the review or the assessment that a
+//! command works on.
 
 use std::{
     convert::Infallible,
@@ -43,7 +46,7 @@ use crate::{
 };
 
 /// Advice on letting people in whose invitation was revoked.
-const RENEWAL: &str = "`muster invite --list` shows the invitation, `muster members renew-invite ID` renews it, and \
+const RENEW_INVITE_ADVICE: &str = "`muster invite --list` shows the invitation, `muster members renew-invite ID` renews it, and \
                        `muster members accept FILE` lets them in again";
 
 /// An opened data directory.
@@ -92,17 +95,19 @@ impl PlanningContext {
         self.review.as_ref().map(|it| it.id)
     }
 
-    /// Returns the settings of its review, or those for the first one.
+    /// Returns the settings of its review. If there is no review yet, returns those that the first review will start
+    /// with.
     pub(super) fn settings(&self) -> ReviewSettings {
         let next = || self.workspace().settings.get(&self.assessment).cloned().unwrap_or_default();
         self.review.as_ref().map_or_else(next, |it| it.settings.clone())
     }
 
-    /// Names the review from which a change applies, unless it applies at once.
+    /// Returns a note that a change applies only from the next review on; `None` if there is a review, so that it
+    /// applies immediately.
     pub(super) fn describe_start(&self) -> Option<String> {
         let version = &self.framework.pack().version;
-        let is_coming = self.review.is_none();
-        is_coming.then(|| format!("It holds from the next review on, by version {version}"))
+        let has_no_review = self.review.is_none();
+        has_no_review.then(|| format!("It holds from the next review on, by version {version}"))
     }
 
     /// Returns its review as a context, or an error that explains how to open one.
@@ -227,13 +232,14 @@ impl ReviewContext {
         Self { framework, ..self }
     }
 
-    /// Asks before a facilitator, who has still to answer, reads other people's answers in a blind review.
+    /// Calls [`check_early_look`] for this review.
     pub(super) fn check_early_look(&self, consent: UserConsent) -> Result<(), Failure> {
         check_early_look(self.workspace(), &self.review, consent)
     }
 }
 
-/// Asks before a facilitator, who has still to answer, reads other people's answers in `review`, which is blind.
+/// Fails if `review` is blind and the user, a facilitator or owner, would read other people's answers before submitting
+/// their own. `consent` (`--early`) allows it.
 pub(super) fn check_early_look(
     workspace: &Workspace,
     review: &Review,
@@ -266,7 +272,7 @@ impl CliSession {
         })
     }
 
-    /// Closes it: returns when everything is on disk and connections are closed.
+    /// Closes the session. Returns when everything is on disk and connections are closed.
     pub(super) async fn close(self) {
         self.node.stop().await;
     }
@@ -294,24 +300,26 @@ impl CliSession {
         ))
     }
 
-    /// Returns sentences about own changes that turned out too late to count since `before`, about results and
-    /// admissions that others overturned, and about open reviews that turned out to have the same title.
+    /// Returns warnings about the effects of the changes that were received since the state `before`.
+    ///
+    /// They cover the user's own changes that now count as late, results and admissions that concurrent changes
+    /// invalidated, and open reviews that now share a title.
     pub(super) fn new_late_changes(&self, before: &NodeState) -> Vec<String> {
         let node_state = self.node_state();
         let both = node_state
             .workspaces
             .iter()
-            .filter_map(|(id, now)| Some((before.workspaces.get(id)?, now)));
+            .filter_map(|(id, new)| Some((before.workspaces.get(id)?, new)));
         let mut sentences = Vec::new();
-        for (then, now) in both {
-            sentences.extend(late::describe_new_late(&then.workspace, &now.workspace));
-            sentences.extend(news::describe_overturned(&then.workspace, &now.workspace));
-            let lost = news::lost_admissions(&then.workspace, &now.workspace);
+        for (old, new) in both {
+            sentences.extend(late::describe_new_late(&old.workspace, &new.workspace));
+            sentences.extend(news::describe_overturned(&old.workspace, &new.workspace));
+            let lost = news::lost_admissions(&old.workspace, &new.workspace);
             if lost.iter().any(|it| it.reject_reason == Some(RejectReason::InviteRevoked)) {
-                sentences.push(RENEWAL.to_owned());
+                sentences.push(RENEW_INVITE_ADVICE.to_owned());
             }
-            let known = words::same_titles(&then.workspace);
-            let same_titles = words::same_titles(&now.workspace).into_iter();
+            let known = words::same_titles(&old.workspace);
+            let same_titles = words::same_titles(&new.workspace).into_iter();
             sentences.extend(same_titles.filter(|it| !known.contains(it)));
         }
         sentences
@@ -347,7 +355,7 @@ impl CliSession {
         self.mode
     }
 
-    /// Returns the present state of the node.
+    /// Returns the current state of the node.
     pub(super) fn node_state(&self) -> Arc<NodeState> {
         Arc::clone(&self.node.watch_state().borrow())
     }
@@ -377,8 +385,8 @@ impl CliSession {
         Self::context_of(synced, review)
     }
 
-    /// Returns the same review as [`Self::context`], or the one opened last if several assessments have one: for input
-    /// that can name its review.
+    /// Like [`Self::context`], but if several assessments have a current review, returns the one opened last instead of
+    /// failing. For imports, whose files can name their own review.
     pub(super) fn default_context(&self) -> Result<ReviewContext, Failure> {
         let synced = self.synced_workspace()?;
         let current = synced.workspace.current_reviews();

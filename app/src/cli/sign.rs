@@ -168,7 +168,7 @@ fn check_revealed(context: &ReviewContext) -> Result<(), Failure> {
     ))
 }
 
-/// Shows the findings to check first. The user can sign all the same.
+/// Prints the findings of the X-ray and asks for a decision, unless there are none or the user gave `--yes`.
 fn check_xray(
     context: &ReviewContext,
     consent: UserConsent,
@@ -220,10 +220,10 @@ async fn sign_review(
     };
     let saved = session.edit(context.workspace().id, edit).await?;
     out.line(format!("Signed: {}", review.fingerprint))?;
-    let now = session.context()?;
-    out.line(sign_off::describe_progress(now.workspace().sign_offs.get(&review.id)))?;
+    let updated = session.context()?;
+    out.line(sign_off::describe_progress(updated.workspace().sign_offs.get(&review.id)))?;
     out.json(json!({
         "review": review.id, "fingerprint": review.fingerprint, "tier": tier,
-        "sign_off": sign_off_json(&now), "saved": saved,
+        "sign_off": sign_off_json(&updated), "saved": saved,
     }))
 }

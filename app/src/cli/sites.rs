@@ -1,4 +1,6 @@
 //! `muster sites`: results of many sites side by side, from the card of each.
+//!
+//! The *code* of headquarters is the public key for which a site encrypts its card.
 
 use std::path::PathBuf;
 
@@ -61,7 +63,7 @@ pub(super) struct ExportCard {
     /// Code of headquarters: what `muster sites code` printed there
     #[arg(long = "for", value_name = "CODE")]
     code: String,
-    /// Name of the site; another name later renames it [default: the name of the workspace]
+    /// Name of the site; a later card with another name renames the site [default: the name of the workspace]
     #[arg(long, value_name = "NAME")]
     site: Option<String>,
     /// Replace the file if it is there
@@ -239,6 +241,6 @@ async fn remove_site(
     out.json(json!({ "removed": site }))
 }
 
-fn card_json(it: &ReceivedCard) -> Value {
-    json!({ "card": it.card, "author": it.author, "words": it.verification_words() })
+fn card_json(received: &ReceivedCard) -> Value {
+    json!({ "card": received.card, "author": received.author, "words": received.verification_words() })
 }

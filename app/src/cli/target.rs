@@ -154,7 +154,9 @@ fn target_edit(planning: &PlanningContext, settings: Vec<Setting>) -> Edit {
 
 fn target_json(setting: &Setting) -> Option<Value> {
     match setting {
-        Setting::Target { node, target_level } => Some(json!({ "id": node, "aim": target_level })),
+        Setting::Target { node, target_level } => {
+            Some(json!({ "id": node, "target": target_level }))
+        }
         Setting::Baselines(_) | Setting::Fact { .. } => None,
     }
 }
@@ -174,9 +176,9 @@ fn list_targets(planning: &PlanningContext, out: &mut CliOutput) -> Result<(), F
             review_title(planning, setting.since),
         ]);
         json.push(json!({
-            "id": node.id, "aim": setting.now.value, "by": setting.now.by, "at": setting.now.at,
+            "id": node.id, "target": setting.now.value, "by": setting.now.by, "at": setting.now.at,
             "since": setting.since,
-            "rivals": setting.conflicting_values.iter().map(|it| json!({ "aim": it.value, "by": it.by, "at": it.at }))
+            "conflicting_values": setting.conflicting_values.iter().map(|it| json!({ "target": it.value, "by": it.by, "at": it.at }))
                 .collect::<Vec<_>>(),
         }));
     }
@@ -188,7 +190,7 @@ fn list_targets(planning: &PlanningContext, out: &mut CliOutput) -> Result<(), F
     out.json(json!({ "review": planning.review_id(), "targets": json }))
 }
 
-/// Describes the target of a node, with conflicting values that others set at the same time.
+/// Describes the target of a node, with conflicting values that others set concurrently.
 fn describe_targets(
     planning: &PlanningContext,
     node: &Node,
@@ -283,7 +285,7 @@ async fn save_targets(
     }))
 }
 
-/// Returns the targets of all questions as answers, which sheets contain.
+/// Returns the target of each question in the form of an answer, because sheets are read and written as answers.
 fn targets_as_answers(review: &Review) -> BTreeMap<NodeId, Answer> {
     let targets = review.inputs.as_ref().map(|it| it.targets.clone()).unwrap_or_default();
     let to_answer = |(question, option)| (question, Answer::new(AnswerValue::Option(option)));

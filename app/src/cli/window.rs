@@ -1,5 +1,5 @@
-//! The window, opened from the command line, and its keys for the manual page. No other file of the command line names
-//! the window.
+//! Opens the window from the command line, and lists its keyboard shortcuts for the manual page. No other file of the
+//! command line uses the `window` module.
 
 use std::path::{Path, PathBuf};
 
@@ -30,7 +30,7 @@ pub(super) fn open_window(
     })
 }
 
-/// Returns the command that does without a window what opening `file` does.
+/// Returns the command that handles `file` on the command line, for the error message if there is no display.
 fn file_command(file: &Path) -> String {
     let extension = file.extension().map(|it| it.to_string_lossy().to_lowercase());
     let path = file.display();
@@ -43,8 +43,8 @@ fn file_command(file: &Path) -> String {
     }
 }
 
-/// Returns the keys that work on every page, with their effects.
+/// Returns the keyboard shortcuts that work on every page, with their effects.
 pub(super) fn window_keys() -> Vec<(String, &'static str)> {
     let labels = WindowCommand::all().into_iter().map(WindowCommand::label);
-    labels.filter_map(|it| Some((it.keys?.words(), it.title))).collect()
+    labels.filter_map(|it| Some((it.keys?.text(), it.title))).collect()
 }

@@ -180,8 +180,8 @@ pub(super) fn partial_result(workspace: &Workspace, review: &Review) -> Option<&
     }
 }
 
-/// Returns the number of open questions among `questions`, which have no levels and don't count; `None` if there are
-/// none.
+/// Returns a sentence that counts the open questions among `questions`: those without levels, which don't count in the
+/// result. `None` if there are none.
 pub(super) fn open_questions(framework: &Framework, questions: &[&Node]) -> Option<String> {
     let open = questions.iter().filter(|it| framework.scale_of(it).is_none()).count();
     let verb = if open == 1 { "doesn't" } else { "don't" };
@@ -191,9 +191,10 @@ pub(super) fn open_questions(framework: &Framework, questions: &[&Node]) -> Opti
     })
 }
 
-/// Names the members with answers that count and that only an absent device can open; `None` if there are none.
+/// Names the members whose answers count but can only be decrypted by a device that hasn't synced yet; `None` if there
+/// are none.
 pub(super) fn absent_answers(workspace: &Workspace, review: &Review) -> Option<String> {
-    let members = participation::members_with_absent_answers(workspace, review);
+    let members = participation::members_with_unavailable_answers(workspace, review);
     let names: Vec<String> = members.into_iter().map(|it| member(workspace, it)).collect();
     (!names.is_empty())
         .then(|| format!("Answers that only another device can open: {}", names.join(", ")))
@@ -254,8 +255,7 @@ pub(super) fn review(workspace: &Workspace, review: &Review) -> String {
     }
 }
 
-/// Returns a warning for each title that several open reviews have. That happens if two members open one at the same
-/// time.
+/// Returns a warning for each title that several open reviews have. That happens if two members open one concurrently.
 pub(super) fn same_titles(workspace: &Workspace) -> Vec<String> {
     let mut ids: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for it in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
@@ -383,7 +383,8 @@ pub(super) fn count(n: usize, one: &str, many: &str) -> String {
 /// Describes an event in one line.
 pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> String {
     let find = |id: &WorkspaceId| node_state.workspaces.get(id).map(|it| &it.workspace);
-    let place = |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
+    let workspace_name =
+        |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
     let owner = |id: &WorkspaceId, device: &DeviceId| {
         let members = find(id).into_iter().flat_map(|it| it.members.values());
         let owner = members.into_iter().find(|it| it.devices.iter().any(|it| it.device == *device));
@@ -392,23 +393,25 @@ pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> Strin
     match event {
         NodeEvent::Received { workspace, from, envelopes } => {
             let what = count(*envelopes, "change", "changes");
-            format!("{}: {what} from {}", place(workspace), owner(workspace, from))
+            format!("{}: {what} from {}", workspace_name(workspace), owner(workspace, from))
         }
         NodeEvent::Peer { workspace, device: id, online } => {
             let what = if *online { "is here" } else { "went away" };
-            format!("{}: {} {what}", place(workspace), owner(workspace, id))
+            format!("{}: {} {what}", workspace_name(workspace), owner(workspace, id))
         }
         NodeEvent::JoinRequested { workspace, name, admitted: true, .. } => {
-            format!("{}: {name} joined", place(workspace))
+            format!("{}: {name} joined", workspace_name(workspace))
         }
         NodeEvent::JoinRequested { workspace, device, name, admitted: false } => {
             let words = ticket::verification_words(*workspace, device);
             format!(
                 "{}: {name} asks to join; their device shows: {words}. Compare, then `muster members accept {}`",
-                place(workspace),
+                workspace_name(workspace),
                 device.short()
             )
         }
-        NodeEvent::Warning { workspace, sentence } => format!("{}: {sentence}", place(workspace)),
+        NodeEvent::Warning { workspace, sentence } => {
+            format!("{}: {sentence}", workspace_name(workspace))
+        }
     }
 }

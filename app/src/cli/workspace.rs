@@ -58,16 +58,16 @@ pub(super) enum WorkspaceCommand {
     /// Only an owner can. Reports written from now on have the new name; `muster history` keeps the former one.
     #[command(allow_missing_positional = true)]
     Rename {
-        /// Present name or id [default: the only one]
+        /// Current name or id [default: the only one]
         #[arg(value_name = "WORKSPACE")]
         which: Option<String>,
         /// New name
         #[arg(value_name = "NAME")]
         name: String,
     },
-    /// Make a new recovery code, because the one there is got lost or was seen by others
+    /// Replace the recovery code, for example if it was lost or seen by others
     ///
-    /// Only an owner can. The old code stops working on every device that has heard of the new one. A thief with an
+    /// Only an owner can. The old code stops working on every device that has received the new one. A thief with an
     /// owner's device can do this too: if one is lost, revoke it first.
     NewRecoveryCode {
         /// Name or id [default: the only one]
@@ -76,12 +76,12 @@ pub(super) enum WorkspaceCommand {
         #[arg(long, value_name = "FILE")]
         recovery_out: Option<PathBuf>,
     },
-    /// Put the key file of a workspace on this device under a passphrase, or under none
+    /// Protect the key file of a workspace on this device with a passphrase, or remove the protection
     ///
-    /// From then on every start asks for it: `--unlock -` reads it from standard input, `MUSTER_PASSPHRASE_FILE` names
-    /// a file that holds it, the window asks. It can't be recovered; other devices and the recovery code are not
-    /// touched. With --keychain it needn't be typed: it opens for the user who is logged in here, not for a thief who
-    /// copies the disk.
+    /// From then on every start needs the passphrase: `--unlock -` reads it from standard input,
+    /// `MUSTER_PASSPHRASE_FILE` names a file that holds it, and the window asks for it. It can't be recovered; other
+    /// devices and the recovery code are not affected. With --keychain it needn't be typed: the workspace opens for the
+    /// user who is logged in here, not for a thief who copies the disk.
     #[command(group(clap::ArgGroup::new("how").required(true).args(["passphrase", "keychain", "none"])))]
     Protect {
         /// Name or id [default: the only one]
@@ -92,7 +92,7 @@ pub(super) enum WorkspaceCommand {
         /// Generate a random passphrase, and have the keychain of this computer keep it
         #[arg(long)]
         keychain: bool,
-        /// Take the passphrase away
+        /// Remove the passphrase
         #[arg(long)]
         none: bool,
     },

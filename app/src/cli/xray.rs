@@ -41,28 +41,28 @@ impl XrayCommand {
     }
 }
 
-/// Prints a finding with its place, its reason and a remedy.
+/// Prints a finding with the questions, people or actions that it concerns, its reason and a remedy.
 pub(super) fn print_finding(
     context: &ReviewContext,
-    it: &XrayFinding,
+    finding: &XrayFinding,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let places = xray::finding_places(context.workspace(), &context.framework, it);
-    out.line(format!("\n{} ({}): {places}", it.check.finding_text(), it.place_count()))?;
-    out.line(format!("  {}", it.why))?;
-    out.line(format!("  {}", describe_remedy(context, it)))
+    let places = xray::finding_places(context.workspace(), &context.framework, finding);
+    out.line(format!("\n{} ({}): {places}", finding.check.finding_text(), finding.place_count()))?;
+    out.line(format!("  {}", finding.why))?;
+    out.line(format!("  {}", describe_remedy(context, finding)))
 }
 
-fn describe_remedy(context: &ReviewContext, it: &XrayFinding) -> String {
-    let first = it.questions.first().map(|it| xray::question_name(&context.framework, it));
-    xray::remedy_command(it.check, context.review.state, first.as_deref())
+fn describe_remedy(context: &ReviewContext, finding: &XrayFinding) -> String {
+    let first = finding.questions.first().map(|it| xray::question_name(&context.framework, it));
+    xray::remedy_command(finding.check, context.review.state, first.as_deref())
 }
 
 /// Returns a finding as JSON.
-pub(super) fn finding_json(context: &ReviewContext, it: &XrayFinding) -> Value {
-    let page = xray::remedy_page(it.check, context.review.state);
+pub(super) fn finding_json(context: &ReviewContext, finding: &XrayFinding) -> Value {
+    let page = xray::remedy_page(finding.check, context.review.state);
     json!({
-        "check": it.check, "what": it.check.finding_text(), "why": it.why, "questions": it.questions,
-        "people": it.people, "actions": it.actions, "count": it.place_count(), "fix": describe_remedy(context, it), "page": page.word(),
+        "check": finding.check, "what": finding.check.finding_text(), "why": finding.why, "questions": finding.questions,
+        "people": finding.people, "actions": finding.actions, "count": finding.place_count(), "fix": describe_remedy(context, finding), "page": page.title(),
     })
 }

@@ -97,8 +97,8 @@ const fn dont_know(question: &'static str, note: &'static str) -> DemoAnswer {
     DemoAnswer::new(question, DemoStatement::DontKnow, note)
 }
 
-const fn text(question: &'static str, words: &'static str) -> DemoAnswer {
-    DemoAnswer::new(question, DemoStatement::Text(words), "")
+const fn text(question: &'static str, text: &'static str) -> DemoAnswer {
+    DemoAnswer::new(question, DemoStatement::Text(text), "")
 }
 
 /// The people of the example, the facilitator first.

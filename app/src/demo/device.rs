@@ -21,7 +21,7 @@ use super::{DemoError, content::DemoPerson};
 
 /// A running device.
 pub(super) struct DemoDevice {
-    /// Owner.
+    /// The person who uses the device.
     pub(super) person: &'static DemoPerson,
     node: NodeHandle,
 }
@@ -77,21 +77,21 @@ impl DemoDevice {
         Ok(envelopes)
     }
 
-    /// Returns its address.
+    /// Returns the address at which other devices reach this one.
     pub(super) async fn address(&self, workspace: WorkspaceId) -> Result<DeviceAddress, DemoError> {
         let reply = self.call(NodeCommand::Address { workspace }).await?;
         let CommandReply::Address(address) = reply else { return Err(unexpected_reply(&reply)) };
         Ok(address)
     }
 
-    /// Exchanges changes with all connected devices until they have the same.
+    /// Exchanges changes with all connected devices until all have the same changes.
     pub(super) async fn sync(&self, workspace: WorkspaceId) -> Result<SyncSummary, DemoError> {
         let reply = self.call(NodeCommand::SyncUntilIdle { workspace, timeout_ms: 20_000 }).await?;
         let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
         Ok(summary)
     }
 
-    /// Returns its view of the workspace.
+    /// Returns this device's snapshot of the workspace.
     pub(super) fn workspace(&self, id: WorkspaceId) -> Result<Arc<Workspace>, DemoError> {
         let synced: Option<Arc<SyncedWorkspace>> =
             self.node.watch_state().borrow().workspaces.get(&id).cloned();
@@ -100,7 +100,7 @@ impl DemoDevice {
             .ok_or_else(|| DemoError::Missing(format!("the workspace on {}", self.person.device)))
     }
 
-    /// Returns its view of the review.
+    /// Returns the current review of the workspace `id`, as this device sees it.
     pub(super) fn review(&self, id: WorkspaceId) -> Result<Arc<Review>, DemoError> {
         let workspace = self.workspace(id)?;
         workspace

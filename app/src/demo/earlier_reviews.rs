@@ -1,6 +1,7 @@
 //! Earlier reviews of the example workspace, so that trend and comparison have something to show.
 //!
-//! They are created with the same devices just before the blind review, and dated in the past.
+//! They are created with the same devices just before the example's main review. Their answers are derived from
+//! those in `content`.
 
 use std::sync::Arc;
 
@@ -24,14 +25,14 @@ use super::{
 #[derive(Debug)]
 pub(super) struct EarlierReview {
     pub(super) title: &'static str,
-    /// Number of levels by which a person's answers were lower than now, in their order. After the last number it
-    /// begins again with the first.
+    /// Number of levels by which each of a person's answers is lower than in the main review. The list is repeated
+    /// until it covers all answers.
     lowered_by: &'static [u8],
-    /// Questions whose answers were one level higher than now instead.
+    /// Questions whose answers are one level higher than in the main review; `lowered_by` doesn't apply to them.
     raised: &'static [&'static str],
 }
 
-/// The earlier reviews, the first one first.
+/// The earlier reviews, oldest first.
 pub(super) const EARLIER_REVIEWS: [EarlierReview; 2] = [
     EarlierReview { title: "First review", lowered_by: &[1, 1, 0, 1, 2], raised: &[] },
     EarlierReview {

@@ -44,7 +44,7 @@ pub struct DemoResult {
     pub exchanges: Vec<DeviceExchange>,
     /// Number of questions on which people disagree.
     pub disagreements: usize,
-    /// Number of disagreements that decide about a tier boundary.
+    /// Number of disagreements in which the tier depends on whose answer is taken.
     pub tier_splits: usize,
     /// Duration of each part in milliseconds: `setting_up`, `answering`, `meeting` (the exchanges in pairs).
     pub duration_ms: BTreeMap<&'static str, u64>,
@@ -101,7 +101,7 @@ pub struct DeviceExchange {
     pub duration_ms: u64,
 }
 
-/// Runs the whole example in `dir`, in a workspace called `name` and after the reviews `past`.
+/// Runs the whole example in `dir`, in a workspace called `name`. The reviews `past` are held before the main one.
 pub(super) async fn play_all(
     dir: &Path,
     name: &str,
@@ -408,7 +408,7 @@ async fn read_result(
     })
 }
 
-/// Returns the number of disagreements, and of those that decide about a tier boundary.
+/// Returns the number of disagreements, and the number of those in which the tier depends on whose answer is taken.
 async fn count_disagreements(
     dir: &Path,
     workspace: WorkspaceId,
@@ -417,6 +417,6 @@ async fn count_disagreements(
     let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
     let review = device.review(workspace)?;
     device.stop().await;
-    let any = review.disagreements.iter().filter(|it| it.is_any());
-    Ok((any.clone().count(), any.filter(|it| it.splits_tier).count()))
+    let disputed = review.disagreements.iter().filter(|it| it.is_any());
+    Ok((disputed.clone().count(), disputed.filter(|it| it.splits_tier).count()))
 }

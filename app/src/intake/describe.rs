@@ -32,13 +32,14 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));
     let outdated = preview.outdated.len();
     parts.extend((outdated > 0).then(|| tr!("ask-outdated", n = outdated)));
-    let is_other = !response.sender.is_empty() && response.sender != name;
-    parts.extend(is_other.then(|| tr!("ask-from", name = &response.sender)));
+    let has_other_sender = !response.sender.is_empty() && response.sender != name;
+    parts.extend(has_other_sender.then(|| tr!("ask-from", name = &response.sender)));
     parts.extend(preview.is_complete.then(|| tr!("ask-complete").to_owned()));
     let open_reviews = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
-    let is_obvious = response.is_review_named && open_reviews.count() < 2;
+    let is_review_obvious = response.is_review_named && open_reviews.count() < 2;
     let is_unclear = preview.obstacle == Some(IntakeObstacle::UnclearReview);
-    let review = workspace.reviews.get(&response.review).filter(|_| !is_obvious && !is_unclear);
+    let review =
+        workspace.reviews.get(&response.review).filter(|_| !is_review_obvious && !is_unclear);
     parts.extend(review.map(|it| tr!("ask-for-review", review = &it.title)));
     parts.join(", ")
 }
@@ -61,7 +62,7 @@ pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<St
     })
 }
 
-/// Returns a line for everything that isn’t taken over: “S2: 2 or 3 (unclear)”.
+/// Returns a line for each unparsed line and each outdated answer, which aren’t imported: “S2: 2 or 3 (unclear)”.
 pub fn lines_to_read(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<String> {
     let unread = preview.unread.iter().map(|line| {
         let UnreadLine { question, text, .. } = line;

@@ -45,19 +45,19 @@ pub(super) fn convert(html: &str) -> String {
         match token {
             Ok(Token::StartTag(tag)) => text.start_element(&tag),
             Ok(Token::EndTag(tag)) => text.end_element(&tag.name),
-            Ok(Token::String(words)) => text.add_text(&String::from_utf8_lossy(&words)),
+            Ok(Token::String(content)) => text.add_text(&String::from_utf8_lossy(&content)),
             Ok(_) => {}
         }
     }
     text.end_line();
-    text.done
+    text.finished_lines
 }
 
 /// Text that is being built.
 #[derive(Debug, Default)]
 struct HtmlText {
-    /// Finished lines.
-    done: String,
+    finished_lines: String,
+    /// The current line, without its `>` prefix.
     line: String,
     /// Number of open quotations.
     quotes: usize,
@@ -98,17 +98,17 @@ impl HtmlText {
 
     /// Ends the skipped element `name` with everything in it, if it is open.
     fn end_skipped(&mut self, name: &[u8]) {
-        if let Some(place) = self.skipped.iter().rposition(|it| it == name) {
-            self.skipped.truncate(place);
+        if let Some(index) = self.skipped.iter().rposition(|it| it == name) {
+            self.skipped.truncate(index);
         }
     }
 
-    fn add_text(&mut self, words: &str) {
+    fn add_text(&mut self, content: &str) {
         if !self.skipped.is_empty() {
             return;
         }
-        for letter in words.chars() {
-            match letter {
+        for character in content.chars() {
+            match character {
                 '\n' if self.preformatted > 0 => self.break_line(),
                 ' ' | '\t' | '\r' | '\n' if self.line.ends_with(' ') => {}
                 '\t' | '\r' | '\n' => self.line.push(' '),
@@ -128,10 +128,10 @@ impl HtmlText {
     fn break_line(&mut self) {
         let marks = ">".repeat(self.quotes);
         let space = if self.quotes > 0 { " " } else { "" };
-        self.done.push_str(
+        self.finished_lines.push_str(
             format!("{marks}{space}{}", self.line.trim_matches(' ')).trim_end_matches(' '),
         );
-        self.done.push('\n');
+        self.finished_lines.push('\n');
         self.line.clear();
     }
 }

@@ -36,9 +36,10 @@ pub(crate) fn is_mail(bytes: &[u8]) -> bool {
     let text = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
     let beginning = text.get(..text.len().min(16 << 10)).unwrap_or_default();
     let Ok((headers, _)) = mailparse::parse_headers(beginning) else { return false };
-    let known =
+    let mail_headers =
         ["from", "to", "subject", "date", "received", "message-id", "mime-version", "return-path"];
-    headers.iter().filter(|it| known.contains(&it.get_key().to_lowercase().as_str())).count() >= 2
+    headers.iter().filter(|it| mail_headers.contains(&it.get_key().to_lowercase().as_str())).count()
+        >= 2
 }
 
 /// Reads a mail. Damaged parts are left out.

@@ -14,9 +14,9 @@ const MAX_ENCODED_BYTES: usize = 42;
 /// A mail that the user sends with their own program.
 #[derive(Debug, Clone)]
 pub struct MailDraft {
-    /// Name of the receiver.
+    /// Name of the recipient.
     pub name: String,
-    /// Address of the receiver; empty if unknown.
+    /// Address of the recipient; empty if unknown.
     pub address: String,
     pub text: RequestText,
     /// A workbook with the questions, if there are many.
@@ -80,10 +80,12 @@ fn header_text(text: &str, quotes: &str) -> String {
         return format!("{quotes}{text}{quotes}");
     }
     let mut words = vec![String::new()];
-    for letter in text.chars() {
+    for character in text.chars() {
         match words.last_mut() {
-            Some(word) if word.len() + letter.len_utf8() <= MAX_ENCODED_BYTES => word.push(letter),
-            Some(_) | None => words.push(letter.to_string()),
+            Some(word) if word.len() + character.len_utf8() <= MAX_ENCODED_BYTES => {
+                word.push(character)
+            }
+            Some(_) | None => words.push(character.to_string()),
         }
     }
     let words = words.iter().map(|it| format!("=?UTF-8?B?{}?=", BASE64.encode(it.as_bytes())));

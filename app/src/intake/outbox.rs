@@ -1,4 +1,4 @@
-//! Requests as files: a mail draft for each member, and a reminder for the due day.
+//! Files that ask members for their answers: a mail draft for each member, and a calendar reminder for the due day.
 
 use std::{
     collections::BTreeSet,

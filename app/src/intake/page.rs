@@ -47,7 +47,7 @@ struct PageData<'a> {
     title: String,
     review: ReviewId,
     guest: Option<PageGuest<'a>>,
-    /// In a room (`muster room`), those whose names can be entered.
+    /// On the page of a room (`muster room`), the members whose names can be entered. Empty on a page for one guest.
     people: Vec<PagePerson<'a>>,
     /// X25519 keys of the devices that can open the answers.
     recipients: Vec<String>,
@@ -68,7 +68,7 @@ struct PageGuest<'a> {
 #[serde(rename_all = "camelCase")]
 struct PagePerson<'a> {
     name: &'a str,
-    /// Members who use Muster answer there.
+    /// Whether the member has Muster. The page then tells them to answer in Muster instead.
     uses_muster: bool,
     /// The questions assigned to a guest; `None` for all.
     questions: Option<Vec<&'a str>>,
@@ -126,7 +126,7 @@ impl<'a> PageRequest<'a> {
         let last = self.guest.map(|it| last_answers(self.workspace, self.review, it.id));
         let last = last.unwrap_or_default();
         let names: Vec<&str> = readers.iter().map(|it| it.name.as_str()).collect();
-        let words = LANGUAGES.map(|it| (it.code(), with_locale(it, || self.words(&names))));
+        let words = LANGUAGES.map(|it| (it.code(), with_locale(it, || self.page_texts(&names))));
         let data = PageData {
             workspace: &self.workspace.name,
             title: format!("{assessment}, {}", self.review.title),
@@ -212,7 +212,8 @@ impl<'a> PageRequest<'a> {
     }
 
     /// Returns the texts of the page in the current language. The script replaces the placeholders in braces.
-    fn words(&self, readers: &[&str]) -> BTreeMap<&'static str, String> {
+    /// `readers` are the names of the members who can decrypt the answers.
+    fn page_texts(&self, readers: &[&str]) -> BTreeMap<&'static str, String> {
         let readers = labels::join_names(readers);
         let hello = match self.guest {
             Some(guest) => {
@@ -220,7 +221,7 @@ impl<'a> PageRequest<'a> {
             }
             None => tr!("page-about").to_owned(),
         };
-        let later = match self.review.secrecy {
+        let visibility = match self.review.secrecy {
             Secrecy::Open => tr!("page-read-open"),
             Secrecy::Blind | Secrecy::Strict => tr!("page-read-blind"),
         };
@@ -259,7 +260,7 @@ impl<'a> PageRequest<'a> {
             fixed.into_iter().map(|(key, text)| (key, text.to_owned())).collect();
         words.extend([
             ("hello", hello),
-            ("private", format!("{} {later}", tr!("page-private", names = &readers))),
+            ("private", format!("{} {visibility}", tr!("page-private", names = &readers))),
             ("send-about", tr!("page-send-about", names = &readers)),
             ("name-uses-muster", tr!("page-name-uses-muster", name = "{name}")),
             ("last-time", tr!("ask-last-time", answer = "{answer}")),

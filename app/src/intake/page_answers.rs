@@ -62,8 +62,8 @@ pub fn find(text: &str) -> Vec<Vec<u8>> {
     parts.next();
     let armored = parts.filter_map(|it| it.split_once(END)).map(|(inside, _)| inside);
     let decoded = armored.map(|inside| {
-        let is_digit = |it: &u8| it.is_ascii_alphanumeric() || matches!(it, b'+' | b'/');
-        let digits: Vec<u8> = inside.bytes().filter(is_digit).collect();
+        let is_base64 = |it: &u8| it.is_ascii_alphanumeric() || matches!(it, b'+' | b'/');
+        let digits: Vec<u8> = inside.bytes().filter(is_base64).collect();
         BASE64_NOPAD.decode(&digits).unwrap_or_default()
     });
     decoded.collect()
@@ -84,7 +84,8 @@ impl PageAnswers {
         }
     }
 
-    /// Returns the answers as a response. `source` is the name of the file. The time of the page is limited to `now`.
+    /// Returns the answers as a response. `source` is the name of the file. A time of sending in the future is
+    /// replaced with `now`.
     pub fn into_response(
         self,
         workspace: &Workspace,

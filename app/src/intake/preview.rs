@@ -28,9 +28,9 @@ pub struct PreviewedResponse {
     pub obstacle: Option<IntakeObstacle>,
     /// Answers that are new or differ.
     pub changes: Vec<AnswerChange>,
-    /// Number of answers that were recorded before, whether or not they were corrected since.
+    /// Number of answers that an earlier import or interview already recorded, even if they were corrected since.
     pub same: usize,
-    /// Answers that are older than the recorded ones, or may be. The recorded ones are kept.
+    /// Received answers that are, or may be, older than the recorded ones. They aren't imported.
     pub outdated: Vec<AnswerChange>,
     /// Whether every question of the respondent has an answer after the import, so that the answers are submitted.
     pub is_complete: bool,
@@ -44,7 +44,9 @@ pub struct PreviewedResponse {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AnswerChange {
     pub question: NodeId,
+    /// The answer that is currently recorded.
     pub before: Option<Answer>,
+    /// The answer after the import.
     pub after: Answer,
 }
 
@@ -57,7 +59,7 @@ pub enum IntakeObstacle {
     OtherWorkspace,
     /// Several reviews are open, and neither the file nor the user names one.
     UnclearReview,
-    /// The member has Muster and answers there.
+    /// The member isn't a guest, and must answer on their own device.
     NotAGuest,
     /// The member was removed.
     Removed,
@@ -68,7 +70,7 @@ pub enum IntakeObstacle {
 }
 
 impl IntakePreview {
-    /// Compares responses with the current answers. Those of one person are applied in the order of sending.
+    /// Compares responses with the current answers. Responses of one person are applied in the order of sending.
     pub fn new(workspace: &Workspace, responses: Vec<ReceivedResponse>) -> Self {
         Self::with_history(workspace, &GuestHistory::new(), responses)
     }
@@ -84,7 +86,7 @@ impl IntakePreview {
         Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
     }
 
-    /// Also replaces recorded answers that are newer than those of the responses, or may be.
+    /// Turns the outdated answers into changes, so that the import also overwrites newer recorded answers.
     pub fn replace_newer(&mut self) {
         for response in &mut self.responses {
             response.changes.append(&mut response.outdated);
@@ -143,11 +145,11 @@ struct RecordedAnswers<'a> {
 
 /// Relation of a received answer to the recorded one.
 enum AnswerAge {
-    /// It was recorded before.
+    /// The received answer is already recorded, or was recorded and then corrected.
     Recorded,
-    /// It is older than the recorded one, or may be.
+    /// The received answer is, or may be, older than the recorded one.
     Outdated,
-    /// It replaces the recorded one.
+    /// The received answer is the first one, or newer than the recorded one.
     New,
 }
 
@@ -218,8 +220,8 @@ impl RecordedAnswers<'_> {
         preview
     }
 
-    /// Returns the answers of the previous review that a response repeats, and its lines that repeat none. Notes and
-    /// evidence aren't repeated.
+    /// Returns the answers of the previous review that a response repeats, and the “as last time” lines for which
+    /// that review has no answer. Notes and evidence aren't repeated.
     fn repeated_answers(
         &self,
         response: &ReceivedResponse,
@@ -263,7 +265,8 @@ impl RecordedAnswers<'_> {
         (answers, unread)
     }
 
-    /// Returns whether a response leaves no question of its respondent open, and isn't submitted yet.
+    /// Returns whether the import should submit the respondent's answers: every question has one, and they are either
+    /// changed by this response or not yet submitted.
     fn is_complete(&self, preview: &PreviewedResponse) -> bool {
         let response = &preview.response;
         let review = self.workspace.reviews.get(&response.review);
@@ -293,10 +296,11 @@ impl RecordedAnswers<'_> {
         let AnswerChange { question, before, after } = change;
         let Some(before) = before else { return AnswerAge::New };
         let recording = before.recording;
-        // The code of a web page's answers covers all of them, also those that were recorded in another way before.
-        let is_covered = response.route != AnswerRoute::WebPage
+        // A web page shows the guest a short hash of all its answers. For Muster to arrive at the same hash,
+        // an unchanged answer is recorded again unless it already came from a web page on the same day.
+        let can_keep_recording = response.route != AnswerRoute::WebPage
             || recording.is_some_and(|it| (it.route, it.date) == (response.route, response.on));
-        if before == after && is_covered {
+        if before == after && can_keep_recording {
             return AnswerAge::Recorded;
         }
         let recorded_at = self.version(response, question).map(|it| it.at);
@@ -304,14 +308,15 @@ impl RecordedAnswers<'_> {
         if !was_sent_later && self.was_recorded(response, question, entry) {
             return AnswerAge::Recorded;
         }
-        // A row of an exported sheet names the answer that it was exported with. It is new if the guest edited the row, and
-        // that answer is still the recorded one.
+        // A row of an exported sheet remembers the answer that it was exported with. The row counts as new if the guest
+        // edited it and the exported answer is still the recorded one.
         if entry.exported.is_some() {
             let is_new = !entry.is_unedited() && entry.is_based_on(Some(before));
             return if is_new { AnswerAge::New } else { AnswerAge::Outdated };
         }
-        // An interview is mostly recorded while it takes place. A file without a time of sending can be older than any
-        // answer that came in another way.
+        // The recorded answer wins if it was given on a later day, or in an interview later on the same day (interviews
+        // are usually recorded as they take place). It also wins over an undated file that came by another route,
+        // because such a file can be of any age.
         let is_recorded_later = recording.is_some_and(|it| {
             let is_interview = it.route == AnswerRoute::Interview && it.date == response.on;
             it.date > response.on
@@ -321,8 +326,8 @@ impl RecordedAnswers<'_> {
         if is_recorded_later { AnswerAge::Outdated } else { AnswerAge::New }
     }
 
-    /// Returns whether the same answer was recorded from such a response before. Files without a time of sending may be
-    /// copies with any date.
+    /// Returns whether the history has the same answer, received by the same route on the same day. For an undated
+    /// file the day is ignored, because copying a file changes its modification time.
     fn was_recorded(
         &self,
         response: &ReceivedResponse,
@@ -341,7 +346,7 @@ impl RecordedAnswers<'_> {
             .any(|it| apply_entry(entry, Some(it)).is_ok_and(|after| after.as_ref() == Some(it)))
     }
 
-    /// Returns the line for a comment or other cells without an answer.
+    /// Returns the unread line for an entry that has a comment or other details, but no answer.
     fn incomplete_line(
         &self,
         response: &ReceivedResponse,
@@ -397,8 +402,8 @@ fn repeat_answer(value: &AnswerValue, comment: &str) -> AnswerEntry {
     AnswerEntry::new(value.clone(), note)
 }
 
-/// Returns the answer after `entry` is applied to `before`; `None` if there is none. The note of one level isn't kept for
-/// another.
+/// Returns the answer after `entry` is applied to `before`; `None` if there is none. If the value changes and the
+/// entry has no note, the old note is dropped.
 fn apply_entry(
     entry: &AnswerEntry,
     before: Option<&Answer>,

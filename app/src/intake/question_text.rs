@@ -54,8 +54,9 @@ fn level_name(framework: &Framework, number: usize, choice: &ScaleOption) -> Str
     format!("{number} = {label}")
 }
 
-/// Returns the line with the answer of the previous review: `Last time: 3 = Defined`. Texts and numbers have none, because
-/// it couldn't be told from an answer in a reply that quotes it.
+/// Returns the line with the answer of the previous review: `Last time: 3 = Defined`.
+///
+/// Texts and numbers get no such line: in a reply that quotes it, it couldn't be told from a new answer.
 pub(crate) fn last_answer_line(
     framework: &Framework,
     question: &Node,
@@ -112,11 +113,11 @@ pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
         }
     });
     let asked = asked.collect();
-    let in_each = |words: fn() -> Vec<&'static str>| {
-        let all = LANGUAGES.iter().flat_map(move |it| with_locale(*it, words));
+    let in_all_languages = |get_texts: fn() -> Vec<&'static str>| {
+        let all = LANGUAGES.iter().flat_map(move |it| with_locale(*it, get_texts));
         all.map(str::to_owned).collect::<Vec<String>>()
     };
-    let mut phrases = in_each(|| {
+    let mut phrases = in_all_languages(|| {
         vec![
             tr!("ask-how"),
             tr!("ask-else"),
@@ -132,7 +133,7 @@ pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
         translated.iter().flat_map(|it| it.dimensions().iter().map(|at| it.localized(&at.text)));
     let titles: Vec<String> = dimensions.map(str::to_owned).collect();
     phrases.extend(last_answer_lines(&translated));
-    AskedQuestions::new(asked, &titles, in_each(|| vec![tr!("ask-answer")]), &phrases)
+    AskedQuestions::new(asked, &titles, in_all_languages(|| vec![tr!("ask-answer")]), &phrases)
 }
 
 fn answer_form(
@@ -148,11 +149,12 @@ fn answer_form(
     };
     let level = |(number, choice): (usize, &ScaleOption)| {
         let anchor = question.anchors.get(&choice.id);
-        let in_each = |text| translated.iter().map(|it| it.localized(text).to_owned()).collect();
+        let in_all_languages =
+            |text| translated.iter().map(|it| it.localized(text).to_owned()).collect();
         AskedLevel {
             number: number.to_string(),
-            labels: in_each(&choice.label),
-            descriptions: anchor.map(in_each).unwrap_or_default(),
+            labels: in_all_languages(&choice.label),
+            descriptions: anchor.map(in_all_languages).unwrap_or_default(),
         }
     };
     AnswerForm::Levels(scale.numbered_levels().map(level).collect())

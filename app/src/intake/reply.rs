@@ -4,7 +4,7 @@
 //! words “Answer S1:” of the quoted mail.
 //!
 //! **Invariant:** the quoted mail itself contains no answers, however a mail program wrapped or quoted it. A line that
-//! looks like an answer and can't be parsed is returned with the reason.
+//! looks like an answer and can't be parsed is returned with the reason, as an *unread* line.
 
 mod answer_words;
 mod as_last_time;
@@ -66,7 +66,7 @@ pub(crate) struct AskedQuestions {
     request_words: RequestWords,
     /// Titles and sentences around the questions, as [`words_of`] returns them.
     phrases: BTreeSet<String>,
-    /// Texts before the place for an answer, such as “Answer”, in every language.
+    /// The word that prompts for an answer (“Answer” in “Answer S1:”), in every language.
     prompts: Vec<String>,
     answer_words: AnswerWords,
 }
@@ -86,7 +86,7 @@ pub(crate) struct ReplyAnswer {
 /// A reason why a line couldn't be parsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UnreadReason {
-    /// It has several meanings, or none.
+    /// The line is ambiguous or has no recognisable answer.
     Unclear,
     /// The question has no such level.
     NoSuchLevel,
@@ -100,9 +100,9 @@ pub enum UnreadReason {
     Twice,
     /// The previous review has no answer to repeat.
     NoLastAnswer,
-    /// It is in an older, quoted mail, which may have another author.
+    /// The line is in an older, quoted mail, which may have another author.
     Quoted,
-    /// It is the heading of a column that answers don't have.
+    /// The text is the heading of a sheet column that the import doesn't know.
     UnknownColumn,
 }
 
@@ -120,7 +120,7 @@ pub struct UnreadLine {
 pub(crate) struct ParsedReply {
     /// At most one answer for each question.
     pub answers: Vec<ReplyAnswer>,
-    /// The line that repeats all other answers of the previous review, if there is one.
+    /// A line such as “everything else as last time”, if the reply has one.
     pub repeats_rest: Option<String>,
     /// Lines that could be meant as answers and couldn't be parsed.
     pub unread: Vec<UnreadLine>,
@@ -131,8 +131,8 @@ pub(crate) struct ParsedReply {
 }
 
 impl AskedQuestions {
-    /// Prepares a parser for `questions`, whose dimensions have these `titles`. `prompts` are the texts before the place
-    /// for an answer, and `phrases` are all other texts of the mails.
+    /// Prepares a parser for `questions`, whose dimensions have these `titles`. `prompts` are the translations of
+    /// “Answer”, and `phrases` are all other texts of the mails.
     pub(crate) fn new(
         questions: Vec<AskedQuestion>,
         titles: &[String],
@@ -199,8 +199,9 @@ fn strip_name<'a>(text: LineText<'a>, name: &str) -> Option<LineText<'a>> {
     let rest = text.strip_word(name).or_else(|| {
         let letters = name.trim_end_matches(|it: char| it.is_ascii_digit());
         let digits = name.strip_prefix(letters).filter(|it| !it.is_empty())?;
-        let is_short = !letters.is_empty() && letters.chars().all(char::is_alphabetic);
-        let rest = if is_short { text.strip_word(letters)? } else { return None };
+        let is_letters_then_digits =
+            !letters.is_empty() && letters.chars().all(char::is_alphabetic);
+        let rest = if is_letters_then_digits { text.strip_word(letters)? } else { return None };
         rest.normalized().starts_with(' ').then(|| rest.after(1))?.strip_word(digits)
     })?;
     // `5.1` also begins `5.1.2`, and `S1` begins `S1-3`, which may mean “from S1 to S3”.

@@ -43,13 +43,13 @@ pub fn missing<'a>(
     let unanswered = |member: &'a Member| {
         let lane = review.lanes.get(&member.id);
         let questions = questions_for(review, framework, member.id);
-        let is_open = |it: &&Node| {
+        let is_unanswered = |it: &&Node| {
             let stated = lane.and_then(|lane| lane.answers.get(&it.id));
             stated.is_none_or(|it| it.now.answer.is_none())
         };
         let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
         let has_submitted = lane.is_some_and(|it| it.submitted.is_some());
-        let questions: Vec<&Node> = questions.into_iter().filter(is_open).collect();
+        let questions: Vec<&Node> = questions.into_iter().filter(is_unanswered).collect();
         // The number of answers in a sealed lane is unknown.
         let is_done = questions.is_empty() || (is_sealed && has_submitted);
         (!is_done).then_some(MissingRespondent { member, questions, has_submitted })
@@ -70,8 +70,8 @@ pub fn questions_for<'a>(
     }
 }
 
-/// Returns a member’s answers of the previous review to questions that are still the same. They are only returned once
-/// that review is revealed.
+/// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
+/// until the previous review is revealed.
 pub fn last_answers(
     workspace: &Workspace,
     review: &Review,
@@ -201,8 +201,8 @@ impl RequestContext<'_> {
     }
 }
 
-/// Writes questions, each with its levels, the answer of the last review and a line for the new one, below the titles of
-/// their dimensions. `framework` is in the language of the mail.
+/// Writes questions, each with its levels, the answer of the last review and a line for the new one, below the titles
+/// of their dimensions. `framework` is in the language of the mail.
 pub(super) fn write_questions(
     framework: &Framework,
     questions: &[&Node],
@@ -211,10 +211,11 @@ pub(super) fn write_questions(
     let names = question_text::question_names(framework);
     let (mut paragraphs, mut dimension) = (Vec::new(), None);
     for question in questions {
-        let own = labels::dimension_of(framework, &question.id).map(|it| it.1);
-        if own.map(|it| &it.id) != dimension {
-            paragraphs.extend(own.map(|it| framework.localized(&it.text).to_owned()));
-            dimension = own.map(|it| &it.id);
+        let question_dimension = labels::dimension_of(framework, &question.id).map(|it| it.1);
+        if question_dimension.map(|it| &it.id) != dimension {
+            paragraphs
+                .extend(question_dimension.map(|it| framework.localized(&it.text).to_owned()));
+            dimension = question_dimension.map(|it| &it.id);
         }
         let name = names.get(&question.id).copied().unwrap_or_default();
         let mut lines = question_text::question_lines(framework, question, name);

@@ -54,7 +54,7 @@ impl RequestCodes {
         })
     }
 
-    /// Returns whether `text` contains a code, but none of this workspace.
+    /// Returns whether `text` contains a code that doesn't belong to this workspace, and no code that does.
     pub(crate) fn is_foreign(&self, text: &str) -> bool {
         self.find(text).is_none() && split_words(text).any(has_code_format)
     }

@@ -56,7 +56,7 @@ pub enum FileProblemReason {
     /// The system can’t read it.
     Unreadable(String),
     TooLarge,
-    /// The file is no mail, text or sheet.
+    /// The file is neither a mail nor a text nor a sheet.
     Unknown,
     /// The Outlook mail can’t be read.
     OutlookMail,
@@ -83,7 +83,8 @@ pub struct IntakeContext<'a> {
     pub now: Timestamp,
 }
 
-/// Returns whether a file is a mail, a text, or a sheet with the code of a request, also one of another workspace.
+/// Returns whether a file should be read as a guest's reply: a sheet that contains a request code (even of another
+/// workspace), or any other file except JSON.
 pub fn is_reply(workspace: &Workspace, path: &Path) -> bool {
     if !is_sheet(&path.to_string_lossy()) {
         let is_json = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
@@ -206,7 +207,7 @@ impl ResponseReader<'_> {
         let sent = mail.sent_ms.map(Timestamp).filter(|it| *it <= self.context.now);
         let (sender, address) = (mail.sender.as_str(), mail.address.as_str());
         let origin = ResponseOrigin { source, sender, address, sent, modified: None };
-        let before = self.received.responses.len() + self.received.problems.len();
+        let count_before = self.received.responses.len() + self.received.problems.len();
         for sheet in mail.attachments.iter().filter(|it| is_sheet(&it.name)) {
             self.read_sheet_response(&origin, &sheet.bytes);
         }
@@ -220,9 +221,9 @@ impl ResponseReader<'_> {
             self.read_mail_responses(source, inner);
         }
         let has_attached_answers =
-            self.received.responses.len() + self.received.problems.len() > before;
+            self.received.responses.len() + self.received.problems.len() > count_before;
         let response = self.read_text_response(&origin, &mail.subject, &mail.texts);
-        // A covering text such as “Here is my sheet” is no response of its own.
+        // A covering text such as “Here is my sheet” doesn't count as a separate response.
         if let Some(response) = response.filter(|it| !has_attached_answers || it.has_answers()) {
             self.received.responses.push(response);
         }
@@ -374,7 +375,7 @@ impl ResponseReader<'_> {
         }
     }
 
-    /// Returns the only present member with this name.
+    /// Returns the member with this name, if exactly one has it. Removed members don't count.
     fn find_member(&self, name: &str) -> Option<MemberId> {
         let members = self.context.workspace.members.values();
         let mut found = members.filter(|it| it.removed.is_none() && is_same_name(&it.name, name));
@@ -429,7 +430,7 @@ pub(super) fn parse_best_text(
     best.unwrap_or_default()
 }
 
-/// Converts an answer to the form that sheets have too; `None` if it doesn’t fit the question.
+/// Converts a parsed answer to an [`AnswerEntry`], as sheets yield it; `None` if it doesn’t fit the question.
 fn to_entry(framework: &Framework, answer: &ReplyAnswer) -> Option<(NodeId, AnswerEntry)> {
     let questions = framework.questions();
     let question: &Node = questions.get(answer.question)?;

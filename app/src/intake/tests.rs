@@ -17,7 +17,7 @@ use super::{
 };
 use crate::text::i18n::{Locale, tr, with_locale};
 
-/// Returns the text of a mail with `questions`, without names and codes.
+/// Returns the text of a request, without greeting and code. It asks the questions `names`, or all if that is empty.
 fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) -> String {
     let framework = framework.in_language(language.code());
     let mut questions: Vec<&Node> = framework.questions();
@@ -243,7 +243,7 @@ fn answer_line() -> impl Strategy<Value = &'static str> {
     prop::sample::select(lines.to_vec())
 }
 
-/// Generates lines around them.
+/// Generates greetings and other lines without an answer.
 fn courtesy_line() -> impl Strategy<Value = &'static str> {
     let lines =
         ["", "Hi Ana,", "here are my answers:", "Sorry for the delay.", "Have a nice weekend"];

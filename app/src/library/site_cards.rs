@@ -9,8 +9,8 @@
 //!
 //! Received cards are kept as they came, in the folder of the workspace. They are never synchronised.
 //!
-//! **Invariant:** there is one card for each site and framework. Only a newer one by the same device replaces it, also
-//! if the site was renamed, or created its workspace anew under the same name.
+//! **Invariant:** there is one card for each site and framework. Only a newer card signed by the same device
+//! replaces it. This also holds if the site was renamed, or created a new workspace under the same name.
 
 use std::{
     fs,
@@ -63,7 +63,7 @@ impl ReceivedCard {
     }
 }
 
-/// Returns the code that other sites need to write a card for this device.
+/// Returns this device's public encryption key: the code that other sites need to write a card for it.
 pub fn card_code(workspace: &Workspace) -> Option<&str> {
     let devices = &workspace.members.get(&workspace.me?)?.devices;
     devices.iter().find(|it| it.device == workspace.device).map(|it| it.recipient.as_str())
@@ -115,8 +115,8 @@ fn card_path(folder: &Path, card: &SiteCard) -> PathBuf {
     cards_folder(folder).join(format!("{hash}.{EXTENSION}"))
 }
 
-/// Reads at most [`MAX_FILE_SIZE`] bytes of a file. A longer one can't be a card, and is damaged for [`open_card`]. The
-/// error is a sentence.
+/// Reads at most [`MAX_FILE_SIZE`] bytes of a file. A longer file can't be a card; it is cut off, so that
+/// [`open_card`] refuses it as damaged. The error is a sentence for the user.
 fn read_file(path: &Path) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let file = fs::File::open(path).map_err(|err| err.to_string())?;
@@ -160,12 +160,12 @@ pub struct ImportedCards {
 /// Imports cards, and folders with cards, into the folder of a workspace.
 pub fn import_cards(folder: &Path, paths: &[PathBuf], opener: &AnswerOpener) -> ImportedCards {
     let mut result = ImportedCards::default();
-    let mut present = read_cards(folder, opener).all;
+    let mut stored = read_cards(folder, opener).all;
     let files = |path: &PathBuf| if path.is_dir() { card_files(path) } else { vec![path.clone()] };
     for path in paths.iter().flat_map(files) {
         let imported = read_file(&path).and_then(|bytes| {
             let new = open_card(&bytes, opener)?;
-            import_card(folder, &bytes, new, &mut present, &mut result)
+            import_card(folder, &bytes, new, &mut stored, &mut result)
         });
         if let Err(why) = imported {
             let name = path.file_name().unwrap_or(path.as_os_str()).to_string_lossy();
@@ -175,17 +175,17 @@ pub fn import_cards(folder: &Path, paths: &[PathBuf], opener: &AnswerOpener) -> 
     result
 }
 
-/// Imports the card `new`, which was read from `bytes`. It replaces those of the same site among the `present` ones.
+/// Imports the card `new`, which was read from `bytes`. It replaces those of the same site among the `stored` ones.
 /// The error is a sentence with the reason of the refusal.
 fn import_card(
     folder: &Path,
     bytes: &[u8],
     new: ReceivedCard,
-    present: &mut Vec<ReceivedCard>,
+    stored: &mut Vec<ReceivedCard>,
     result: &mut ImportedCards,
 ) -> Result<(), String> {
     let of_site: Vec<&ReceivedCard> =
-        present.iter().filter(|it| it.card.is_same_site(&new.card)).collect();
+        stored.iter().filter(|it| it.card.is_same_site(&new.card)).collect();
     if let Some(other) = of_site.iter().find(|it| it.author != new.author) {
         let (site, words) = (&other.card.site, new.verification_words());
         return Err(tr!("sites-refused-author", site = site, words = words));
@@ -201,8 +201,8 @@ fn import_card(
     for replaced in of_site.iter().filter(|it| card_path(folder, &it.card) != target) {
         remove_card(folder, &replaced.card).map_err(|err| err.to_string())?;
     }
-    present.retain(|it| !it.card.is_same_site(&new.card));
-    present.push(new.clone());
+    stored.retain(|it| !it.card.is_same_site(&new.card));
+    stored.push(new.clone());
     result.imported.push(new);
     Ok(())
 }

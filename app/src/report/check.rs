@@ -20,14 +20,14 @@ use super::{
 /// Counts of a report's contents. A count is `None` if it can't be read from a file of this format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReportCounts {
-    /// Sections of a document, or sheets of a workbook.
+    /// Number of sections of a document, or of sheets of a workbook.
     pub parts: Option<usize>,
     /// Questions.
     pub questions: Option<usize>,
     /// People's answers.
     pub answers: Option<usize>,
-    /// Rows of answers. A sheet has one for each answer and each question without one; a Word document has one for all
-    /// people with the same answer.
+    /// Rows of answers. A sheet has a row for each answer and for each unanswered question. In a Word document, people
+    /// with the same answer share a row.
     pub rows: Option<usize>,
     /// Pages or slides.
     pub pages: Option<usize>,
@@ -76,7 +76,7 @@ impl ReportCounts {
     }
 
     /// Returns the counts expected in a Word document.
-    pub(super) fn of_lines(document: &Document) -> Self {
+    pub(super) fn of_word_document(document: &Document) -> Self {
         Self { rows: Some(document.answer_lines()), ..Self::of_document(document) }
     }
 
@@ -176,6 +176,7 @@ fn count_json(bytes: &[u8]) -> Result<ReportCounts, ReportError> {
     let file: serde_json::Value = serde_json::from_slice(bytes).map_err(unreadable)?;
     let questions = file.pointer("/body/questions").and_then(|it| it.as_array());
     let questions = questions.ok_or_else(|| unreadable("there are no questions"))?;
+    // `voices` is the JSON key of a question's answers.
     let answer_count =
         |it: &serde_json::Value| it.get("voices").and_then(|it| it.as_array()).map_or(0, Vec::len);
     Ok(ReportCounts {
@@ -197,9 +198,9 @@ fn count_csv(bytes: &[u8]) -> Result<ReportCounts, ReportError> {
         rows += 1;
         questions.insert(record.get(0).unwrap_or_default().to_owned());
         let has_text = |nth: usize| record.get(nth).is_some_and(|it| !it.is_empty());
-        // A person without an answer that counts has a remark about a late or conflicting one.
-        let remark = sheet::COLUMNS.len() + sheet::INFO_COLUMNS.len();
-        answers += usize::from((1..sheet::COLUMNS.len()).any(has_text) || has_text(remark));
+        // If a person's only answer is late or conflicting, the row has just a remark. It still counts as an answer.
+        let remark_column = sheet::COLUMNS.len() + sheet::INFO_COLUMNS.len();
+        answers += usize::from((1..sheet::COLUMNS.len()).any(has_text) || has_text(remark_column));
     }
     Ok(ReportCounts {
         parts: None,

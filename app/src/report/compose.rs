@@ -73,7 +73,7 @@ pub(super) fn compose_section(facts: &ReportFacts, section: ReportSection) -> Ve
 
 /// Explains why a section is empty.
 fn explain_empty(facts: &ReportFacts, section: ReportSection) -> String {
-    // A blind review hides people's answers and what follows from them, but not these.
+    // These sections don't depend on people's answers, so a blind review doesn't hide them.
     let is_never_hidden = matches!(
         section,
         ReportSection::Actions
@@ -201,7 +201,7 @@ pub(super) fn question_title(question: &QuestionFacts) -> String {
     }
 }
 
-/// Returns `name`, or a general term in an anonymous report.
+/// Returns `name`, which may be a role. If it is empty, as in an anonymous report, returns “Somebody”.
 fn name_or_role(name: &str) -> &str {
     if name.is_empty() { tr!("reports-somebody") } else { name }
 }
@@ -210,8 +210,10 @@ fn name_or_role(name: &str) -> &str {
 fn lower_first(text: &str) -> String {
     match i18n::current_locale() {
         Locale::English | Locale::Pseudo => {
-            let mut letters = text.chars();
-            letters.next().map_or_else(String::new, |it| it.to_lowercase().chain(letters).collect())
+            let mut characters = text.chars();
+            characters
+                .next()
+                .map_or_else(String::new, |it| it.to_lowercase().chain(characters).collect())
         }
         Locale::German => text.to_owned(),
     }

@@ -13,7 +13,7 @@ pub(super) fn write_csv(facts: &ReportFacts) -> Vec<u8> {
     let mut rows = answer_rows(facts);
     for cell in rows.iter_mut().flatten() {
         // The sheet may be printed to a terminal, so control characters are removed.
-        cell.retain(|letter| !letter.is_control() || letter == '\n' || letter == '\t');
+        cell.retain(|character| !character.is_control() || character == '\n' || character == '\t');
     }
     sheet::write_csv(&rows)
 }
@@ -32,7 +32,7 @@ pub(super) fn answer_rows(facts: &ReportFacts) -> Vec<Vec<String>> {
     out
 }
 
-/// Returns the language of the report, for those of its sheets that can be imported again.
+/// Returns the language of the report, as the language of sheets that can be imported again.
 pub(super) fn sheet_language() -> SheetLanguage {
     SheetLanguage::from_code(i18n::current_locale().code())
 }
@@ -64,12 +64,12 @@ fn to_answer(it: &StatedAnswer) -> Answer {
 /// Returns remarks about an answer: changes after the reveal, and different answers of the same person's other devices.
 pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
     let describe = |it: Option<&StatedAnswer>| match it {
-        Some(it) if it.note.is_empty() => it.words.clone(),
-        Some(it) => format!("{}: {}", it.words, it.note),
+        Some(it) if it.note.is_empty() => it.text.clone(),
+        Some(it) => format!("{}: {}", it.text, it.note),
         None => tr!("words-taken-back").to_owned(),
     };
     let late = answer.late.as_ref().map(|it| match it {
-        LateAnswer::Now(new) => describe(Some(new)),
+        LateAnswer::Changed(new) => describe(Some(new)),
         LateAnswer::TakenBack => describe(None),
     });
     let late = late.map(|it| tr!("reports-remark-late", what = it));

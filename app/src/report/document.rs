@@ -51,11 +51,11 @@ pub enum Block {
     Heading(String),
     /// A paragraph.
     Text(String),
-    /// Several points.
+    /// A bulleted list.
     List(Vec<String>),
     /// Names and values.
     Facts(Vec<(String, String)>),
-    /// The tier, large.
+    /// The reached tier, in large type.
     Tier(TierBlock),
     /// Rows and columns.
     Table(Table),
@@ -69,15 +69,15 @@ pub enum Block {
     Signatures(Vec<String>),
 }
 
-/// A tier, large.
+/// The reached tier, shown in large type with an explanation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TierBlock {
-    /// Name of the tier, or a text that there is none.
+    /// Name of the tier, or a text such as “Not determined”.
     pub name: String,
     /// Its position among all tiers; `None` if it is undetermined.
     pub position: Option<ScalePosition>,
-    /// Explanation.
-    pub words: String,
+    /// Meaning of the tier, or the reason why there is none.
+    pub explanation: String,
 }
 
 /// Position of a level on its scale, or of a tier among all tiers. It decides the colour.
@@ -121,7 +121,7 @@ pub struct DocumentColumn {
 /// Alignment of a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CellAlign {
-    /// Left, for words.
+    /// Left, for text.
     Start,
     /// Right, for figures.
     End,
@@ -148,7 +148,7 @@ impl DocumentCell {
 pub struct QuestionCard {
     /// Reference and text.
     pub title: String,
-    /// Result, and the way it was found.
+    /// The question's value in the result, and how it was derived from the answers.
     pub outcome: String,
     /// Position of the resulting level, if there is one.
     pub position: Option<ScalePosition>,
@@ -164,7 +164,7 @@ pub struct CardAnswer {
     /// Number of people; 0 for an agreed answer.
     pub people: usize,
     /// The answer as text.
-    pub words: String,
+    pub text: String,
     /// Position of the chosen level.
     pub position: Option<ScalePosition>,
     /// Number of the chosen level, which is shown beside its label.

@@ -42,7 +42,7 @@ const LOGO_HEIGHT: u32 = 60;
 /// Maximum width of a logo, in pixels.
 const MAX_LOGO_WIDTH: u32 = 600;
 /// Maximum number of answers that are kept on one page with their question.
-const MAX_KEPT: usize = 8;
+const MAX_ANSWERS_ON_ONE_PAGE: usize = 8;
 
 /// Writes `document`.
 pub(super) fn write_docx(document: &Document) -> Result<Vec<u8>, ReportError> {
@@ -264,8 +264,8 @@ impl DocxWriter {
             None => paragraph.add_run(name),
         };
         self.push_paragraph(paragraph);
-        if !tier.words.is_empty() {
-            self.push_styled("Normal", &tier.words);
+        if !tier.explanation.is_empty() {
+            self.push_styled("Normal", &tier.explanation);
         }
     }
 
@@ -315,7 +315,7 @@ impl DocxWriter {
             let outcome = self.paragraph().style("More").keep_next(true);
             self.push_paragraph(outcome.add_run(text_run(&card.outcome)));
         }
-        let is_short = card.answers.len() <= MAX_KEPT;
+        let is_short = card.answers.len() <= MAX_ANSWERS_ON_ONE_PAGE;
         for (next, it) in (1..).zip(&card.answers) {
             self.answer(it, card.answers.get(next).filter(|_| is_short));
         }
@@ -334,7 +334,7 @@ impl DocxWriter {
         }
         let paragraph = paragraph
             .add_run(text_run(&answer.who).bold())
-            .add_run(text_run(&format!(": {}", answer.words)));
+            .add_run(text_run(&format!(": {}", answer.text)));
         self.push_paragraph(paragraph);
         for line in &answer.details {
             let paragraph = self.paragraph().style("More").keep_next(keep_next);
@@ -377,9 +377,9 @@ fn text_run(text: &str) -> Run {
     out
 }
 
-/// Returns whether XML allows `letter`.
-fn is_xml_character(letter: char) -> bool {
-    !letter.is_control() && !matches!(letter, '\u{FFFE}' | '\u{FFFF}')
+/// Returns whether XML allows `character`.
+fn is_xml_character(character: char) -> bool {
+    !character.is_control() && !matches!(character, '\u{FFFE}' | '\u{FFFF}')
 }
 
 fn word_table(rows: Vec<TableRow>, widths: Vec<usize>) -> WordTable {

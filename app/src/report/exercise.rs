@@ -102,6 +102,7 @@ pub fn compose_record(
 
 fn record_facts(workspace: &Workspace, exercise: Exercise<'_>) -> Vec<(String, String)> {
     let action = exercise.action;
+    // The member who started the exercise leads it.
     let lead = action.created_by().and_then(|it| it.0);
     let lead = lead.map_or_else(String::new, |it| labels::member_label(workspace, it).name);
     let mut facts = vec![

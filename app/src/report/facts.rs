@@ -57,7 +57,7 @@ pub(super) struct ReportFacts {
     pub(super) result: Option<Arc<ReviewOutcome>>,
     /// The way to the next tier.
     pub(super) lift: Option<Lift>,
-    /// Reason why there is no lift.
+    /// Reason why there is no lift, in English.
     pub(super) no_lift: Option<String>,
     /// The same reason in the language of the report.
     #[serde(skip)]
@@ -80,7 +80,7 @@ pub(super) struct ReportFacts {
     /// Texts for formats that people read. Programs use the figures above.
     #[serde(skip)]
     pub(super) pages: PageFacts,
-    /// Words in an anonymous report that may still identify a person.
+    /// Words that may identify a person but weren't replaced, in a report without names.
     #[serde(skip)]
     pub(super) doubtful: Vec<String>,
     /// The framework with its questions and scales. `framework` only identifies it.
@@ -93,7 +93,7 @@ pub(super) struct ReportFacts {
 pub(super) struct PageFacts {
     pub(super) results: results::ResultsPage,
     /// Title of the previous review, and the comparison with it.
-    pub(super) before: Option<(String, comparison::ComparisonPage)>,
+    pub(super) previous_comparison: Option<(String, comparison::ComparisonPage)>,
 }
 
 /// The assessment.
@@ -128,6 +128,7 @@ pub(super) struct ReviewFacts {
     pub(super) state: ReviewState,
     pub(super) due: Option<Date>,
     pub(super) opened: Date,
+    /// Day of the result, on which the age of evidence is judged.
     pub(super) as_of: Date,
     /// Short code of everything that counts; empty while `hides_answers` or `sealed`.
     pub(super) fingerprint: String,
@@ -140,7 +141,7 @@ pub(super) struct ReviewFacts {
     pub(super) sealed: bool,
 }
 
-/// One review in time.
+/// The overall result of one review, as a point of the trend.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(super) struct TrendPoint {
     pub(super) review: String,
@@ -208,7 +209,7 @@ impl ReportFacts {
             trend: trend_points(workspace, review, &pseudonyms),
             pages: PageFacts {
                 results: results_page,
-                before: last_comparison(workspace, review, &pseudonyms),
+                previous_comparison: last_comparison(workspace, review, &pseudonyms),
             },
             full_framework: workspace
                 .framework_of(review)
@@ -275,8 +276,8 @@ fn assessment_facts(
     }
 }
 
-/// Returns the reviews of the same assessment up to this one that have results to show, oldest first. Reviews by
-/// earlier versions of its framework are among them.
+/// Returns the reviews of the same assessment up to this one that have results to show, oldest first. This
+/// includes reviews that used an earlier version of its framework.
 fn reviews_with_result<'a>(workspace: &'a Workspace, review: &'a Review) -> Vec<&'a Review> {
     let mut all = workspace.review_series(review);
     all.retain(|it| !it.is_blind_phase() && !it.sealed && it.result.is_some());

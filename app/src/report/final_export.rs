@@ -210,15 +210,15 @@ pub(crate) async fn sign_report(
     workspace: &Workspace,
     bytes: &[u8],
 ) -> Result<Vec<u8>, FinalExportError> {
-    let part = report::signed_json::bytes_to_sign(bytes, workspace.device)
+    let to_sign = report::signed_json::bytes_to_sign(bytes, workspace.device)
         .ok_or(FinalExportError::NotSigned)?;
-    let command = NodeCommand::Sign { workspace: workspace.id, bytes: part };
+    let command = NodeCommand::Sign { workspace: workspace.id, bytes: to_sign };
     let CommandReply::Signed(statement) = node.call(command).await? else {
         return Err(FinalExportError::NotSigned);
     };
     let signed = report::signed_json::with_signature(bytes, &statement)
         .ok_or(FinalExportError::NotSigned)?;
-    report::signed_json::check_report(&signed).map_err(|_unsound| FinalExportError::NotSigned)?;
+    report::signed_json::check_report(&signed).map_err(|_invalid| FinalExportError::NotSigned)?;
     Ok(signed)
 }
 

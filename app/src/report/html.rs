@@ -157,8 +157,8 @@ impl HtmlWriter {
             self.text_element("span", "over", &position.describe());
         }
         self.tag("/div");
-        if !tier.words.is_empty() {
-            self.text_element("p", "", &tier.words);
+        if !tier.explanation.is_empty() {
+            self.text_element("p", "", &tier.explanation);
         }
     }
 
@@ -215,7 +215,7 @@ impl HtmlWriter {
             "<li data-people=\"{}\">{chip} <b>{}</b>: {}",
             answer.people,
             escape_html(&answer.who),
-            escape_html(&answer.words)
+            escape_html(&answer.text)
         ));
         for line in &answer.details {
             self.text_element("p", "more", line);
@@ -257,8 +257,8 @@ pub(super) fn level_colors(position: ScalePosition) -> [String; 2] {
 /// Escapes `text` for HTML, and removes control characters.
 fn escape_html(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars().filter(|it| !it.is_control() || *it == '\n') {
-        match letter {
+    for character in text.chars().filter(|it| !it.is_control() || *it == '\n') {
+        match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),

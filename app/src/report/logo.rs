@@ -19,7 +19,7 @@ pub enum LogoKind {
     Jpeg,
 }
 
-/// A file that is no logo.
+/// Reason why a file can't be used as a logo.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LogoError {
     /// Too large.

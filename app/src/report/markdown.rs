@@ -51,8 +51,8 @@ fn write_block(out: &mut String, it: &Block) {
             let position = tier.position.map(|it| format!(" ({})", it.describe()));
             let position = position.unwrap_or_default();
             write_line(out, &format!("\n**{}**{position}", escape_markdown(&tier.name)));
-            if !tier.words.is_empty() {
-                write_line(out, &format!("\n{}", escape_markdown(&tier.words)));
+            if !tier.explanation.is_empty() {
+                write_line(out, &format!("\n{}", escape_markdown(&tier.explanation)));
             }
         }
         Block::Table(it) => write_table(out, it),
@@ -117,7 +117,7 @@ fn write_card(out: &mut String, card: &QuestionCard) {
             &format!(
                 "{bullet} **{}**{people}: {}",
                 escape_markdown(&answer.who),
-                escape_markdown(&answer.words)
+                escape_markdown(&answer.text)
             ),
         );
         for detail in &answer.details {
@@ -129,13 +129,13 @@ fn write_card(out: &mut String, card: &QuestionCard) {
 /// Returns `text` on one line, with the special characters of Markdown escaped.
 fn escape_markdown(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '\n' | '\r' | '\t' => out.push(' '),
             it if it.is_control() => {}
             '\\' | '`' | '*' | '_' | '[' | ']' | '<' | '>' | '#' | '|' | '~' | '&' => {
                 out.push('\\');
-                out.push(letter);
+                out.push(character);
             }
             other => out.push(other),
         }

@@ -10,7 +10,7 @@ use crate::text::i18n::{Locale, tr};
 /// Options of a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportOptions {
-    /// Use of names.
+    /// Whether people appear by name, by role or anonymously.
     pub naming: PeopleNaming,
     /// The full report, or one page.
     pub extent: ReportExtent,
@@ -65,7 +65,7 @@ pub enum EmptySections {
     Explained,
 }
 
-/// Use of names in a report.
+/// The way a report refers to people.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PeopleNaming {
     /// By name.
@@ -283,7 +283,7 @@ impl ReportFormat {
         }
     }
 
-    /// Returns whether it can hold `section` without the others. In a workbook, sections are sheets.
+    /// Returns whether a report in this format can be limited to `section`. In a workbook, sections are sheets.
     pub fn has_section(self, section: ReportSection) -> bool {
         match self {
             Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
@@ -293,7 +293,7 @@ impl ReportFormat {
         }
     }
 
-    /// Returns whether sections can be chosen.
+    /// Returns whether the user can choose freely among the sections.
     pub fn has_sections(self) -> bool {
         self.has_section(ReportSection::Summary)
     }

@@ -1,8 +1,8 @@
 //! A document as PDF, typeset by typst. It is tagged (PDF/UA-1) and has an outline. The same document gives
 //! the same bytes.
 //!
-//! Template and fonts are part of the program, or of the user's template. Fonts of this computer are read
-//! only for characters that those lack.
+//! The typst source and the fonts are compiled into the program; a user's template can bring its own. Installed fonts
+//! are read only for characters that the shipped fonts lack.
 
 mod fonts;
 mod template_json;
@@ -50,17 +50,19 @@ pub(super) fn write_pdf(
 /// Returns the characters of `document` that the shipped fonts lack.
 fn missing_characters(document: &Document) -> BTreeSet<char> {
     let missing = RefCell::new(BTreeSet::new());
-    let needs_glyph = |letter: char| {
-        !letter.is_whitespace() && !letter.is_control() && !template_json::is_invisible(letter)
+    let needs_glyph = |character: char| {
+        !character.is_whitespace()
+            && !character.is_control()
+            && !template_json::is_invisible(character)
     };
-    let record_missing = |letter: char| {
-        let is_shipped = has_glyph(letter);
-        if !is_shipped && needs_glyph(letter) {
-            missing.borrow_mut().insert(letter);
+    let record_missing = |character: char| {
+        let is_shipped = has_glyph(character);
+        if !is_shipped && needs_glyph(character) {
+            missing.borrow_mut().insert(character);
         }
         is_shipped
     };
-    // The conversion asks for every character of the document. Its result isn't needed here.
+    // `template_data` calls `record_missing` for every character of the document. Only that side effect is needed.
     drop(template_json::template_data(document, None, &record_missing));
     missing.into_inner()
 }
@@ -236,11 +238,11 @@ fn collect_letters(frame: &Frame, shown: &mut String) {
     }
 }
 
-/// Returns whether the shipped fonts contain `letter`.
-fn has_glyph(letter: char) -> bool {
-    letter.is_ascii_graphic()
-        || letter == ' '
-        || SHIPPED_FONTS.iter().all(|it| it.info().coverage.contains(letter.into()))
+/// Returns whether the shipped fonts contain `character`.
+fn has_glyph(character: char) -> bool {
+    character.is_ascii_graphic()
+        || character == ' '
+        || SHIPPED_FONTS.iter().all(|it| it.info().coverage.contains(character.into()))
 }
 
 /// Returns typst's id of the file `name`.

@@ -31,7 +31,7 @@ pub(super) struct Pseudonyms {
     names: Vec<(String, String)>,
     /// Inflected and shortened forms of the names.
     variants: NameVariants,
-    /// Words in texts that may identify a person, and were kept.
+    /// Words that may identify a person but weren't replaced. `replace_names` collects them as it goes.
     doubtful: RefCell<BTreeSet<String>>,
 }
 
@@ -83,7 +83,7 @@ impl Pseudonyms {
         self.labels.get(&member).cloned().unwrap_or_else(unknown)
     }
 
-    /// Returns an identifier of `member` for tables that programs read; empty in an anonymous report.
+    /// Like `display_name`, but empty instead of “Somebody” in an anonymous report. The facts store this form.
     pub(super) fn name_for_programs(&self, member: MemberId) -> String {
         match self.naming {
             PeopleNaming::Names | PeopleNaming::Roles => self.display_name(member),
@@ -91,7 +91,7 @@ impl Pseudonyms {
         }
     }
 
-    /// Returns the words in people's texts that may identify a person, and were kept.
+    /// Returns the words in people's texts that may identify a person but weren't replaced.
     pub(super) fn doubtful(&self) -> Vec<String> {
         self.doubtful.borrow().iter().cloned().collect()
     }
@@ -105,8 +105,8 @@ impl Pseudonyms {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         let mut previous = None;
-        while let Some(letter) = rest.chars().next() {
-            let is_in_word = previous.is_some_and(is_word_letter);
+        while let Some(character) = rest.chars().next() {
+            let is_in_word = previous.is_some_and(is_word_character);
             let find_name =
                 || self.name_at_start(rest).or_else(|| self.variants.variant_at_start(rest));
             if !is_in_word && let Some((len, replacement)) = find_name() {
@@ -121,9 +121,9 @@ impl Pseudonyms {
                 previous = name.chars().next_back();
                 rest = after;
             } else {
-                out.push(letter);
-                previous = Some(letter);
-                rest = rest.strip_prefix(letter).unwrap_or("");
+                out.push(character);
+                previous = Some(character);
+                rest = rest.strip_prefix(character).unwrap_or("");
             }
         }
         out
@@ -134,8 +134,8 @@ impl Pseudonyms {
         self.names.iter().find_map(|(name, replacement)| {
             let len = name_length(text, name)?;
             let next = text.split_at_checked(len)?.1.chars().next();
-            let is_part_of_word = next.is_some_and(is_word_letter)
-                && name.chars().next_back().is_some_and(is_word_letter);
+            let is_part_of_word = next.is_some_and(is_word_character)
+                && name.chars().next_back().is_some_and(is_word_character);
             let is_ordinary = text.chars().next().is_some_and(char::is_lowercase)
                 && name.split_whitespace().all(is_ordinary_word);
             (!is_part_of_word && !is_ordinary).then_some((len, replacement.as_str()))
@@ -143,12 +143,14 @@ impl Pseudonyms {
     }
 }
 
-/// Returns whether `letter` belongs to a word that ends at a space or sign. Chinese, Japanese, Korean, Thai and Lao put no
-/// spaces between words, so a name is found there beside any letter.
-fn is_word_letter(letter: char) -> bool {
-    let has_no_spaces = matches!(letter,
+/// Returns whether `character` belongs to a word that ends at a space or punctuation.
+///
+/// Chinese, Japanese, Korean, Thai and Lao put no spaces between words, so in these scripts a name is matched whatever
+/// surrounds it.
+fn is_word_character(character: char) -> bool {
+    let has_no_spaces = matches!(character,
         '\u{0E00}'..='\u{0EFF}' | '\u{2E80}'..='\u{9FFF}' | '\u{AC00}'..='\u{D7AF}' | '\u{20000}'..='\u{3FFFF}');
-    letter.is_alphanumeric() && !has_no_spaces
+    character.is_alphanumeric() && !has_no_spaces
 }
 
 /// Returns the length in bytes of `name`, which is in lower case, at the start of `text`; `None` if `text` doesn't
@@ -157,17 +159,17 @@ fn name_length(text: &str, name: &str) -> Option<usize> {
     let mut wanted = name.chars();
     let mut next = wanted.next();
     let mut len = 0;
-    for letter in text.chars() {
+    for character in text.chars() {
         if next.is_none() {
             break;
         }
-        for lower_case in letter.to_lowercase() {
+        for lower_case in character.to_lowercase() {
             if next != Some(lower_case) {
                 return None;
             }
             next = wanted.next();
         }
-        len += letter.len_utf8();
+        len += character.len_utf8();
     }
     next.is_none().then_some(len)
 }

@@ -69,7 +69,7 @@ pub enum ReportCheckError {
     /// A part of the file doesn't match its digest.
     #[error("this report was changed: {}", places.join(", "))]
     Changed {
-        /// Changed places.
+        /// Readable names of the changed parts.
         places: Vec<String>,
     },
     /// The content is unchanged, but the bytes differ from the canonical form.
@@ -80,7 +80,7 @@ pub enum ReportCheckError {
     Signature,
 }
 
-/// Returns the part of a report that `author` has to sign; `None` if `bytes` are no report.
+/// Returns the part of a report that `author` has to sign; `None` if `bytes` aren't a JSON object.
 pub fn bytes_to_sign(bytes: &[u8], author: DeviceId) -> Option<Vec<u8>> {
     let file: Value = serde_json::from_slice(bytes).ok()?;
     Some(signed_part(file.as_object()?, &author.to_string()).into_bytes())
@@ -169,7 +169,7 @@ fn check_approval(body: &Value, person: &Value, name: &str) -> Option<CheckedApp
     let fingerprint_matches =
         person.get("fingerprint").and_then(Value::as_str) == Some(&fingerprint);
     let note_matches = person.get("note").and_then(Value::as_str) == Some(&claim.note);
-    // The owner of a removed device is unknown.
+    // The file doesn't list removed devices, so their owner is empty.
     let owner = device_owner(body, device);
     let owner_matches = owner.is_empty() || owner == name;
     if !(statement.is_valid_for(&claim.signed_bytes())
@@ -216,8 +216,8 @@ fn check_signature(file: &Map<String, Value>) -> Result<Option<DeviceId>, Report
                 return Err(ReportCheckError::Signature);
             };
             let statement = SignedStatement { author: author_id, signature };
-            let holds = statement.is_valid_for(signed_part(file, author).as_bytes());
-            if holds { Ok(Some(author_id)) } else { Err(ReportCheckError::Signature) }
+            let is_valid = statement.is_valid_for(signed_part(file, author).as_bytes());
+            if is_valid { Ok(Some(author_id)) } else { Err(ReportCheckError::Signature) }
         }
         _ => Err(ReportCheckError::Signature),
     }

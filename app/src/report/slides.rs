@@ -1,4 +1,4 @@
-//! Board slides as a PowerPoint presentation.
+//! Slides for the management board, as a PowerPoint presentation.
 //!
 //! `compose/slides.rs` decides what the slides say. This module lays them out and writes the file:
 //!
@@ -50,7 +50,7 @@ pub(super) fn write_slides(
     package.into_archive()
 }
 
-/// Returns the space below the title, which the template decides. Without such a frame it is a part of the slide.
+/// Returns the area below the title: the template's content placeholder, or a fixed share of the slide if it has none.
 fn content_frame(template: &SlideTemplate) -> SlideFrame {
     let content = template.content.placeholder(&CONTENTS).and_then(|it| it.frame);
     content.filter(|it| it.width > 0 && it.height > 0).unwrap_or_else(|| {

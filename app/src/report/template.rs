@@ -36,10 +36,10 @@ pub enum TemplateError {
     /// It has too many files or bytes.
     #[error("it holds more than {MAX_FILES} files or {MAX_BYTES} bytes")]
     TooLarge,
-    /// A text file isn't text.
+    /// The named `.typ` or `.css` file isn't valid UTF-8.
     #[error("{0} is not UTF-8 text")]
     NotText(String),
-    /// The style sheet refers to an external resource, or contains markup.
+    /// The style sheet refers to an external resource, or contains markup, in this line.
     #[error(
         "{CSS_FILE} line {0} fetches something or ends the style sheet: a report is one file by itself"
     )]

@@ -79,7 +79,8 @@ struct FolderContent {
     remaining_bytes: usize,
 }
 
-/// Adds the files of `folder` to `content`, with `prefix` before their names. Folders are read up to `depth` levels below.
+/// Adds the files of `folder` to `content`, with `prefix` before their names. Folders are read up to `depth` levels
+/// below.
 fn read_folder(
     folder: &Path,
     prefix: &str,

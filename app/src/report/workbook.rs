@@ -1,6 +1,6 @@
 //! Reports and plans as Excel workbooks: one table for each sheet, with a filter, and with figures as numbers.
 //!
-//! A chart refers to the cells beside it, so it follows when a user changes them.
+//! A chart refers to the cells beside it, so it updates when a user changes them.
 //!
 //! **Invariant:** no cell holds a formula. The last sheet of a report can be imported again.
 

@@ -73,8 +73,8 @@ pub fn comparable_reviews(workspace: &Workspace) -> Vec<(ReviewId, String)> {
 
 /// Returns the two reviews to compare by default, the earlier one first.
 ///
-/// The later one is `shown`, or else the latest. The earlier one is the previous review of the same assessment, or else
-/// of any other.
+/// The later one is `shown`, or the latest review if `shown` can't be compared. The earlier one is the previous review
+/// of the same assessment; if there is none, the latest earlier review of any assessment.
 pub fn default_pair(
     workspace: &Workspace,
     shown: Option<ReviewId>,
@@ -134,7 +134,7 @@ pub struct ComparisonRow {
 }
 
 impl ComparisonPage {
-    /// Compares the two.
+    /// Compares the two reviews of `pair`.
     pub fn new(pair: &ReviewPair) -> Self {
         let (before, after) = (&pair.before, &pair.after);
         let comparison = compare::compare_results(

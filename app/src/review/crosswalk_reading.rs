@@ -2,7 +2,7 @@
 //! their relation.
 //!
 //! The relations come from crosswalks between the two frameworks. An answer *touches* a category if its question is
-//! related to the category. That says that two requirements overlap, never that one of them is met.
+//! related to the category. This only means that the two requirements overlap, not that either is met.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -28,7 +28,7 @@ pub struct CrosswalkReading {
     pub dimensions: Vec<DimensionReading>,
     /// Sources of the relations.
     pub sources: Vec<String>,
-    /// Titles of the frameworks in between; empty if a crosswalk relates the two directly.
+    /// Titles of the intermediate frameworks, if the two are related by chaining crosswalks; otherwise empty.
     #[serde(skip)]
     pub through: String,
 }
@@ -72,11 +72,11 @@ pub struct RelatedAnswer {
     pub to: NodeId,
     /// Group that the question belongs to, if the relation was stated for the group.
     pub within: Option<NodeId>,
-    /// Id of the framework in between, if the relation follows from two crosswalks.
+    /// Id of the intermediate framework, if the relation follows from two crosswalks.
     pub through: Option<String>,
     /// Indices in [`CrosswalkReading::sources`].
     pub sources: Vec<usize>,
-    /// Number of the level, or a number between two; `None` without an answer.
+    /// Number of the level, fractional if the combined answer lies between two levels; `None` without an answer.
     pub level: Option<Exact>,
     /// Number of respondents who answered the question.
     pub respondents: usize,
@@ -165,7 +165,8 @@ impl DimensionReading {
     }
 }
 
-/// Returns those of `known` that a review with the framework `own` can be read as.
+/// Returns the frameworks in `known` that crosswalks relate to `own`, so that a review with `own` can be shown in their
+/// categories.
 pub fn readable_frameworks(
     own: &Framework,
     known: &[Arc<Framework>],
@@ -175,7 +176,7 @@ pub fn readable_frameworks(
     others.filter(|it| !crosswalks.links(own, it).is_empty()).map(Arc::clone).collect()
 }
 
-/// Returns the titles of the frameworks through which `links` relate the two.
+/// Returns the titles of the intermediate frameworks of `links`.
 fn titles_between(links: &[CrosswalkLink<'_>]) -> String {
     let ids: BTreeSet<&str> = links.iter().filter_map(|it| it.through).collect();
     let title = |id: &str| {
@@ -236,10 +237,10 @@ impl AnswerReader<'_> {
             evidence: evidence.into_iter().collect(),
             text: String::new(),
         };
-        // The text describes the other fields.
+        // `text` is filled in last, because it is built from the other fields.
         let relation = self.describe_relation(link, within);
         let sources: Vec<String> = out.sources.iter().map(|it| (it + 1).to_string()).collect();
-        let origin = outcome.map(|it| explain::describe_source(&it.how));
+        let origin = outcome.map(|it| explain::describe_value_explanation(&it.how));
         let answer = self.describe_answer(question, &out, origin.unwrap_or_default());
         out.text = format!("{relation} [{}]: {answer}", sources.join(", "));
         out

@@ -6,17 +6,17 @@ use muster_model::{
 };
 
 /// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`: its
-/// facilitators and owners. In a strict review there is none.
+/// facilitators and owners. Empty for open and strict reviews.
 pub(crate) fn early_readers<'a>(workspace: &'a Workspace, review: &Review) -> Vec<&'a Member> {
     if review.secrecy != Secrecy::Blind {
         return Vec::new();
     }
-    let was_there = |it: &&Member| {
+    let had_access = |it: &&Member| {
         let came_later = review.revealed.is_some_and(|revealed| it.joined > revealed);
         let had_left = it.removed.as_ref().is_some_and(|removed| removed.at < review.opened);
         it.role >= Role::Facilitator && !came_later && !had_left
     };
-    let mut readers: Vec<&Member> = workspace.members.values().filter(was_there).collect();
+    let mut readers: Vec<&Member> = workspace.members.values().filter(had_access).collect();
     readers.sort_by_key(|it| it.seniority);
     readers
 }

@@ -2,7 +2,8 @@
 //! scenario puts to the test.
 //!
 //! An exercise is stored as an action of the plan: its description names the participants, and its comments are the
-//! decisions. The actions for its findings name it as their origin.
+//! decisions. The actions for its findings name it as their origin. Its *record* is a file with the minutes, which is
+//! attached to answers as evidence.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -27,7 +28,7 @@ use crate::{
 };
 
 /// Kind of evidence that the record of an exercise is.
-// Not translated: frameworks name it.
+// Not translated: frameworks refer to this id.
 pub const RECORD_KIND: &str = "exercise-record";
 
 /// Returns a text of a scenario in the current language.
@@ -93,8 +94,8 @@ impl<'a> Exercise<'a> {
     /// Returns the decisions noted in a step, in order.
     pub fn decisions(self, step: usize) -> Vec<ExerciseDecision<'a>> {
         let read = |it: &'a ActionComment| {
-            let (of, text) = split_decision(&it.text)?;
-            (of == step).then_some(ExerciseDecision { text, by: it.by, at: it.at })
+            let (decision_step, text) = split_decision(&it.text)?;
+            (decision_step == step).then_some(ExerciseDecision { text, by: it.by, at: it.at })
         };
         self.action.comments.iter().filter_map(read).collect()
     }
@@ -187,7 +188,7 @@ pub struct TriedAnswer {
     /// The guest who answers; `None` for the user.
     pub guest: Option<MemberId>,
     pub question: NodeId,
-    /// Reference and text of the question, after the name of a guest.
+    /// Reference and text of the question. For a guest it begins with their name.
     pub title: String,
     /// Level; `None` if the respondent hasn't answered, or has given no level.
     pub level: Option<String>,

@@ -1,4 +1,5 @@
-//! Members who answered in a review, who still have to, and whose answers can't be read.
+//! Participation in a review: the members who have answered, those who still have to, and those whose answers can't be
+//! read.
 
 use std::collections::BTreeMap;
 
@@ -39,20 +40,26 @@ pub(crate) fn respondents(review: &Review) -> Vec<AnswerCount> {
     review.lanes.values().map(count).filter(|it| it.answers != Some(0)).collect()
 }
 
-/// Returns the members with answers that count and that only an absent device can open, as far as this device knows.
-pub(crate) fn members_with_absent_answers(workspace: &Workspace, review: &Review) -> Vec<MemberId> {
-    let is_own_absent = workspace.sealed_own.get(&review.id) == Some(&SealedAnswers::OnOtherDevice);
-    let known = workspace.absent_answers.get(&review.id);
-    let is_absent = |lane: &&LaneView| {
+/// Returns the members whose answers count but can't be read yet, as far as this device knows.
+///
+/// Either the answers haven't arrived here, or only the device that wrote them has their key. That device has to sync.
+pub(crate) fn members_with_unavailable_answers(
+    workspace: &Workspace,
+    review: &Review,
+) -> Vec<MemberId> {
+    let are_own_on_other_device =
+        workspace.sealed_own.get(&review.id) == Some(&SealedAnswers::OnOtherDevice);
+    let with_key_elsewhere = workspace.absent_answers.get(&review.id);
+    let is_unavailable = |lane: &&LaneView| {
         lane.alarm == Some(ReviewAlarm::NotReceived)
-            || known.is_some_and(|it| it.contains(&lane.member))
-            || (is_own_absent && workspace.me == Some(lane.member))
+            || with_key_elsewhere.is_some_and(|it| it.contains(&lane.member))
+            || (are_own_on_other_device && workspace.me == Some(lane.member))
     };
-    review.lanes.values().filter(is_absent).map(|it| it.member).collect()
+    review.lanes.values().filter(is_unavailable).map(|it| it.member).collect()
 }
 
-/// Returns the members with submitted answers that no device can read any more, because theirs were removed. They can
-/// answer again until the reveal.
+/// Returns the members with submitted answers that no device can read any more, because the devices that held the key
+/// were removed. These members can answer again until the reveal.
 pub(crate) fn members_with_lost_answers(review: &Review) -> Vec<MemberId> {
     let lost = review.lanes.values().filter(|it| it.alarm == Some(ReviewAlarm::Unreadable));
     lost.map(|it| it.member).collect()
@@ -74,7 +81,7 @@ pub(crate) fn without_answer<'a>(
     let may_answer = |it: &Member| it.role >= Role::Respondent && it.removed.is_none();
     let has_assignments = !review.assignments.is_empty();
     let is_asked = |it: &Member| if has_assignments { is_assigned(it) } else { may_answer(it) };
-    // Answers that can't be read here may exist.
+    // A member whose answers this device can't decrypt may have answered, so they aren't listed.
     let may_have_answered = |member: &Member| {
         review.lanes.get(&member.id).is_some_and(|lane| {
             let stated = lane.counted.get(question);
@@ -89,7 +96,7 @@ pub(crate) fn without_answer<'a>(
     members
 }
 
-/// Returns the ids of `question` and of everything above it; none if it isn't below `nodes`.
+/// Returns the ids of `question` and of its ancestors; none if it isn't below `nodes`.
 fn path_to<'a>(nodes: &'a [Node], question: &NodeId) -> Vec<&'a NodeId> {
     for node in nodes {
         let mut path = path_to(&node.children, question);

@@ -49,7 +49,7 @@ impl TierBadge {
 pub struct ResultsPage {
     /// Review, scope and framework in a line.
     pub subtitle: String,
-    /// Notice that the result isn't final or not shared, if so.
+    /// Set if the review isn't revealed yet, or this device can't read all answers.
     pub sealed_notice: Option<SealNotice>,
     /// The result; `None` if there is none yet.
     pub result: Option<ReviewResult>,
@@ -57,7 +57,7 @@ pub struct ResultsPage {
     pub benchmarks: Vec<PeerFigure>,
 }
 
-/// Reason why this isn't the shared result.
+/// Notice that the shown result may differ from the one that all members will see, because answers are still sealed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealNotice {
     /// Headline.
@@ -77,7 +77,7 @@ pub struct ReviewResult {
     pub sentence: String,
     /// Effect of the missing answers on the tier, as a sentence.
     pub tier_range: Option<String>,
-    /// Coverage and people.
+    /// A text such as “40 of 51 questions answered, by 4 people”.
     pub coverage: String,
     /// Number of answered questions, and of those that apply.
     pub answered: (usize, usize),
@@ -89,11 +89,11 @@ pub struct ReviewResult {
     pub fingerprint: String,
     /// Each dimension.
     pub dimensions: Vec<DimensionResult>,
-    /// The rule trace of the main ladder, lowest rung first.
+    /// Rungs of the main ladder (the one for the overall result) with their conditions, lowest first.
     pub rungs: Vec<RungResult>,
-    /// Every other ladder at every node.
+    /// Results of all other ladders, such as the tier of each dimension.
     pub ladders: Vec<SideLadder>,
-    /// Questions with activities or evidence to repeat.
+    /// Questions whose recurring activity or evidence is overdue or has no date.
     pub due_questions: Vec<DueQuestion>,
     /// Figures that rounding would move across a limit, as sentences with the rounded and the exact value.
     pub rounded: Vec<String>,
@@ -127,13 +127,13 @@ pub struct DimensionResult {
     pub score: String,
     /// Score for sorting; `None` if it can't be computed yet.
     pub exact_score: Option<Exact>,
-    /// Ends of the range that scores can have by the framework, as text.
+    /// Lowest and highest score that the framework allows, as text.
     pub score_limits: Option<(String, String)>,
-    /// Position of the score in its range, for drawing.
+    /// Position of the score between these limits, from 0 to 1, for drawing.
     pub share: Option<f32>,
     /// Positions of the lowest and highest score that the missing answers can lead to, for drawing.
     pub possible_scores: Option<(f32, f32)>,
-    /// The same two scores as text; empty if no answer is missing.
+    /// The scores of `possible_scores` as text; empty if no answer is missing.
     pub range: String,
     /// Tier.
     pub tier: Option<TierBadge>,
@@ -152,7 +152,7 @@ impl DimensionResult {
             title: self.title.clone(),
             share: self.share,
             possible: self.possible_scores,
-            words: self.score.clone(),
+            value_label: self.score.clone(),
         }
     }
 }
@@ -178,7 +178,7 @@ impl RuleState {
     }
 
     /// Returns its label.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Met => tr!("results-holds"),
             Self::NotMet => tr!("results-holds-not"),
@@ -299,7 +299,7 @@ impl ReviewResult {
         };
         let undetermined = || {
             if answered < applicable {
-                // The rules below name every missing part.
+                // A short sentence is enough: the conditions on the page list what is missing.
                 return tr!("results-too-few").to_owned();
             }
             let why =
@@ -332,7 +332,7 @@ impl ReviewResult {
         let axis = |it: &DimensionResult| RadarAxis {
             title: it.title.clone(),
             share: it.share,
-            words: it.score.clone(),
+            value_label: it.score.clone(),
         };
         self.dimensions.iter().map(axis).collect()
     }

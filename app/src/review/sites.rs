@@ -24,7 +24,7 @@ use crate::text::{
 /// Number of colours for the scores of sites.
 const COLOR_STEPS: usize = 5;
 
-/// Sites with results by the same edition of a framework.
+/// Sites that were assessed with the same edition of a framework.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EditionOverview {
     /// Title and edition of the framework.
@@ -32,7 +32,7 @@ pub struct EditionOverview {
     /// Titles of the dimensions.
     pub dimensions: Vec<String>,
     pub sites: Vec<SiteRow>,
-    /// Dimensions with the lowest score of a site, with the number of these sites, as a sentence.
+    /// Sentence that says, for each dimension, at how many sites it is the weakest one.
     pub weakest: Option<String>,
 }
 
@@ -54,7 +54,7 @@ pub struct SiteRow {
 pub struct SiteScore {
     /// Score; a dash if there is none.
     pub text: String,
-    /// Position of the colour, and the number of colours.
+    /// Index of the score's colour on the colour ramp, and the number of colours; `None` without a score.
     pub step: Option<(usize, usize)>,
 }
 

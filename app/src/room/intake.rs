@@ -20,7 +20,7 @@ pub struct RoomGuest {
     pub name: String,
     /// Number of answers in the latest delivery.
     pub answers: usize,
-    /// Whether the answers are recorded. Those of members who use Muster never are.
+    /// Whether the answers are recorded. They are refused if the person isn't a guest, but a member who uses Muster.
     pub is_recorded: bool,
 }
 
@@ -48,8 +48,10 @@ impl RoomIntake {
         self.pending.push(answers);
     }
 
-    /// Returns the edits that record received answers. Answers of new guests follow once `workspace` contains
-    /// the guests, so it has to be called after each change of the workspace.
+    /// Returns the edits that record received answers. Call it after each change of the workspace.
+    ///
+    /// For an unknown name it first returns only the edit that adds the guest. Their answers stay pending until a later
+    /// call finds the guest in `workspace`.
     pub fn take_edits(&mut self, workspace: &Workspace, now: Timestamp) -> Vec<Edit> {
         let mut edits = Vec::new();
         for answers in std::mem::take(&mut self.pending) {

@@ -16,7 +16,7 @@ static GLYPH_MISSING: AtomicBool = AtomicBool::new(false);
 /// Whether a notice about that was shown.
 static WAS_REPORTED: AtomicBool = AtomicBool::new(false);
 
-/// Returns whether characters are missing. Only the first call returns `true`.
+/// Returns `true` once, at the first call after a character was found missing.
 pub(crate) fn report_missing_once() -> bool {
     GLYPH_MISSING.load(Ordering::Relaxed) && !WAS_REPORTED.swap(true, Ordering::Relaxed)
 }

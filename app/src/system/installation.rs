@@ -13,11 +13,11 @@ use std::{
 const PORTABLE_MARKER: &str = "muster-portable.txt";
 /// Data directory beside the program in portable mode.
 const PORTABLE_DATA: &str = "muster-data";
-/// Variable that is set while the program runs with the environment of portable mode.
+/// Environment variable that marks the restarted process, so that it doesn't restart again.
 const RESTARTED: &str = "MUSTER_PORTABLE";
 /// Variables for the folders of temporary files and of caches, such as those of graphics drivers.
 const TEMPORARY_FOLDERS: [&str; 4] = ["TMPDIR", "TMP", "TEMP", "XDG_CACHE_HOME"];
-/// Places of the file with third-party licences, from the folder of the program: portable, Linux, macOS.
+/// Paths of the file with third-party licences, relative to the folder of the program: portable, Linux, macOS.
 const LICENCE_FILES: [&str; 3] =
     ["LICENCES.txt", "../share/muster/LICENCES.txt", "../Resources/LICENCES.txt"];
 
@@ -41,7 +41,7 @@ fn program_folder() -> Option<PathBuf> {
 }
 
 /// Starts the program again in portable mode, with temporary files and caches in the data directory. Returns its exit
-/// code, or `None` if this process can go on.
+/// code, or `None` if no restart is needed or possible.
 pub(crate) fn restart_if_portable() -> Option<ExitCode> {
     let data_dir = portable_data_dir()?;
     if env::var_os(RESTARTED).is_some() {

@@ -101,8 +101,8 @@ pub async fn open_locked(node: &NodeHandle) -> Vec<WorkspaceId> {
     still_locked
 }
 
-/// Sends `request` to the keychain and waits for the reply, at most for [`TIMEOUT`]. The request runs on a thread of its
-/// own, because the keychain may wait for the user, or for ever.
+/// Sends `request` to the keychain and waits for the reply, at most for [`TIMEOUT`]. The request runs on a thread of
+/// its own, because the keychain may wait for the user, or for ever.
 fn call_keychain<T: Send + 'static>(
     workspace: WorkspaceId,
     request: impl FnOnce(&Entry) -> keyring::Result<T> + Send + 'static,

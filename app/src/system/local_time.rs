@@ -12,7 +12,7 @@ pub fn local_day(at: Timestamp) -> Date {
     day_in(&TimeZone::system(), at)
 }
 
-/// Returns the user's present day.
+/// Returns the user's current day.
 pub fn today() -> Date {
     local_day(clock::now())
 }
@@ -49,7 +49,8 @@ fn day_in(zone: &TimeZone, at: Timestamp) -> Date {
     local.unwrap_or_else(|| at.date())
 }
 
-/// Returns the day in `zone` of the last of `moments` on the day `as_of` in UTC.
+/// Converts the UTC day `as_of` to a day in `zone`. A UTC day overlaps two local days, so the last of `moments` that
+/// falls on `as_of` decides.
 fn judged_in(zone: &TimeZone, as_of: Date, moments: impl Iterator<Item = Timestamp>) -> Date {
     let last = moments.filter(|it| it.date() == as_of).max();
     last.map_or(as_of, |it| day_in(zone, it))

@@ -29,7 +29,7 @@ const FILE_MANAGER_PATH: &str = "/org/freedesktop/FileManager1";
 /// Time limit for a reply of the portal.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Follows the desktop's theme on a thread of its own until the program ends.
+/// Applies the desktop's theme and its later changes, on a thread of its own, until the program ends.
 pub(crate) fn follow_theme(ctx: &egui::Context) {
     let ctx = ctx.clone();
     let work = move || {

@@ -1,6 +1,6 @@
 //! Signals that ask the program to end.
 
-/// Calls `end` at the first signal. The second one ends the program at once.
+/// Calls `end` at the first signal. The second one ends the program immediately.
 #[cfg(unix)]
 pub(crate) fn on_end(end: impl FnOnce() + Send + 'static) -> std::io::Result<()> {
     use signal_hook::{
@@ -20,7 +20,7 @@ pub(crate) fn on_end(end: impl FnOnce() + Send + 'static) -> std::io::Result<()>
     std::thread::Builder::new().name("signals".to_owned()).spawn(listen).map(drop)
 }
 
-/// Does nothing on systems without such signals: they end the program themselves.
+/// Does nothing: systems other than Unix end the program without calling `end`.
 #[cfg(not(unix))]
 pub(crate) fn on_end(_end: impl FnOnce() + Send + 'static) -> std::io::Result<()> {
     Ok(())

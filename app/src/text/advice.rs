@@ -93,7 +93,7 @@ pub fn on_command(err: &CommandError) -> Advice {
     }
 }
 
-/// Explains an error with a bundle or a need file.
+/// Explains an error with a bundle, or with a need file (a list of what a device already has, from `bundle need`).
 pub fn on_bundle(err: &BundleError) -> Advice {
     let remedy = match err {
         BundleError::NotABundle => tr!("advice-bundle-foreign"),
@@ -304,5 +304,5 @@ pub fn on_io(err: &std::io::Error) -> &'static str {
 /// Describes an I/O error without the operating system's error number.
 pub fn io_message(err: &std::io::Error) -> String {
     let text = err.to_string();
-    text.split_once(" (os error").map_or(text.as_str(), |(words, _)| words).to_lowercase()
+    text.split_once(" (os error").map_or(text.as_str(), |(message, _)| message).to_lowercase()
 }

@@ -18,7 +18,8 @@ pub fn parse_day(text: &str) -> Option<Date> {
         (4, year) => year,
         _ => return None,
     };
-    // Of two numbers, the day comes first before a full stop. Otherwise only a number above 12 tells which one it is.
+    // If day and month are both numbers, a notation with full stops has the day first. In other notations the order
+    // is only clear if the two are equal or one is above 12.
     let (day, month) = match (parse_number(first), parse_number(second)) {
         (Some(day), None) => (day, parse_month(second)?),
         (None, Some(day)) => (day, parse_month(first)?),
@@ -98,7 +99,7 @@ fn parse_month(name: &str) -> Option<u8> {
     })
 }
 
-/// Returns the same day `n` months later, or the last one of that month.
+/// Returns the same day of the month `n` months later, or the last day of that month if it is shorter.
 fn add_months(from: Date, n: i64) -> Option<Date> {
     let (year, month, day) = from.parts();
     let months = i64::from(year) * 12 + i64::from(month) - 1 + n;

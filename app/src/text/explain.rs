@@ -1,7 +1,7 @@
 //! Sentences for values of the model and of the sync crate: results, events, refusals, warnings and import problems.
 //!
-//! For results, refusals and imports these crates have English sentences of their own, which the command line prints.
-//! Tests check that the English ones here are the same.
+//! The sentences here are translated. For results, refusals and imports, those crates also have `Display` texts in
+//! English, which the command line prints. Tests check that the English translations equal these texts.
 
 mod clause;
 mod conditions;
@@ -22,7 +22,7 @@ use muster_model::{
 use crate::text::i18n::{self, tr};
 
 pub(crate) use self::{
-    clause::{describe_clause, describe_source},
+    clause::{describe_clause, describe_value_explanation},
     conditions::describe_condition,
     events::describe_event,
     import::{import_problem, import_remedy, is_english_only},
@@ -42,6 +42,7 @@ fn format_exact(it: &Exact) -> String {
 /// Formats a number for comparison with a limit. It is rounded, unless that would move it to the other side
 /// of the limit.
 fn format_beside_limit(value: &Exact, limit: Option<&Exact>) -> String {
+    // Only a value without a finite decimal form is displayed as a fraction, and needs rounding.
     if !value.to_string().contains('/') {
         return format_exact(value);
     }
@@ -103,11 +104,11 @@ pub(crate) fn describe_rule(rule: &MeasureRule) -> String {
     let start = rule.start.as_ref().map(|it| tr!("explain-from", n = format_exact(it)));
     let times = rule.times.as_ref().map(|it| tr!("explain-times", n = format_exact(it)));
     let head: Vec<String> = std::iter::once(op).chain(start).chain(times).collect();
-    format!("{}; {}", head.join(", "), describe_blank(&rule.blank))
+    format!("{}; {}", head.join(", "), describe_blank_policy(&rule.blank))
 }
 
 /// Describes the rule for missing answers.
-fn describe_blank(it: &BlankPolicy) -> String {
+fn describe_blank_policy(it: &BlankPolicy) -> String {
     match it {
         BlankPolicy::Worst => tr!("explain-blank-worst").to_owned(),
         BlankPolicy::WorstOnceBegun => tr!("explain-blank-once-begun").to_owned(),

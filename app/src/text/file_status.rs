@@ -1,4 +1,5 @@
-//! Descriptions of evidence, and of the status of an attached file: on this device, being received, or on other devices.
+//! Descriptions of evidence, and of the status of an attached file: on this device, being received, or on other
+//! devices.
 
 use std::collections::BTreeSet;
 

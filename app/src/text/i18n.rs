@@ -1,13 +1,14 @@
-//! Translations of the window's texts: `tr!` returns a message in the current language.
+//! Translations of the texts of window and reports: `tr!` returns a message in the current language.
 //!
-//! Messages are in `assets/words`, one file per area, whose name begins each key. English is complete, and
-//! replaces messages that another language lacks. A test checks that each key in the sources exists in every
+//! Messages are Fluent files in `assets/words`, one per area. Each key begins with the name of its file. English is
+//! complete, and is the fallback for messages that another language lacks.
+//! A test checks that each key in the sources exists in every
 //! language with the same arguments, and that each message is used.
 //!
-//! **Invariant:** another language than English applies only inside of [`with_locale`], which the window
+//! **Invariant:** a language other than English applies only inside [`with_locale`], which the window
 //! wraps around each frame, and on the window's worker threads after [`set_locale`]. The command line is
 //! always in English. A report or a sheet of answers has the language that was chosen for it. Texts of
-//! frameworks follow: [`Framework::in_language`] and `workspace_language` translate them.
+//! frameworks aren't messages: [`Framework::in_language`] and `workspace_language` translate them.
 //!
 //! [`Framework::in_language`]: muster_model::framework::Framework::in_language
 
@@ -34,7 +35,7 @@ static GLOBAL_LOCALE: AtomicU8 = AtomicU8::new(0);
 /// Returns a message in the current language: `tr!("home-title")` is a `&'static str`, formatted once;
 /// `tr!("agree-n-people", n = 3)` is a `String`.
 ///
-/// Arguments are texts or numbers; a number chooses between one and many.
+/// Arguments are texts or numbers; a number also selects the plural form.
 macro_rules! tr {
     ($key:literal) => {
         $crate::text::i18n::plain($key)

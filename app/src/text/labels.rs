@@ -43,13 +43,14 @@ pub fn sealed_note(workspace: &Workspace, review: &Review) -> Option<&'static st
             Some(tr!("words-own-elsewhere"))
         }
         SealedAnswers::OnOtherDevice => Some(tr!("words-own-elsewhere-ended")),
-        // After the reveal, Overview lists the lost answers instead.
+        // After the reveal, the Overview page lists the lost answers instead.
         SealedAnswers::Lost => (review.state == ReviewState::Open).then(|| tr!("words-own-lost")),
     }
 }
 
-/// Returns a sentence for each member with conflicting answers that aren't listed: they are hidden until the reveal, or it
-/// has fixed the one that counts.
+/// Returns a sentence for each member whose conflicting answers aren't in the list of conflicts to resolve.
+///
+/// Either the answers are hidden until the reveal, or the reveal has already fixed which of them counts.
 pub fn unlisted_conflicts(workspace: &Workspace) -> Vec<String> {
     let title =
         |review: ReviewId| workspace.reviews.get(&review).map_or("", |it| it.title.as_str());
@@ -117,8 +118,8 @@ pub fn device_name(workspace: &Workspace, device: Option<DeviceId>) -> String {
 
 /// Returns `text` with a capital at its beginning.
 pub fn capitalize(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |it| it.to_uppercase().chain(letters).collect())
+    let mut characters = text.chars();
+    characters.next().map_or_else(String::new, |it| it.to_uppercase().chain(characters).collect())
 }
 
 /// Returns the label for a role.
@@ -151,7 +152,7 @@ pub fn role_means(role: Role) -> &'static str {
     }
 }
 
-/// Returns the scope of `review`, after the title of the assessment if there are several.
+/// Returns the scope of `review`. If the workspace has several assessments, the assessment's title comes first.
 pub fn scope(workspace: &Workspace, review: &Review) -> String {
     let Some(assessment) = workspace.assessments.get(&review.assessment) else {
         return String::new();
@@ -398,10 +399,10 @@ pub fn node_title(framework: &Framework, node: &NodeId) -> String {
 
 /// Describes the targets of a closed review that were changed since the closing; `None` if there are none.
 pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
-    let before = review.settings.targets_at_closing.as_ref()?;
-    let now = review.settings.targets();
-    let mut nodes: BTreeSet<&NodeId> = before.keys().chain(now.keys()).collect();
-    nodes.retain(|it| before.get(*it) != now.get(*it));
+    let at_closing = review.settings.targets_at_closing.as_ref()?;
+    let current = review.settings.targets();
+    let mut nodes: BTreeSet<&NodeId> = at_closing.keys().chain(current.keys()).collect();
+    nodes.retain(|it| at_closing.get(*it) != current.get(*it));
     let sentences = nodes.into_iter().map(|id| {
         let describe = |it: Option<&TargetLevel>| match it {
             Some(it) => target_level(framework, id, it),
@@ -409,7 +410,7 @@ pub fn later_targets(framework: &Framework, review: &Review) -> Option<String> {
         };
         let title =
             framework.node(id).map_or_else(|| id.to_string(), |it| question_title(framework, it));
-        let (before, after) = (describe(before.get(id)), describe(now.get(id)));
+        let (before, after) = (describe(at_closing.get(id)), describe(current.get(id)));
         match review.settings.targets.get(id) {
             Some(it) => {
                 let day = format_day(local_time::local_day(it.now.at));
@@ -464,7 +465,7 @@ pub fn dimension_of<'a>(framework: &'a Framework, question: &NodeId) -> Option<(
     framework.dimensions().iter().enumerate().find(|(_, it)| contains(it))
 }
 
-/// Formats a figure with two decimal places, or without any if it is an integer.
+/// Formats a figure with up to two decimal places, without trailing zeros.
 pub fn format_figure(value: &Exact) -> String {
     let text = value.display(2);
     let short = text.trim_end_matches('0').trim_end_matches('.');

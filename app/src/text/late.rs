@@ -1,4 +1,7 @@
 //! Sentences about changes that came too late to count, for the window, the command line and reports.
+//!
+//! An answer is late if the reveal didn't include it. A *shared decision* (an agreed answer, a target or another
+//! setting) is late if the closing of the review didn't include it. Its author may learn of that only at the next sync.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +24,7 @@ use crate::text::{
 /// Maximum number of changes named in one sentence.
 const MAX_NAMED: usize = 6;
 
-/// Formats shared decisions. Reports replace names.
+/// Formats shared decisions. The two functions let a report replace people's names.
 #[derive(Clone, Copy)]
 pub(crate) struct DecisionFormatter<'a> {
     pub(crate) framework: &'a Framework,
@@ -89,7 +92,8 @@ enum LateChange {
     Setting(SettingKey),
 }
 
-/// Returns the changes by this device's member that came too late to count, for themselves, a guest or the group.
+/// Returns the user's changes that came too late to count: their own answers, answers that they recorded for guests,
+/// and shared decisions.
 fn own_late_changes(workspace: &Workspace) -> BTreeSet<(ReviewId, LateChange)> {
     let mut out = BTreeSet::new();
     let Some(me) = workspace.me else { return out };
@@ -114,26 +118,30 @@ fn own_late_changes(workspace: &Workspace) -> BTreeSet<(ReviewId, LateChange)> {
     out
 }
 
-/// Returns sentences about changes of the user that turned out to be too late, between two snapshots of a workspace: one
-/// for each review in which they don't count, and one for each invitation that more people used than it allows.
-pub(crate) fn describe_new_late(before: &Workspace, now: &Workspace) -> Vec<String> {
+/// Returns sentences about the user's changes that turned out to be too late between the snapshots `before` and
+/// `current`.
+///
+/// There is one for each affected review, for each rejected operation, and for each invitation that admitted more
+/// people than it allows.
+pub(crate) fn describe_new_late(before: &Workspace, current: &Workspace) -> Vec<String> {
     let known = own_late_changes(before);
     let review_state =
         |workspace: &Workspace, id: &ReviewId| workspace.reviews.get(id).map(|it| it.state);
-    // Answers after the reveal are excluded: the page says beforehand that they don't count.
+    // If the review's state is unchanged, the user answered knowing of the reveal, and the page has already said that
+    // the answer doesn't count.
     let was_announced = |(review, change): &(ReviewId, LateChange)| {
         matches!(change, LateChange::Answer(..))
-            && review_state(before, review) == review_state(now, review)
+            && review_state(before, review) == review_state(current, review)
     };
-    let mut new: Vec<(ReviewId, LateChange)> = own_late_changes(now).into_iter().collect();
+    let mut new: Vec<(ReviewId, LateChange)> = own_late_changes(current).into_iter().collect();
     new.retain(|it| !known.contains(it) && !was_announced(it));
     let mut sentences = Vec::new();
     for changes in new.chunk_by(|a, b| a.0 == b.0) {
-        let review = changes.first().and_then(|it| now.reviews.get(&it.0));
+        let review = changes.first().and_then(|it| current.reviews.get(&it.0));
         let Some(review) = review else { continue };
-        let framework = now.framework_of(review).map(AsRef::as_ref);
+        let framework = current.framework_of(review).map(AsRef::as_ref);
         let mut names: Vec<String> =
-            changes.iter().map(|it| describe_late_change(now, framework, &it.1)).collect();
+            changes.iter().map(|it| describe_late_change(current, framework, &it.1)).collect();
         let rest = names.len().saturating_sub(MAX_NAMED);
         names.truncate(MAX_NAMED);
         let names = names.join(", ");
@@ -141,9 +149,9 @@ pub(crate) fn describe_new_late(before: &Workspace, now: &Workspace) -> Vec<Stri
             if rest > 0 { tr!("results-xray-more", places = names, n = rest) } else { names };
         sentences.push(tr!("explain-late-own", review = &review.title, what = what));
     }
-    sentences.extend(rejected_events(before, now));
+    sentences.extend(rejected_events(before, current));
     let exceeded_before = explain::describe_exceeded_invitations(before);
-    let exceeded = explain::describe_exceeded_invitations(now).into_iter();
+    let exceeded = explain::describe_exceeded_invitations(current).into_iter();
     sentences.extend(exceeded.filter(|it| !exceeded_before.contains(it)));
     sentences
 }
@@ -176,22 +184,22 @@ fn describe_late_change(
 
 /// Returns sentences about the member's own operations that arrived after the review was closed, such as an
 /// assignment.
-fn rejected_events(before: &Workspace, now: &Workspace) -> Vec<String> {
+fn rejected_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     let is_rejected = |it: &&HistoryLine| {
         let changes_review = matches!(
             it.what.kind,
             EventKind::Assigned { .. } | EventKind::Submitted(_) | EventKind::MovedDue(..)
         );
-        it.by == now.me && it.reject_reason == Some(RejectReason::Closed) && changes_review
+        it.by == current.me && it.reject_reason == Some(RejectReason::Closed) && changes_review
     };
     let known: Vec<&HistoryLine> = before.events.iter().filter(is_rejected).collect();
-    // Each change of answers submits them again. What was submitted before the closing counts.
+    // Changing submitted answers submits them again. A rejected repeat isn't reported if an earlier submission counts.
     let is_repeated = |it: &HistoryLine| {
         let mut same =
-            now.events.iter().filter(|other| (other.by, &other.what) == (it.by, &it.what));
+            current.events.iter().filter(|other| (other.by, &other.what) == (it.by, &it.what));
         matches!(it.what.kind, EventKind::Submitted(_)) && same.any(|it| it.reject_reason.is_none())
     };
-    let new = now.events.iter().filter(is_rejected).filter(|it| !known.contains(it));
+    let new = current.events.iter().filter(is_rejected).filter(|it| !known.contains(it));
     let new = new.filter(|it| !is_repeated(it));
     let sentence = |it: &HistoryLine| {
         let why = explain::describe_reject_reason(RejectReason::Closed);
@@ -200,7 +208,7 @@ fn rejected_events(before: &Workspace, now: &Workspace) -> Vec<String> {
     new.map(sentence).collect()
 }
 
-/// Returns `text` unchanged: the filter for texts that may show names.
+/// Returns `text` unchanged. Use it as [`DecisionFormatter::text`] where names needn't be replaced.
 pub(crate) fn unchanged(text: &str) -> String {
     text.to_owned()
 }

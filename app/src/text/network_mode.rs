@@ -15,10 +15,10 @@ pub struct ModeChoice {
     pub means: &'static str,
 }
 
-/// Returns the selectable modes in the order of their reach. `Loopback` is included only if it is set.
-pub fn mode_choices(now: NetworkMode) -> Vec<ModeChoice> {
+/// Returns the selectable modes in the order of their reach. `Loopback` is included only if it is `current`.
+pub fn mode_choices(current: NetworkMode) -> Vec<ModeChoice> {
     let mut all = vec![NetworkMode::Off, NetworkMode::Lan, NetworkMode::Relay, NetworkMode::Public];
-    if now == NetworkMode::Loopback {
+    if current == NetworkMode::Loopback {
         all.push(NetworkMode::Loopback);
     }
     all.into_iter().map(mode_choice).collect()
@@ -41,7 +41,7 @@ pub fn relay_learns() -> &'static str {
     tr!("state-relay-learns")
 }
 
-/// Explains the operator of the public relays, and the data that it can see.
+/// Says who operates the public relays, and which data they can see.
 pub fn public_relays() -> &'static str {
     tr!("state-public-relays")
 }
@@ -56,11 +56,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn this_machine_is_offered_only_if_it_is_selected() {
-        let offered = |now| mode_choices(now).iter().map(|it| it.word).collect::<Vec<_>>();
+    fn loopback_is_offered_only_if_it_is_the_current_mode() {
+        let offered = |current| mode_choices(current).iter().map(|it| it.word).collect::<Vec<_>>();
         let usual = ["Off", "This network", "Own relay", "Public relays"];
-        for now in [NetworkMode::Off, NetworkMode::Lan, NetworkMode::Relay, NetworkMode::Public] {
-            assert_eq!(offered(now), usual);
+        for current in [NetworkMode::Off, NetworkMode::Lan, NetworkMode::Relay, NetworkMode::Public]
+        {
+            assert_eq!(offered(current), usual);
         }
         assert_eq!(offered(NetworkMode::Loopback).last(), Some(&"This machine"));
     }

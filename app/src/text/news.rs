@@ -1,5 +1,5 @@
-//! Sentences about changes by other members that arrived: events that concern everybody, closed reviews whose result
-//! changed, and admissions that have no effect.
+//! Notifications about changes that arrived from other members: events that concern all members, closed reviews whose
+//! result changed, and admissions that have no effect.
 
 use muster_model::{
     control::{fold::RejectReason, history_event::EventKind, op::Role},
@@ -30,51 +30,62 @@ pub(crate) fn is_news(event: &HistoryLine) -> bool {
         )
 }
 
-/// Returns whether the history lists `event`. Members can't do anything with keys that were passed on, with attempts by
-/// strangers, and with the end of the key that recorded a guest's answers.
+/// Returns whether the history lists `event`.
+///
+/// Events that members can't act on are left out: a key was passed on, a non-member attempted an operation, or a
+/// guest's stand-in device was revoked.
 pub(crate) fn is_listed(workspace: &Workspace, event: &HistoryLine) -> bool {
     let by = event.by.and_then(|it| workspace.members.get(&it));
     let who = event.what.who.as_deref();
-    // Such an event names the guest, and in brackets the member who recorded for them.
-    let is_recorder = by.zip(who).is_some_and(|(by, who)| {
+    // The author of a stand-in device's event is shown as “GUEST (RECORDING MEMBER)”.
+    let is_by_stand_in = by.zip(who).is_some_and(|(by, who)| {
         who.strip_prefix(by.name.as_str()).is_some_and(|it| it.starts_with(" ("))
     });
     let is_about_key = matches!(event.what.kind, EventKind::PassedKey(..))
-        || (is_recorder && matches!(event.what.kind, EventKind::Revoked(_, None)));
+        || (is_by_stand_in && matches!(event.what.kind, EventKind::Revoked(_, None)));
     let is_by_stranger = who.is_none() && event.reject_reason == Some(RejectReason::NotMember);
     !is_about_key && !is_by_stranger
 }
 
-/// Returns a sentence for each announced event by other people that is in `now` and not in `before`.
-pub(crate) fn describe_new_events(before: &Workspace, now: &Workspace) -> Vec<String> {
-    if before.events.len() >= now.events.len() {
+/// Returns a sentence for each announced event by other people that is in `current` and not in `before`.
+pub(crate) fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<String> {
+    if before.events.len() >= current.events.len() {
         return Vec::new();
     }
-    let is_new = |it: &&HistoryLine| it.by != now.me && is_news(it) && !before.events.contains(it);
-    now.events.iter().filter(is_new).map(|it| explain::describe_event(&it.what)).collect()
+    let is_new =
+        |it: &&HistoryLine| it.by != current.me && is_news(it) && !before.events.contains(it);
+    current.events.iter().filter(is_new).map(|it| explain::describe_event(&it.what)).collect()
 }
 
 /// Returns sentences about results and admissions that changes by others overturned, between two snapshots of a
 /// workspace.
-pub(crate) fn describe_overturned(before: &Workspace, now: &Workspace) -> Vec<String> {
-    let mut sentences: Vec<String> =
-        now.reviews.values().filter_map(|it| describe_changed_result(before, now, it)).collect();
-    let lost = lost_admissions(before, now).into_iter();
+pub(crate) fn describe_overturned(before: &Workspace, current: &Workspace) -> Vec<String> {
+    let mut sentences: Vec<String> = current
+        .reviews
+        .values()
+        .filter_map(|it| describe_changed_result(before, current, it))
+        .collect();
+    let lost = lost_admissions(before, current).into_iter();
     sentences.extend(lost.filter_map(describe_lost_admission));
-    if now.my_role() >= Some(Role::Facilitator) {
+    if current.my_role() >= Some(Role::Facilitator) {
         let joined_devices = |workspace: &Workspace| -> Vec<DeviceId> {
             let invites = workspace.invites.values();
             invites.flat_map(|it| it.joined.iter().map(|(device, _)| *device)).collect()
         };
         let known = joined_devices(before);
-        let new = joined_devices(now).into_iter().filter(|it| !known.contains(it));
-        sentences.extend(new.filter_map(|it| describe_missed_assignment(now, it)));
+        let new = joined_devices(current).into_iter().filter(|it| !known.contains(it));
+        sentences.extend(new.filter_map(|it| describe_missed_assignment(current, it)));
     }
     sentences
 }
 
-/// Describes how the result of a closed `review` differs from the one `before`, and whose signatures are for that one.
-fn describe_changed_result(before: &Workspace, now: &Workspace, review: &Review) -> Option<String> {
+/// Describes how the result of a closed `review` differs from that in `before`, and names the members who signed the
+/// old result.
+fn describe_changed_result(
+    before: &Workspace,
+    current: &Workspace,
+    review: &Review,
+) -> Option<String> {
     let old = before.reviews.get(&review.id)?;
     let was_final = old.state == ReviewState::Closed && !old.sealed && old.result.is_some();
     if !was_final || old.fingerprint == review.fingerprint {
@@ -90,10 +101,10 @@ fn describe_changed_result(before: &Workspace, now: &Workspace, review: &Review)
     } else {
         tr!("explain-closed-changed", review = title, from = from, to = to)
     };
-    let signatures = now.sign_offs.get(&review.id).map(|it| it.signatures.as_slice());
+    let signatures = current.sign_offs.get(&review.id).map(|it| it.signatures.as_slice());
     let is_for_old = |it: &&Signature| it.fingerprint == old.fingerprint;
     let signers = signatures.unwrap_or_default().iter().filter(is_for_old);
-    let names: Vec<String> = signers.map(|it| labels::member_label(now, it.by).name).collect();
+    let names: Vec<String> = signers.map(|it| labels::member_label(current, it.by).name).collect();
     if !names.is_empty() {
         sentence.push_str(". ");
         sentence.push_str(&tr!("explain-closed-changed-signed", names = names.join(", ")));
@@ -101,23 +112,27 @@ fn describe_changed_result(before: &Workspace, now: &Workspace, review: &Review)
     Some(sentence)
 }
 
-/// Returns the new events in which a member let somebody in with an invitation that had been revoked or used up
-/// elsewhere. The member who did it and those who decide on invitations should know.
-pub(crate) fn lost_admissions<'a>(before: &Workspace, now: &'a Workspace) -> Vec<&'a HistoryLine> {
+/// Returns the new events that admitted a person with an invitation that was concurrently revoked or used up.
+///
+/// Such an admission has no effect. It is returned only if the user made it, or is a facilitator or owner.
+pub(crate) fn lost_admissions<'a>(
+    before: &Workspace,
+    current: &'a Workspace,
+) -> Vec<&'a HistoryLine> {
     let is_known = |it: &HistoryLine| {
         let mut old = before.events.iter();
         old.any(|old| old.op == it.op && old.reject_reason == it.reject_reason)
     };
     let is_lost = |it: &&HistoryLine| {
         matches!(it.reject_reason, Some(RejectReason::InviteRevoked | RejectReason::TicketUsed))
-            && matches!(&it.what.kind, EventKind::Joined(name) if !is_present(now, name))
-            && (it.by == now.me || now.my_role() >= Some(Role::Facilitator))
+            && matches!(&it.what.kind, EventKind::Joined(name) if !is_current_member(current, name))
+            && (it.by == current.me || current.my_role() >= Some(Role::Facilitator))
     };
-    now.events.iter().filter(is_lost).filter(|it| !is_known(it)).collect()
+    current.events.iter().filter(is_lost).filter(|it| !is_known(it)).collect()
 }
 
-/// Returns whether a present member has this name.
-fn is_present(workspace: &Workspace, name: &str) -> bool {
+/// Returns whether a member who wasn't removed has this name.
+fn is_current_member(workspace: &Workspace, name: &str) -> bool {
     workspace.members.values().any(|it| it.removed.is_none() && it.name == name)
 }
 
@@ -132,7 +147,7 @@ fn describe_lost_admission(event: &HistoryLine) -> Option<String> {
 }
 
 /// Explains that the member who joined with `device` has nothing to answer, because the review that they were invited
-/// for was closed before; `None` if that isn't so.
+/// for was closed before they joined; otherwise `None`.
 pub(crate) fn describe_missed_assignment(
     workspace: &Workspace,
     device: DeviceId,

@@ -318,7 +318,7 @@ impl TextParser {
         while let Some(at) = ["https://", "http://"].iter().filter_map(|it| rest.find(it)).min() {
             let (before, from_address) = rest.split_at(at);
             let end = from_address.find(char::is_whitespace).unwrap_or(from_address.len());
-            // A sign at the end belongs to the sentence.
+            // Punctuation at the end belongs to the sentence.
             let address = from_address
                 .split_at(end)
                 .0

@@ -28,7 +28,7 @@ pub enum Screen {
     Compare,
     /// Agreed answers.
     Agree,
-    /// Records that were edited in two places at once.
+    /// Conflicts between concurrent edits.
     Conflicts,
     /// The tier and its reasons.
     Results,
@@ -80,7 +80,7 @@ impl Screen {
     ];
 
     /// Returns its name for the navigation and for titles.
-    pub fn word(self) -> &'static str {
+    pub fn title(self) -> &'static str {
         match self {
             Self::Welcome => tr!("command-page-welcome"),
             Self::Home => tr!("command-page-home"),

@@ -54,7 +54,7 @@ pub(crate) enum SignOffRowState {
 
 impl Serialize for SignOffRowState {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.word())
+        serializer.serialize_str(self.json_name())
     }
 }
 
@@ -68,8 +68,8 @@ impl SignOffRowState {
         }
     }
 
-    /// Returns the state as a word for JSON.
-    fn word(self) -> &'static str {
+    /// Returns the name of the state in JSON.
+    fn json_name(self) -> &'static str {
         // Not translated: values for scripts.
         match self {
             Self::Asked => "asked",
@@ -103,7 +103,8 @@ pub(crate) fn describe_progress(sign_off: Option<&SignOff>) -> String {
     }
 }
 
-/// Describes the number of answers that have changed since the signatures; empty if none has.
+/// Returns a suffix with the number of answers that have changed since the signatures, or of other changes if no answer
+/// has. Empty if nothing has changed.
 fn describe_changes(sign_off: &SignOff) -> String {
     let changes = sign_off.changes_since_signing();
     let answers = changes.iter().filter(|it| it.is_answer()).count();
@@ -116,8 +117,8 @@ fn describe_changes(sign_off: &SignOff) -> String {
     }
 }
 
-/// Returns a row for each member: signatures first, then open requests. `fingerprint` is the present
-/// one of the review.
+/// Returns a row for each member: signatures first, then open requests. `fingerprint` is the review's
+/// current fingerprint.
 pub(crate) fn sign_off_rows(
     framework: &Framework,
     sign_off: &SignOff,

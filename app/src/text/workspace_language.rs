@@ -1,6 +1,7 @@
 //! A workspace with framework texts in another language.
 //!
-//! **Invariant:** only texts differ. Ids, figures, hashes and fingerprints are those of the workspace as it was computed.
+//! **Invariant:** only texts differ. Ids, figures, hashes and fingerprints are those of the workspace as it was
+//! computed.
 
 use std::sync::Arc;
 
@@ -9,7 +10,7 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 
-/// An earlier state of a workspace, and its translation.
+/// An earlier snapshot of a workspace and its translation, from which unchanged parts are reused.
 #[derive(Debug, Clone, Copy)]
 pub struct TranslatedWorkspace<'a> {
     /// The workspace as it was computed.
@@ -20,8 +21,8 @@ pub struct TranslatedWorkspace<'a> {
 
 /// Returns `workspace` with framework texts in `language`, in English where a framework lacks it.
 ///
-/// A result contains texts of questions, so every review is scored again. Reviews that did not change since `last`,
-/// which has the same language, are taken from there.
+/// A result contains texts of questions, so every review is scored again. `last` is the previous translation
+/// into the same language; reviews that haven't changed since are reused from it.
 pub fn translate_workspace(
     workspace: &Workspace,
     language: &str,
@@ -44,7 +45,7 @@ pub fn translate_workspace(
     translation
 }
 
-/// Scores `review` with the framework of `translation`; `None` if it reads the same.
+/// Scores `review` with the framework of `translation`; `None` if the translation didn't change that framework.
 fn translate_review(
     workspace: &Workspace,
     review: &Arc<Review>,

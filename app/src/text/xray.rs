@@ -17,9 +17,9 @@ const MAX_LISTED: usize = 6;
 /// Remedy for a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum XrayRemedy {
-    /// Choose between the values.
+    /// Choose between the conflicting values.
     ResolveConflict,
-    /// The people concerned submit.
+    /// The respondents submit their answers.
     Submit,
     /// Answer with a level.
     Answer,
@@ -29,7 +29,7 @@ enum XrayRemedy {
     Test,
     /// Assign more members.
     Assign,
-    /// Record the outcome of the group.
+    /// Record an agreed answer.
     Agree,
     /// Plan an action.
     PlanAction,
@@ -68,14 +68,14 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
     }
 }
 
-/// Returns the remedy once answers can't be changed any more; `None` while they can, and for checks that
-/// don't depend on answers.
+/// Returns a sentence with the remedy that applies after the reveal, when answers can't be changed any more. `None` if
+/// the remedy is the same as in an open review.
 pub(crate) fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Option<&'static str> {
-    let remedy_now = remedy(check, state);
-    if remedy_now == remedy(check, ReviewState::Open) {
+    let current_remedy = remedy(check, state);
+    if current_remedy == remedy(check, ReviewState::Open) {
         return None;
     }
-    match remedy_now {
+    match current_remedy {
         XrayRemedy::Agree => Some(tr!("results-xray-agree")),
         XrayRemedy::PlanAction => Some(tr!("results-xray-plan")),
         XrayRemedy::NextReview => Some(tr!("results-xray-next-review")),

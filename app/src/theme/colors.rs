@@ -38,7 +38,7 @@ pub struct ThemeColors {
     pub muted: Color32,
     /// Examples in empty fields: paler than typed text.
     pub hint: Color32,
-    /// The one accent.
+    /// Accent colour, for primary buttons, links and the focus ring.
     pub accent: Color32,
     /// Text on the accent.
     pub on_accent: Color32,
@@ -58,9 +58,9 @@ pub struct ThemeColors {
     pub ramp_low: Color32,
     /// Highest step of levels and tiers.
     pub ramp_high: Color32,
-    /// People. The colours differ by more than hue.
+    /// Colours that tell people apart. They differ by more than hue.
     pub people: [Color32; 8],
-    /// Behind a dialog.
+    /// Dims the page behind a dialog.
     pub veil: Color32,
     /// Under a floating card.
     pub shadow: Color32,
@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn a_figure_can_be_read_on_every_level_and_person() {
+    fn text_is_readable_on_every_level_colour_and_person_colour() {
         for (name, it) in all_themes() {
             for steps in 2..=9 {
                 for step in 0..steps {

@@ -553,7 +553,7 @@ pub const ZAP: Icon = Icon('\u{e1b4}');
 #[cfg(test)]
 mod tests {
     #[test]
-    fn every_icon_stands_where_the_font_has_it() {
+    fn every_icon_has_the_code_point_that_the_font_table_lists() {
         let table = include_str!("../../../assets/fonts/lucide.tsv");
         let source = include_str!("icon.rs");
         let names = source.lines().filter_map(|it| it.strip_prefix("/// `"));

@@ -1,8 +1,10 @@
 //! The window. In each frame, [`App::logic`] polls the node and performs the intents of the last frame, then
 //! [`App::ui`] draws and collects new intents.
 //!
-//! **Invariant:** drawing changes only input that is being typed. A frame is requested only when something changed or a
-//! message expires: an idle window draws no frames.
+//! An [`Intent`] is an action that the user requested. Drafts ([`PageDrafts`]) hold the unsaved input of the pages.
+//!
+//! **Invariant:** drawing changes only drafts; every other change is an intent. A frame is requested only when
+//! something changed, a message expires or relative times need an update.
 
 mod input;
 mod news;
@@ -60,7 +62,7 @@ pub struct App {
     palette_input: PaletteInput,
     intents: Intents,
     input: InputQueue,
-    /// Whether the next frame gets no keys, because it shows the effect of the last ones.
+    /// Whether key events are held back for one frame, so that this frame can show the effect of the previous keys.
     holds_keys: bool,
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
@@ -194,7 +196,7 @@ impl App {
         self.frames
     }
 
-    /// Leaves in `input` what can be handled in this frame. The rest comes in later frames, in its order.
+    /// Keeps in `input` only the events that this frame can handle, and queues the others for later frames, in order.
     ///
     /// If the display is late or the window is covered, eframe calls this several times before a frame is drawn. Each
     /// call gets the events that the last one left in `input`, followed by new ones.
@@ -202,7 +204,8 @@ impl App {
         if std::mem::take(&mut self.is_drawn) {
             let will_change_view = self.drafts.answer.has_requested_field()
                 || self.intents.iter().any(|it| !matches!(it, Intent::Edit(_)));
-            // One frame is enough to show the effect. Some pages request something in every frame.
+            // Keys are never held back for two frames in a row. Otherwise a page that pushes an intent in every frame
+            // would never get any.
             self.holds_keys = will_change_view && !self.holds_keys;
         }
         // An answer saved now would lose the file that is being attached to it.
@@ -214,7 +217,7 @@ impl App {
         } else {
             KeyReader::Page
         };
-        self.input.release(input, reader, ctx.os());
+        self.input.deliver(input, reader, ctx.os());
     }
 
     /// Polls the node and performs queued intents.
@@ -227,7 +230,7 @@ impl App {
         // The node publishes a change before it replies. Replies are taken first, so that the state contains their
         // changes: undo needs that.
         let replies = self.bridge.poll();
-        let was_reading = self.node_state.reading > 0;
+        let was_loading = self.node_state.reading > 0;
         let translated = self.translator.translate(self.bridge.node_state(), self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
@@ -249,7 +252,7 @@ impl App {
         {
             self.state.requests.progress = self.bridge.progress();
         }
-        if was_reading && self.node_state.reading == 0 && self.state.screen == Screen::Home {
+        if was_loading && self.node_state.reading == 0 && self.state.screen == Screen::Home {
             self.state.open_single_workspace(&self.node_state);
         }
         self.state.leave_missing_page(&self.node_state);
@@ -312,7 +315,7 @@ impl App {
         }
     }
 
-    /// Handles every key that still waits, saves what was typed, remembers the settings and closes everything.
+    /// Handles all queued keys, saves typed text and the settings, and stops the node.
     pub fn close(&mut self, ctx: &egui::Context) {
         while !self.input.is_empty() {
             self.run_unseen_frame(ctx);

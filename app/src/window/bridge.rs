@@ -77,7 +77,7 @@ pub trait NodeBridge {
 /// The node could not be started.
 #[derive(Debug, thiserror::Error)]
 pub enum BridgeError {
-    /// The operating system gives no thread.
+    /// The operating system could not start a thread.
     #[error("no thread could be started: {0}")]
     Thread(#[source] std::io::Error),
     /// The node did not start.
@@ -94,7 +94,7 @@ pub struct NodeThread {
     events: broadcast::Receiver<NodeEvent>,
     progress: watch::Receiver<String>,
     drafts: Option<watch::Sender<StoredDrafts>>,
-    /// Replies to requests that found the queue full.
+    /// Error replies to requests that were rejected because the queue was full.
     busy_replies: Vec<NodeReply>,
     thread: Option<thread::JoinHandle<()>>,
     data_dir: PathBuf,
@@ -297,7 +297,7 @@ impl RequestHandler {
             &command
             && let Err(err) = self.handle.sync_before_removal(*workspace).await
         {
-            // The dialog has warned that nothing can be exchanged.
+            // The sync before a removal failed. The removal still goes ahead: its dialog has warned the user.
             tracing::info!(%err, "no exchange before a removal");
         }
         let result = self.handle.call(command).await;
@@ -428,7 +428,7 @@ impl NodeBridge for NodeThread {
     fn stop(&mut self) {
         self.requests = None;
         self.drafts = None;
-        // Nothing reads replies any more. A closed queue keeps the node from waiting for a free place.
+        // Nothing reads replies any more. Closing their queue keeps the node from blocking when it is full.
         self.replies.close();
         if let Some(thread) = self.thread.take()
             && thread.join().is_err()

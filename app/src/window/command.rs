@@ -47,7 +47,7 @@ pub enum Intent {
     CallNode(NodeCommand, RequestPurpose),
     /// Runs a command of the window.
     Run(WindowCommand),
-    /// Goes to a page. [`WindowCommand::Go`] shows a message instead if the page can't be used now.
+    /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the page is disabled.
     Go(Screen),
     /// Opens a workspace.
     Open(WorkspaceId),
@@ -110,7 +110,7 @@ pub enum WindowCommand {
     /// Goes to the filter of the list shown. On a page without one, opens the palette.
     Find,
     /// Opens or closes the help about the page and its keys.
-    Keys,
+    Help,
     /// Opens or closes the messages of this session.
     Messages,
     /// Opens or closes the details panel.
@@ -163,7 +163,7 @@ pub struct CommandLabel {
 impl CommandLabel {
     /// Returns the name of the keyboard shortcut, such as `Ctrl+Shift+Z`; empty if there is none.
     pub fn shortcut(&self) -> String {
-        self.keys.map(KeyShortcut::words).unwrap_or_default()
+        self.keys.map(KeyShortcut::text).unwrap_or_default()
     }
 }
 
@@ -183,7 +183,7 @@ impl WindowCommand {
             Self::Messages,
             Self::Palette,
             Self::Find,
-            Self::Keys,
+            Self::Help,
             Self::Larger,
             Self::Smaller,
             Self::NormalSize,
@@ -199,7 +199,7 @@ impl WindowCommand {
 
     /// Returns the name of the page it opens; empty if it opens none.
     pub fn page(self) -> &'static str {
-        if let Self::Go(screen) = self { screen.word() } else { "" }
+        if let Self::Go(screen) = self { screen.title() } else { "" }
     }
 
     /// Returns synonyms for the search in the palette.
@@ -208,7 +208,7 @@ impl WindowCommand {
             Self::Go(screen) => screen.synonyms(),
             Self::Palette => "",
             Self::Find => tr!("command-find-do-find"),
-            Self::Keys => tr!("command-find-do-keys"),
+            Self::Help => tr!("command-find-do-keys"),
             Self::Messages => tr!("command-find-do-bell"),
             Self::Details => tr!("command-find-do-details"),
             Self::Undo => tr!("command-find-do-undo"),
@@ -236,7 +236,7 @@ impl WindowCommand {
             Self::Go(screen) => (screen.go_title(), screen.icon()),
             Self::Palette => (tr!("command-do-palette"), icon::COMMAND),
             Self::Find => (tr!("command-do-find"), icon::SEARCH),
-            Self::Keys => (tr!("command-do-keys"), icon::KEYBOARD),
+            Self::Help => (tr!("command-do-keys"), icon::KEYBOARD),
             Self::Messages => (tr!("command-do-bell"), icon::BELL),
             Self::Details => (tr!("command-do-details"), icon::PANEL_RIGHT),
             Self::Undo => (tr!("command-do-undo"), icon::UNDO_2),
@@ -264,7 +264,7 @@ impl WindowCommand {
             Self::Go(screen) => return screen.keys(),
             Self::Palette => KeyShortcut::ctrl(ShortcutKey::K),
             Self::Find => KeyShortcut::ctrl(ShortcutKey::F),
-            Self::Keys => KeyShortcut::plain(ShortcutKey::Questionmark),
+            Self::Help => KeyShortcut::plain(ShortcutKey::Questionmark),
             Self::Details => KeyShortcut::plain(ShortcutKey::F4),
             Self::Undo => KeyShortcut::ctrl(ShortcutKey::Z),
             Self::Redo => KeyShortcut::ctrl_shift(ShortcutKey::Z),
@@ -316,7 +316,7 @@ impl WindowCommand {
             Self::Dark => already_chosen(state, Appearance::Dark),
             Self::Palette
             | Self::Find
-            | Self::Keys
+            | Self::Help
             | Self::Messages
             | Self::Details
             | Self::Contrast
@@ -335,7 +335,7 @@ impl WindowCommand {
             Self::Go(screen) => state.screen == screen,
             Self::Palette
             | Self::Find
-            | Self::Keys
+            | Self::Help
             | Self::Messages
             | Self::Undo
             | Self::Redo
@@ -392,7 +392,7 @@ mod tests {
             let label = command.label();
             assert!(titles.insert(label.title), "{}", label.title);
             if let Some(shortcut) = label.keys {
-                assert!(keys.insert(shortcut.words()), "{}", label.title);
+                assert!(keys.insert(shortcut.text()), "{}", label.title);
             }
         }
     }

@@ -31,7 +31,7 @@ pub fn hand_over(data_dir: &Path, path: &Path) -> bool {
             return true;
         }
     }
-    // If it can't be removed any more, the window has taken it just now.
+    // If the handover file can't be removed, the open window has read and removed it at the last moment.
     fs::remove_file(&handover).is_err()
 }
 

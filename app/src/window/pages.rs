@@ -1,5 +1,10 @@
 //! The pages of the window, and parts that several pages share, such as `filter`. Each page computes its content in
 //! `data.rs`, without drawing, and then draws it.
+//!
+//! Conventions of all pages:
+//! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
+//! - A page changes nothing else directly. It queues an [`Intent`], which the window performs after the frame.
+//! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
 pub mod agree;
 pub mod answer;
@@ -66,7 +71,7 @@ pub struct PageContext<'a> {
     pub node_state: &'a NodeState,
     /// State of the window.
     pub state: &'a WindowState,
-    /// Input that isn't saved yet.
+    /// State that the pages keep between frames, such as unsaved input.
     pub drafts: &'a mut PageDrafts,
     /// Intents to perform after this frame.
     pub intents: &'a mut Intents,
@@ -97,8 +102,8 @@ impl<'a> PageContext<'a> {
 
     /// Returns the reason why the current workspace is read-only, if it is.
     pub fn read_only(&self) -> Option<&'a str> {
-        let here = self.state.read_only.as_deref();
-        here.or_else(|| self.synced_workspace()?.sync.read_only.as_deref())
+        let for_all_workspaces = self.state.read_only.as_deref();
+        for_all_workspaces.or_else(|| self.synced_workspace()?.sync.read_only.as_deref())
     }
 
     /// Queues an intent.
@@ -112,12 +117,12 @@ impl<'a> PageContext<'a> {
     }
 }
 
-/// Input that isn't saved yet. Drawing may change nothing else.
+/// The state that each page keeps between frames, such as unsaved input. Drawing may change nothing else.
 #[derive(Debug, Default)]
 pub struct PageDrafts {
     /// On Welcome.
     pub welcome: welcome::WelcomeDraft,
-    /// The guide that is open behind `?`.
+    /// The guide that is shown in the help, which the key `?` opens.
     pub guide: Option<Guide>,
     /// The dialog that saves the recovery code, while it is open.
     pub recovery_file: Option<files::BackgroundTask<std::path::PathBuf>>,
@@ -177,7 +182,7 @@ pub struct PageDrafts {
     pub exercise: exercise::ExerciseDraft,
     /// On Report.
     pub report: report::ReportDraft,
-    /// On The room.
+    /// On the page for meetings in which guests answer on their phones.
     pub room: room::RoomDraft,
     /// On Sites.
     pub sites: sites::SitesDraft,
@@ -199,7 +204,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     cx.drafts.filter.enter_page(screen);
     new_review::continue_opening(ui, cx);
     room::continue_room(ui, cx);
-    exercise::follow_records(cx);
+    exercise::poll_record_tasks(cx);
     dropped_files::handle_dropped(screen, ui, cx);
     // Each page has its own scroll position in each workspace.
     ui.push_id((screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
@@ -214,7 +219,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
 
 /// Draws the page without the dialogs that every page has.
 fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
-    if early_reading::draw_question(screen, ui, cx) {
+    if early_reading::draw_confirmation(screen, ui, cx) {
         return;
     }
     match screen {

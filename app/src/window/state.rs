@@ -40,7 +40,7 @@ pub enum Overlay {
     /// The command palette.
     Palette,
     /// Help about the page and its keys.
-    Keys,
+    Help,
     /// Messages of this session.
     Messages,
     /// The dialog for the user's own relay.
@@ -87,7 +87,7 @@ pub struct WindowState {
     pub settings: WindowSettings,
     /// Language settings of the operating system.
     pub system_locale: SystemLocale,
-    /// Reason why the window is read-only, if another window holds this data directory.
+    /// Reason why the window is read-only, if it is. For example, another window holds this data directory.
     pub read_only: Option<String>,
     /// Folder for imported frameworks; without it, none can be imported.
     pub data_dir: Option<PathBuf>,
@@ -171,9 +171,11 @@ impl WindowState {
             self.review = None;
         }
         self.update_conflicts(node_state);
-        let is_lost = self.screen.needs_workspace() && self.workspace.is_none();
+        let lacks_workspace = self.screen.needs_workspace() && self.workspace.is_none();
         let has_workspaces = !node_state.workspaces.is_empty() || node_state.reading > 0;
-        if is_lost || (self.screen == Screen::Welcome && has_workspaces && !self.stays_on_welcome) {
+        if lacks_workspace
+            || (self.screen == Screen::Welcome && has_workspaces && !self.stays_on_welcome)
+        {
             self.screen = Screen::Home;
         }
         let is_empty = !has_workspaces && node_state.unopened.is_empty();

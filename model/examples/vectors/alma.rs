@@ -92,7 +92,7 @@ fn profile_framework(items: &[Item], digits: u32) -> Framework {
             group(name, "function", function_items.flat_map(questions))
         })
         .collect();
-    // An item with a lower score is listed as “below target”.
+    // The reports list an item as “below target” if its score is below this minimum.
     let minimum = Exact::whole(5);
     let scores: BTreeSet<&Exact> = items.iter().map(|it| &it.score).collect();
     let options: Vec<Value> = scores
@@ -275,8 +275,8 @@ fn check_quarter(file: &Value, case: &Value) -> Result<(), String> {
     check_count("below", count_questions(&outcome).unmet, &expected["below_minimum"])
 }
 
-/// Checks a score that is limited to the range from 0 to `scale`, and rounded to a quarter: it is multiplied by 4, rounded
-/// to a whole number and divided by 4.
+/// Checks a score that is limited to the range from 0 to the case's `scale`, and rounded to a quarter: it is multiplied
+/// by 4, rounded to a whole number and divided by 4.
 fn check_snapped_score(case: &Value) -> Result<(), String> {
     let (score, highest) =
         (parse_number(&case["input"]["score"]), parse_number(&case["input"]["scale"]));

@@ -330,7 +330,7 @@ fn review_of_scores(scores: &[Value], weights: &[&Value], highest: Option<&Exact
 ///
 /// In Muster, a respondent chooses one option. So if the question `target` needs all of the answers A and B, there is a
 /// yes-or-no question for each: B is asked if A is “yes”, and `target` if B is “yes”. If it needs any of them, it depends
-/// on the question `choice`, in which each given answer is that of another respondent. With an unknown condition, it
+/// on the question `choice`, where a different respondent gives each of the answers. With an unknown condition, it
 /// depends on the question `never`, which isn't answered.
 fn check_visibility(case: &Value) -> Result<(), String> {
     let rule = &case["input"]["depends_on"];

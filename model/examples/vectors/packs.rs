@@ -1,4 +1,4 @@
-//! Checks shipped frameworks against test vectors, if they have the same questions as a public calculator.
+//! Checks shipped frameworks against the test vectors of public calculators that have the same questions.
 //!
 //! The other modules build frameworks of their own from the test vectors. Here, the same cases are answered in the files
 //! of `assets/frameworks`.
@@ -122,7 +122,7 @@ fn check_samm(framework: &Framework, file: &Value, case: &Value) -> Option<Resul
         }
     }
     let outcome = review.outcome();
-    // The toolbox is the official spreadsheet.
+    // `expected_toolbox` is the result of SAMM's official spreadsheet, the “toolbox”, where it differs from `expected`.
     let expected = case.get("expected_toolbox").unwrap_or(&case["expected"]);
     // Measure, node and expected score.
     let mut scores: Vec<(&str, &str, &Value)> = vec![("overall", "", &expected["overall"])];

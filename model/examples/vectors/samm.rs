@@ -65,7 +65,8 @@ fn samm_framework(functions: &[Function], rules: &Rules) -> Framework {
         "scales": {"answer": scale},
         "measures": [
             measure("part", "part", "items", rules.part_op, rules.blank),
-            // Missing if a part has no score. `practice` then counts as the worst.
+            // `complete-practice` has no value if a part has no score. The measure `practice` then uses the lowest
+            // possible score.
             measure("complete-practice", "practice", "part", rules.practice_op, "block"),
             measure("practice", "practice", "complete-practice", "sum", "worst"),
             measure("function", "function", "practice", "mean", "block"),

@@ -95,9 +95,10 @@ fn sprs_framework(file: &Value, needs_evidence: Option<&str>) -> Framework {
             question(id, "status", fields)
         })
         .collect();
-    // Requirements that can't be in a plan of action.
+    // Requirements that must never be postponed in a plan of action (POA&M).
     let never = &file["poam_excluded"];
-    // Only requirements of one point can, and the one for validated encryption if it is partly met.
+    // A plan of action may only contain requirements worth one point, and the requirement for validated encryption if
+    // it is partly met.
     let crypto = "3.13.11";
     let partial_crypto = format!("-{}", parse_number(&partial_points[crypto]));
     build_framework(json!({

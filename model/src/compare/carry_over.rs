@@ -1,7 +1,7 @@
 //! Content that an assessment keeps when it moves to another version of its framework: targets, baselines and open
 //! actions.
 //!
-//! Facts aren't kept, because they belong to the review that they were counted for.
+//! Facts (figures entered for a review, such as the number of incidents) aren't kept: they belong to that review.
 
 use super::successor_nodes::SuccessorNodes;
 use crate::{

@@ -17,7 +17,7 @@ use super::question_words::{QuestionWords, WordRarity};
 use crate::{
     framework::{Framework, Node, in_language},
     ids::{FrameworkHash, NodeId},
-    import::is_counted,
+    import::has_generated_reference,
 };
 
 /// Maximum number of cached results.
@@ -125,7 +125,7 @@ impl QuestionPairs {
 struct PairingCandidate<'a> {
     node: &'a Node,
     words: QuestionWords,
-    /// Text of the node above.
+    /// Text of the parent node.
     parent_text: String,
 }
 
@@ -152,12 +152,12 @@ struct QuestionMatcher<'a> {
 
 impl<'a> QuestionMatcher<'a> {
     fn new(before: &'a Framework, after: &'a Framework) -> Self {
-        let (was, is) = (before.pack(), after.pack());
-        let language = is.languages.iter().find(|it| was.languages.contains(it));
+        let (old_pack, new_pack) = (before.pack(), after.pack());
+        let language = new_pack.languages.iter().find(|it| old_pack.languages.contains(it));
         let share_language = language.is_some();
         let language = language.map_or("en", String::as_str);
         // Questions connected by a crosswalk aren't paired here, unless both versions have the same id.
-        let rows = is.mappings.iter().filter(|it| it.framework == was.id);
+        let rows = new_pack.mappings.iter().filter(|it| it.framework == old_pack.id);
         let connected: BTreeSet<(&str, &str)> =
             rows.map(|it| (it.node.as_str(), it.other.as_str())).collect();
         let connected_new: BTreeSet<&str> = connected.iter().map(|(new, _)| *new).collect();
@@ -177,7 +177,7 @@ impl<'a> QuestionMatcher<'a> {
             new: candidates(after, before, &connected_new),
             before,
             after,
-            keeps_ids: was.id == is.id && was.version != is.version,
+            keeps_ids: old_pack.id == new_pack.id && old_pack.version != new_pack.version,
             share_language,
             pairs: QuestionPairs::default(),
         }
@@ -338,10 +338,10 @@ impl BestScores {
     }
 }
 
-/// Returns the reference number of a question; `None` if the import only counted it.
+/// Returns the reference number of a question; `None` if it has none, or only a running number from the import.
 fn reference_of(question: &Node) -> Option<String> {
     let reference = &question.reference;
-    (!reference.is_empty() && !is_counted(question)).then(|| reference.to_lowercase())
+    (!reference.is_empty() && !has_generated_reference(question)).then(|| reference.to_lowercase())
 }
 
 fn list_questions<'a>(framework: &'a Framework, language: &str) -> Vec<PairingCandidate<'a>> {

@@ -50,8 +50,9 @@ pub fn changed_rules(before: &Framework, after: &Framework) -> Vec<RulePart> {
         let each = it.nodes().into_iter().map(|it| (it.id.clone(), (it.weight.clone(), it.level)));
         each.collect::<BTreeMap<_, _>>()
     };
-    let (was, is) = (weights(before), weights(after));
-    let weights_differ = was.iter().any(|(id, it)| is.get(id).is_some_and(|now| now != it));
+    let (old_weights, new_weights) = (weights(before), weights(after));
+    let weights_differ =
+        old_weights.iter().any(|(id, old)| new_weights.get(id).is_some_and(|new| new != old));
     [
         (RulePart::Scales, old.scales != new.scales),
         (RulePart::Weights, weights_differ),

@@ -121,7 +121,7 @@ impl Workspace {
             let reviews = self.reviews.values().filter(|review| review.assessment == it.id);
             let last = reviews.max_by_key(|it| it.ordinal);
             let opened = last.map_or(it.created, |review| review.opened.max(it.created));
-            // At the same time, an assessment without a review is the newer one.
+            // If the times are equal, an assessment without a review counts as the newer one.
             (opened, last.is_none(), last.map(|it| it.ordinal), it.id)
         };
         let series = self.assessments.values().filter(|it| self.is_same_series(assessment, it));
@@ -219,7 +219,7 @@ pub fn migrate_assignments(
         }
         let questions = successors.questions_below(node).into_iter();
         let mut successor_questions =
-            questions.filter_map(|it| successors.became.get(it)).flatten().peekable();
+            questions.filter_map(|it| successors.later_questions.get(it)).flatten().peekable();
         if successor_questions.peek().is_none() {
             migrated.gone.push((member, node.clone()));
         }

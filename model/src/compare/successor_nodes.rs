@@ -14,18 +14,18 @@ pub(super) struct SuccessorNodes<'a> {
     before: &'a Framework,
     after: &'a Framework,
     /// Successors of each earlier question.
-    pub(super) became: BTreeMap<NodeId, Vec<NodeId>>,
+    pub(super) later_questions: BTreeMap<NodeId, Vec<NodeId>>,
     /// Ancestors of each later question, from the top.
-    above: BTreeMap<&'a NodeId, Vec<&'a NodeId>>,
+    ancestors: BTreeMap<&'a NodeId, Vec<&'a NodeId>>,
 }
 
 impl<'a> SuccessorNodes<'a> {
     pub(super) fn new(before: &'a Framework, after: &'a Framework) -> Self {
-        let mut became: BTreeMap<NodeId, Vec<NodeId>> = BTreeMap::new();
+        let mut later_questions: BTreeMap<NodeId, Vec<NodeId>> = BTreeMap::new();
         for it in versions::match_questions(before, after) {
-            became.extend(it.before.into_iter().map(|old| (old, it.after.clone())));
+            later_questions.extend(it.before.into_iter().map(|old| (old, it.after.clone())));
         }
-        let mut above = BTreeMap::new();
+        let mut ancestors = BTreeMap::new();
         let mut to_visit: Vec<(&Node, Vec<&NodeId>)> =
             after.pack().nodes.iter().map(|it| (it, Vec::new())).collect();
         while let Some((node, path)) = to_visit.pop() {
@@ -33,10 +33,10 @@ impl<'a> SuccessorNodes<'a> {
             child_path.push(&node.id);
             to_visit.extend(node.children.iter().map(|it| (it, child_path.clone())));
             if node.is_question() {
-                above.insert(&node.id, path);
+                ancestors.insert(&node.id, path);
             }
         }
-        Self { before, after, became, above }
+        Self { before, after, later_questions, ancestors }
     }
 
     pub(super) fn is_question(&self, id: &NodeId) -> bool {
@@ -61,7 +61,7 @@ impl<'a> SuccessorNodes<'a> {
         if !self.is_question(id) {
             return self.successor_of_group(id).cloned();
         }
-        match self.became.get(id).map(Vec::as_slice) {
+        match self.later_questions.get(id).map(Vec::as_slice) {
             Some([successor]) => Some(successor.clone()),
             Some([] | [_, _, ..]) | None => None,
         }
@@ -78,8 +78,8 @@ impl<'a> SuccessorNodes<'a> {
         }
         // Number of successor questions in each later group at the same depth.
         let mut counts: BTreeMap<&NodeId, usize> = BTreeMap::new();
-        for new in questions.iter().filter_map(|it| self.became.get(*it)).flatten() {
-            let group = self.above.get(new).and_then(|it| it.get(depth).copied());
+        for new in questions.iter().filter_map(|it| self.later_questions.get(*it)).flatten() {
+            let group = self.ancestors.get(new).and_then(|it| it.get(depth).copied());
             if let Some(group) = group {
                 *counts.entry(group).or_default() += 1;
             }
@@ -90,7 +90,7 @@ impl<'a> SuccessorNodes<'a> {
             return same_id;
         }
         let (&largest, _) = counts.iter().find(|(_, count)| **count == highest)?;
-        let size = self.above.values().filter(|ancestors| ancestors.contains(&largest)).count();
+        let size = self.ancestors.values().filter(|path| path.contains(&largest)).count();
         let has_most_questions = 2 * highest >= questions.len();
         let consists_of_them = 2 * highest >= size;
         if has_most_questions && consists_of_them { Some(largest) } else { same_id }

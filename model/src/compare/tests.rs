@@ -265,8 +265,8 @@ fn a_migration_lists_migrated_and_skipped_answers() {
         let who = it.member.map_or("the group".to_owned(), |it| it.short());
         writeln!(out, "{} of {who}: {}", it.question, it.why).unwrap();
     }
-    for (question, voices) in &found.inputs.answers {
-        writeln!(out, "{question}: {} voices", voices.len()).unwrap();
+    for (question, answers) in &found.inputs.answers {
+        writeln!(out, "{question}: {} voices", answers.len()).unwrap();
     }
     let agreed: Vec<&str> = found.inputs.agreed.keys().map(Name::as_str).collect();
     let asked: Vec<&str> = found.inputs.assigned.iter().map(Name::as_str).collect();
@@ -319,8 +319,8 @@ proptest! {
             let original = &given.answers[&it.question][&it.member.unwrap()];
             prop_assert_eq!(&**original, &it.answer);
         }
-        for (question, voices) in &found.inputs.answers {
-            for answer in voices.values() {
+        for (question, answers) in &found.inputs.answers {
+            for answer in answers.values() {
                 prop_assert!(after.check_answer(question, answer).is_ok());
             }
         }

@@ -98,10 +98,10 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
         if matched_new.contains(id) {
             continue;
         }
-        let (was, is) = links.linked_questions(id);
-        matched_old.extend(&was);
-        matched_new.extend(&is);
-        matches.push(links.build_match(in_order(was, &old), in_order(is, &new)));
+        let (old_ids, new_ids) = links.linked_questions(id);
+        matched_old.extend(&old_ids);
+        matched_new.extend(&new_ids);
+        matches.push(links.build_match(in_order(old_ids, &old), in_order(new_ids, &new)));
     }
     let removed = before.questions().into_iter().filter(|it| !matched_old.contains(&it.id));
     matches.extend(removed.map(|it| links.build_match(vec![it.id.clone()], Vec::new())));
@@ -111,12 +111,12 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
 /// Returns whether `after` and `before` are versions of one framework: of the same pack, or a framework that shares
 /// more than half of its questions.
 pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
-    let (was, is) = (before.pack(), after.pack());
-    if was.id == is.id && (was.version != is.version || before.hash() == after.hash()) {
+    let (old, new) = (before.pack(), after.pack());
+    if old.id == new.id && (old.version != new.version || before.hash() == after.hash()) {
         return true;
     }
     let shared = QuestionPairs::new(before, after).count_certain();
-    if was.id == is.id {
+    if old.id == new.id {
         // Imported lists have the name of their file as id and no version. Two lists that share no question only have
         // the same file name.
         return shared > 0;
@@ -127,7 +127,7 @@ pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
 /// Returns the match of one question of `after`: the same as [`match_questions`], but without matching all others.
 pub fn find_match(before: &Framework, after: &Framework, question: &NodeId) -> QuestionMatch {
     let links = VersionLinks::new(before, after);
-    let (was, is) = links.linked_questions(question);
+    let (old_ids, new_ids) = links.linked_questions(question);
     let in_order = |ids: &BTreeSet<&NodeId>, framework: &Framework| -> Vec<NodeId> {
         if ids.len() < 2 {
             return ids.iter().map(|it| (*it).clone()).collect();
@@ -135,7 +135,7 @@ pub fn find_match(before: &Framework, after: &Framework, question: &NodeId) -> Q
         let all = framework.questions().into_iter().map(|it| &it.id);
         all.filter(|it| ids.contains(it)).cloned().collect()
     };
-    links.build_match(in_order(&was, before), in_order(&is, after))
+    links.build_match(in_order(&old_ids, before), in_order(&new_ids, after))
 }
 
 fn question_positions(framework: &Framework) -> BTreeMap<&NodeId, usize> {
@@ -177,9 +177,9 @@ impl<'a> VersionLinks<'a> {
     /// Returns all questions connected with a question of the later version, directly or through others: earlier ones,
     /// and later ones.
     fn linked_questions(&self, id: &NodeId) -> (BTreeSet<&'a NodeId>, BTreeSet<&'a NodeId>) {
-        let (mut was, mut is) = (BTreeSet::new(), BTreeSet::new());
+        let (mut old_ids, mut new_ids) = (BTreeSet::new(), BTreeSet::new());
         let mut to_visit: Vec<&NodeId> = existing_question(self.after, id).into_iter().collect();
-        is.extend(&to_visit);
+        new_ids.extend(&to_visit);
         while let Some(new) = to_visit.pop() {
             let by_crosswalk = self.earlier.get(new).into_iter().flatten().copied();
             let partner = self
@@ -187,22 +187,22 @@ impl<'a> VersionLinks<'a> {
                 .earlier_question(new)
                 .and_then(|(old, _)| existing_question(self.before, old));
             for old in partner.into_iter().chain(by_crosswalk) {
-                if !was.insert(old) {
+                if !old_ids.insert(old) {
                     continue;
                 }
                 let by_crosswalk = self.later.get(old).into_iter().flatten().copied();
                 let partner =
                     self.pairs.later_question(old).and_then(|it| existing_question(self.after, it));
                 let connected = partner.into_iter().chain(by_crosswalk);
-                to_visit.extend(connected.filter(|it| is.insert(*it)));
+                to_visit.extend(connected.filter(|it| new_ids.insert(*it)));
             }
         }
-        (was, is)
+        (old_ids, new_ids)
     }
 
     /// Creates the match of connected questions.
-    fn build_match(&self, was: Vec<NodeId>, is: Vec<NodeId>) -> QuestionMatch {
-        let change = match (was.as_slice(), is.as_slice()) {
+    fn build_match(&self, before: Vec<NodeId>, after: Vec<NodeId>) -> QuestionMatch {
+        let change = match (before.as_slice(), after.as_slice()) {
             ([], _) => QuestionChange::New,
             (_, []) => QuestionChange::Removed,
             ([old], [new]) if self.is_unchanged(old, new) => QuestionChange::Same,
@@ -211,7 +211,7 @@ impl<'a> VersionLinks<'a> {
             (_, [_]) => QuestionChange::Merged,
             (_, _) => QuestionChange::Regrouped,
         };
-        let by = match (was.as_slice(), is.as_slice()) {
+        let by = match (before.as_slice(), after.as_slice()) {
             ([], _) | (_, []) => None,
             ([old], [new]) => {
                 let pair = self.pairs.earlier_question(new).filter(|(it, _)| *it == old);
@@ -219,22 +219,22 @@ impl<'a> VersionLinks<'a> {
             }
             (_, _) => Some(MatchedBy::Crosswalk),
         };
-        QuestionMatch { change, by, before: was, after: is }
+        QuestionMatch { change, by, before, after }
     }
 
     /// Returns whether a question has the same text and options in both versions.
     fn is_unchanged(&self, old: &NodeId, new: &NodeId) -> bool {
         let nodes = self.before.node(old).zip(self.after.node(new));
-        let Some((was, is)) = nodes else { return false };
+        let Some((old_node, new_node)) = nodes else { return false };
         let options = |framework: &Framework, node: &Node| {
             let scale = framework.scale_of(node)?;
             let options = scale.options.iter().map(|it| (it.id.clone(), it.value.clone(), it.met));
             Some(options.collect::<Vec<_>>())
         };
-        was.text == is.text
-            && was.anchors == is.anchors
-            && was.answer == is.answer
-            && options(self.before, was) == options(self.after, is)
+        old_node.text == new_node.text
+            && old_node.anchors == new_node.anchors
+            && old_node.answer == new_node.answer
+            && options(self.before, old_node) == options(self.after, new_node)
     }
 }
 
@@ -259,6 +259,7 @@ impl AnswerMigration {
 /// Migration of the answers to some questions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MigrationRow {
+    /// The corresponding questions of both versions.
     pub found: QuestionMatch,
     /// Number of answers in the earlier version.
     pub answers: usize,

@@ -3,9 +3,12 @@
 //! **Invariant:** folding is total and never fails, and the same operations give the same state in whatever
 //! order they arrived. An operation that is not allowed has no effect and stays in the log, with the reason.
 //!
-//! The history is read several times, because an operation can affect concurrent ones: first until the `revocations` are
-//! settled, then with the `receipts` of what had arrived before them, and last with the closings of reviews. Each of
-//! these modules explains its rule.
+//! An operation can affect concurrent ones, so the history is read several times. Each step has a module that explains
+//! its rule:
+//!
+//! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
+//! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
+//! 3. `closing`: read again to drop operations that are concurrent with the closing of their review.
 
 mod causal_index;
 mod closing;
@@ -45,12 +48,12 @@ pub use self::state::{
 /// Statement that a joining device signed: it holds this invitation, and its user has this name.
 #[derive(Debug, Clone, Copy)]
 pub struct JoinClaim<'a> {
-    /// The key they hold: the invitation's, or that of the recovery code.
+    /// Public key of the secret that the device holds: that of the invitation, or of the recovery code.
     pub invite: &'a InviteId,
     pub card: &'a DeviceCard,
     /// Name given by the joining person; `None` with the recovery code, which adds no new member.
     pub name: Option<&'a str>,
-    /// Their signatures.
+    /// Signatures by that key and by the device.
     pub proof: &'a [u8],
 }
 
@@ -107,7 +110,7 @@ fn settle_revocations(
     loop {
         let (control, effective_revocations) = read(&revocations);
         match revocations.next_reading(effective_revocations) {
-            Some(more) => revocations = more,
+            Some(next) => revocations = next,
             None => return (control, revocations),
         }
     }
@@ -122,8 +125,8 @@ fn read_operations(
     let mut effective_revocations = BTreeMap::new();
     let mut queue = OperationQueue::new(context.workspace, entries, context.receipts);
     while let Some(entry) = queue.next() {
-        // What some members can't decrypt never counts, and neither does what follows from it: that stays in the queue.
-        if !control.is_for_all(context.past, entry) {
+        // An operation that some members can't decrypt never counts. Its descendants stay in the queue.
+        if !control.is_readable_by_all(context.past, entry) {
             continue;
         }
         read_operation(&mut control, &mut effective_revocations, context, entry);

@@ -15,12 +15,12 @@ pub struct HistoryEvent {
     pub kind: EventKind,
 }
 
-/// Kind of an event. A name or title is `None` if it wasn't known.
+/// Kind of an event. Strings are the names and titles of what the variant mentions, in that order; `None` if unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EventKind {
     /// Founded the workspace of this name.
     Founded(String),
-    /// Invited people into a role, so many at most.
+    /// Created an invitation: the role that it gives, and its number of uses.
     Invited(Role, u32),
     /// Prepared a further device of another member, or of their own (`None`).
     PreparedDevice(Option<String>),
@@ -53,7 +53,7 @@ pub enum EventKind {
         /// Title of the review, if it is known.
         review: Option<String>,
     },
-    /// Got ready to answer a review.
+    /// Announced the key of their own lane in a review, before answering.
     AnnouncedKey(Option<String>),
     /// Passed on the key to another member's answers in a review.
     PassedKey(String, Option<String>),
@@ -61,7 +61,7 @@ pub enum EventKind {
     Submitted(Option<String>),
     /// Revealed a review.
     Revealed(Option<String>),
-    /// Opened their own answers to a review.
+    /// Published the key to their own answers in a review, after the reveal.
     OpenedAnswers(Option<String>),
     /// Closed a review.
     Closed(Option<String>),
@@ -82,7 +82,7 @@ pub enum EventKind {
     ChangedKey,
     /// Changed a member's role.
     ChangedRole(String, Role),
-    /// Left.
+    /// Left the workspace.
     Left,
     /// Removed a member.
     Removed(String),
@@ -98,7 +98,7 @@ pub enum EventKind {
     Recovered(Option<String>),
     /// Replaced the recovery code.
     ReplacedRecoveryCode,
-    /// Confirmed that changes by these members had arrived before a removal, reveal or closing that ignored them was known.
+    /// Confirmed having received changes by these members before learning of a concurrent removal, reveal or closing.
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.
     Destroyed(Option<String>),
@@ -116,7 +116,7 @@ pub enum EventKind {
     RemovedReview(Option<String>),
     /// Brought a removed review back.
     RestoredReview(Option<String>),
-    /// Something that needs a newer version.
+    /// An operation that only a newer version of Muster knows.
     Newer,
 }
 
@@ -142,7 +142,7 @@ pub enum RenamedItem {
 /// Description of an invitation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InviteDescription {
-    /// Not known.
+    /// The invitation is unknown.
     Somebody,
     /// As noted by the inviter.
     Noted(String),
@@ -152,7 +152,7 @@ pub enum InviteDescription {
     Role(Role),
 }
 
-/// The first of several names.
+/// A shortened list of names: the `first` few, and how many `more` there are.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NameSummary {
     pub first: Vec<String>,

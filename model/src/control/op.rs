@@ -126,7 +126,7 @@ pub struct DeviceCard {
     pub endpoint: [u8; 32],
     /// Name given by its owner.
     pub name: String,
-    /// Set for a guest, who has no device: the member's device that holds these keys and records the guest's answers.
+    /// Set for a guest's stand-in device: the real device that holds its keys and records the guest's answers.
     pub recorder: Option<DeviceId>,
 }
 
@@ -161,11 +161,11 @@ impl LogCutoff {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Secrecy {
-    /// Everything at once.
+    /// All members can read answers as soon as they arrive.
     Open,
-    /// Nothing; facilitators can read early.
+    /// Only facilitators and owners can read the answers of others before the reveal.
     Blind,
-    /// Nothing, facilitators neither.
+    /// No member can read the answers of others before the reveal.
     Strict,
 }
 
@@ -243,7 +243,7 @@ pub enum ControlOp {
         card: DeviceCard,
         /// Public signing key of the recovery code.
         recovery: DeviceId,
-        /// Makes two equal workspaces differ.
+        /// Random bytes, so that two workspaces with the same data get different ids.
         nonce: [u8; 16],
     },
     /// Invites a person.
@@ -267,7 +267,7 @@ pub enum ControlOp {
     },
     /// Takes an invitation back.
     RevokeInvite { invite: InviteId },
-    /// Passes on the request of a device with a ticket, so that a member with the right to decides on it.
+    /// Passes on the request of a device with a ticket, so that an authorised member can decide on it.
     Request {
         invite: InviteId,
         /// The device asking.
@@ -362,7 +362,7 @@ pub enum ControlOp {
         /// Ends of their devices' logs under the previous role.
         cutoffs: Vec<LogCutoff>,
     },
-    /// Removes a member with all their devices; of oneself: leaves.
+    /// Removes a member with all their devices. Members leave by removing themselves.
     Remove {
         member: MemberId,
         /// Ends of their devices' logs at the removal.
@@ -397,7 +397,7 @@ pub enum ControlOp {
         /// Members who are no longer asked; their signatures stay.
         remove: Vec<MemberId>,
     },
-    /// Signs a review off as it stands.
+    /// Signs off the current state of a review.
     Sign {
         review: ReviewId,
         state: SignedState,
@@ -429,9 +429,10 @@ pub enum ControlOp {
         /// Public signing key of the new recovery code.
         recovery: DeviceId,
     },
-    /// Confirms what had arrived from members before the author learned that they were removed or demoted, or that a review
-    /// was revealed or closed. It counts, although the author of that operation hadn't received it. The parents are the
-    /// heads from before.
+    /// Confirms envelopes that the author had received before learning of a removal, demotion, reveal or closing.
+    ///
+    /// These envelopes count, although the author of that operation hadn't received them. The parents of the
+    /// confirmation are the heads of the history from before that operation arrived.
     ConfirmLogs {
         /// Ends of the logs as they had arrived.
         logs: Vec<LogCutoff>,

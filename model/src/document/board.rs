@@ -40,7 +40,7 @@ pub enum BoardEdit {
     Comment { review: ReviewId, question: NodeId, text: String },
     /// Changes a setting.
     Set {
-        /// The review from which on it holds; `None` before the first.
+        /// First review that it applies to; `None` if it applies to all reviews.
         review: Option<ReviewId>,
         setting: Setting,
     },
@@ -71,8 +71,8 @@ impl Board<'_> {
 
     /// Writes `edits` as one edit.
     ///
-    /// Its only ancestors are the last edit of its author and the edits that it replaces: when a member is removed, no
-    /// edit of others has to be removed as well. The document changes when the edit is applied.
+    /// Its only parents are the last edit of its author and the edits that it replaces. So when a member is removed,
+    /// unrelated edits by others don't depend on theirs. The document changes only when the edit is applied.
     pub fn prepare_edit(
         self,
         author: DeviceId,
@@ -87,12 +87,12 @@ impl Board<'_> {
             parents.extend(self.0.unseen_by(last, &key));
         }
         let start = self.0.next_start(&parents);
-        let last_place = self.comments().last().map_or(0, |(_, it)| it.value.place);
+        let last_sort_key = self.comments().last().map_or(0, |(_, it)| it.value.sort_key);
         let mut entries = BTreeMap::new();
         for (edit, number) in edits.iter().zip(0_u32..) {
             let key = BoardKey::for_edit(edit, CommentId { start, number });
-            let place = last_place.saturating_add(1).saturating_add(u64::from(number));
-            if entries.insert(key.to_text(), entry_text(edit, place)).is_some() {
+            let sort_key = last_sort_key.saturating_add(1).saturating_add(u64::from(number));
+            if entries.insert(key.to_text(), entry_text(edit, sort_key)).is_some() {
                 return Err(if let BoardEdit::Agree { question, .. } = edit {
                     InvalidEdit::Twice(question.clone())
                 } else {
@@ -103,8 +103,8 @@ impl Board<'_> {
         self.0.prepare_edit(at, parents, entries)
     }
 
-    /// Returns whether `edit` does nothing but comment and report the status of actions, which every member may. To drop an
-    /// action takes the right to plan.
+    /// Returns whether `edit` only adds comments and reports the status of actions, which every member may do. Only
+    /// facilitators and owners may drop an action.
     pub fn only_comments_or_reports(edit: &DocumentEdit) -> bool {
         edit.entries.iter().all(|(key, text)| match BoardKey::parse(key) {
             Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => true,
@@ -125,8 +125,8 @@ impl Board<'_> {
         edit.written_keys().filter_map(question).collect()
     }
 
-    /// Returns every entry that this version can read, with its current values; with those after the edits `at` if there
-    /// are any. Edits that are not here yet are ignored.
+    /// Returns every entry that this version can read, with its values as of the edits `at`, or its current values if
+    /// `at` is `None`. Edits that are not here yet are ignored.
     fn entries(self, at: Option<&[EditId]>) -> BoardEntries {
         let read = |(key, values): (String, _)| Some((BoardKey::parse(&key)?, values));
         self.0.entries(at).into_iter().filter_map(read).collect()
@@ -137,9 +137,10 @@ impl Board<'_> {
         read_comments(self.entries(None))
     }
 
-    /// Returns everything that belongs to `review`, with agreed answers as they were after the edits `at` if there are
-    /// any. Comments are never left out, and later decisions are listed separately. `owner_of` returns the member
-    /// who owns a device.
+    /// Returns everything that belongs to `review`. `owner_of` returns the member who owns a device.
+    ///
+    /// With `at`, the agreed answers are those as of these edits, and later decisions are listed separately. All
+    /// comments are included in any case.
     pub fn review_page(
         self,
         review: ReviewId,
@@ -147,9 +148,9 @@ impl Board<'_> {
         owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) -> BoardView {
         let mut page = BoardView::default();
-        let now = self.entries(None);
-        let then = at.map(|it| self.entries(Some(it)));
-        for (key, values) in then.as_ref().unwrap_or(&now) {
+        let current = self.entries(None);
+        let earlier = at.map(|it| self.entries(Some(it)));
+        for (key, values) in earlier.as_ref().unwrap_or(&current) {
             if let BoardKey::Agreed(of, question) = key
                 && *of == review
             {
@@ -157,8 +158,8 @@ impl Board<'_> {
             }
         }
         // While an edit from before `at` is missing, it is unknown which changes came after.
-        if let Some(then) = then.filter(|_| at.is_some_and(|it| self.0.has_edits(it))) {
-            let late = later_decisions(review, &then, &now).into_iter();
+        if let Some(earlier) = earlier.filter(|_| at.is_some_and(|it| self.0.has_edits(it))) {
+            let late = later_decisions(review, &earlier, &current).into_iter();
             let decision = |it: AuthoredValue<SharedDecision>| LateDecision {
                 decision: it.value,
                 by: owner_of(&it.device),
@@ -166,7 +167,7 @@ impl Board<'_> {
             };
             page.late = late.map(decision).collect();
         }
-        for (key, comment) in read_comments(now) {
+        for (key, comment) in read_comments(current) {
             if let BoardKey::Comment(of, question, _) = key
                 && of == review
             {
@@ -189,7 +190,7 @@ impl Board<'_> {
     }
 
     /// Returns everything that was ever agreed on `question` in `review`, each outcome after those that its author had
-    /// seen; up to the edits `at` if there are any. `None` stands for an outcome that was taken back.
+    /// seen; with `at`, only up to these edits. `None` stands for an outcome that was taken back.
     pub fn agreement_history(
         self,
         review: ReviewId,
@@ -205,8 +206,8 @@ impl Board<'_> {
         self.0.history(&key, at).into_iter().map(read_past).collect()
     }
 
-    /// Returns the settings, as they were after the edits `at` if there are any. A value that this version can't read is
-    /// left out.
+    /// Returns the settings as of the edits `at`, or the current ones if `at` is `None`. A value that this version
+    /// can't read is left out.
     pub fn settings(self, at: Option<&[EditId]>) -> SettingsPage {
         let mut page = SettingsPage::new();
         for (key, values) in self.entries(at) {
@@ -276,21 +277,21 @@ fn read_comments(entries: BoardEntries) -> Vec<(BoardKey, AuthoredValue<StoredCo
             }
         }
     }
-    comments.sort_by_key(|(_, it)| (it.value.place, it.at, it.edit));
+    comments.sort_by_key(|(_, it)| (it.value.sort_key, it.at, it.edit));
     comments
 }
 
-/// Returns the decisions about `review` among the entries `now` whose edits were unknown when the entries were `then`.
+/// Returns the decisions about `review` that are in the `current` entries and were written after the `earlier` ones.
 fn later_decisions(
     review: ReviewId,
-    then: &BoardEntries,
-    now: &BoardEntries,
+    earlier: &BoardEntries,
+    current: &BoardEntries,
 ) -> Vec<AuthoredValue<SharedDecision>> {
-    // What is current now, and was known then, was current then, too.
+    // A current value that already existed at the earlier point is among the `earlier` entries too.
     let known: BTreeSet<EditId> =
-        then.iter().flat_map(|(_, values)| values).map(|it| it.edit).collect();
+        earlier.iter().flat_map(|(_, values)| values).map(|it| it.edit).collect();
     let mut later = Vec::new();
-    for (key, values) in now {
+    for (key, values) in current {
         let read = |text: &String| match key {
             BoardKey::Agreed(of, question) if *of == review => {
                 Some(SharedDecision::Agreed { question: question.clone(), agreed: from_json(text) })

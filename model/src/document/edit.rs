@@ -23,13 +23,13 @@ const MAX_START: u32 = 1 << 30;
 /// An edit of a lane or board: texts to put under keys.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentEdit {
-    /// Id: `start`, followed by a hash of stream, author and content. An edit therefore sorts after all that it follows.
+    /// Id: `start`, followed by a hash of stream, author and content. An edit therefore sorts after its ancestors.
     pub id: EditId,
     /// The device that signed it.
     pub author: DeviceId,
     /// The latest edits that the author had seen; sorted, and each once.
     pub parents: Vec<EditId>,
-    /// Number of the first entry: one more than the highest number in the parents.
+    /// Logical clock: the number of the first entry, which is one more than the highest number in the parents.
     pub start: u32,
     /// The moment that the author claimed.
     pub at: Timestamp,
@@ -46,13 +46,13 @@ pub(super) struct EditContent {
     pub(super) entries: BTreeMap<String, String>,
 }
 
-/// The reason why an edit is not part of its document.
+/// Reason why a received edit can't be applied to its document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum EditError {
     /// It follows an edit that is not here yet. It can be applied once that one is.
     #[error("an earlier edit is not here yet")]
     Missing(EditId),
-    /// It is no edit, or larger than an edit may be.
+    /// The bytes aren't an edit, or are larger than an edit may be.
     #[error("it can't be read")]
     Unreadable,
     /// It writes a key that such a document doesn't have, or one that belongs to another edit.
@@ -67,7 +67,7 @@ pub enum EditError {
     Inapplicable,
 }
 
-/// The reason why an edit can't be written.
+/// Reason why a new edit can't be prepared on this device.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidEdit {
     #[error("there is nothing to write")]

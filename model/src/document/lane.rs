@@ -62,8 +62,10 @@ impl Lane<'_> {
         self.prepare_replacement(at, answers, &[])
     }
 
-    /// Writes `answers` like [`Self::prepare_edit`] on a device that can't read `sealed`, edits that were submitted. Their
-    /// answers to the same questions are replaced. Others that this device doesn't know are in conflict with the new ones.
+    /// Writes `answers` like [`Self::prepare_edit`], on a device that can't decrypt the submitted edits `sealed`.
+    ///
+    /// The new answers replace those in `sealed` to the same questions. Any other answers that this device hasn't seen
+    /// conflict with the new ones.
     pub fn prepare_replacement(
         self,
         at: Timestamp,
@@ -120,8 +122,8 @@ impl Lane<'_> {
         values
     }
 
-    /// Returns everything that was ever answered to `question`, each answer after those that its author had seen. If
-    /// `counted` are given, later edits don't count.
+    /// Returns everything that was ever answered to `question`, each answer after those that its author had seen. With
+    /// `counted`, edits after these heads are marked as late.
     pub fn history(self, question: &NodeId, counted: Option<&[EditId]>) -> Vec<PastAnswer> {
         let key = question.as_str();
         let all = self.0.history(key, None);
@@ -132,7 +134,7 @@ impl Lane<'_> {
         let latest = in_time.iter().map(|it| &it.written).filter(|it| !replaced.contains(&it.edit));
         let current = self.drop_replaced(key, latest.cloned().collect());
         let past = all.iter().map(|it| PastAnswer {
-            counts: current.iter().any(|now| now.edit == it.written.edit),
+            counts: current.iter().any(|value| value.edit == it.written.edit),
             is_late: !in_time.iter().any(|other| other.written.edit == it.written.edit),
             value: read_value(&it.written),
         });

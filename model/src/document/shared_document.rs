@@ -33,7 +33,7 @@ use crate::{
 /// Most edits that a document accepts from one device. A device that writes more than that is broken or hostile. Which of
 /// its concurrent edits are left out can differ between devices until the document is built from the log again.
 pub(super) const MAX_EDITS_OF_DEVICE: usize = 10_000;
-/// An edit that merges others counts as so many. Automerge may have to read the whole document for it.
+/// Number of edits that a merge counts as towards that limit. Automerge may have to read the whole document for it.
 pub(super) const MERGE_WEIGHT: usize = 5;
 
 /// Everything under a key, the value that counts first. Several values were written concurrently.
@@ -67,8 +67,9 @@ struct EditBatch {
     runs: BTreeMap<EditId, EditRun>,
 }
 
-/// Edits in a batch that each follow nothing but the one before. Only the first needs values from the document, so the
-/// batch isn't applied in between.
+/// A linear chain of edits in a batch: each has the previous one as its only parent.
+///
+/// Only the first needs values from the document, so the batch isn't applied in between.
 struct EditRun {
     /// Latest changes in the document before the first edit of the run.
     base: Vec<AutomergeHash>,
@@ -171,7 +172,8 @@ impl SharedDocument {
                 *self = next;
                 refused
             }
-            // No known edit fails here. If one does, it alone is refused.
+            // No edit is known to make Automerge fail. If a batch fails, each edit is retried alone, and refused if
+            // it fails again.
             (_, [edit]) => BTreeMap::from([(edit.id, EditError::Inapplicable)]),
             (_, several) => several.chunks(1).flat_map(|it| self.apply_sorted(it)).collect(),
         }
@@ -294,7 +296,7 @@ impl SharedDocument {
         Ok(values.into_iter().filter_map(operation).collect())
     }
 
-    /// Returns the changes after which `at` asks for the content: those of the edits that are here, or else the latest.
+    /// Converts the edits `at` to Automerge heads, skipping those that aren't here. `None` gives the current heads.
     fn changes_at(&self, at: Option<&[EditId]>) -> Vec<AutomergeHash> {
         match at {
             Some(edits) => edits.iter().filter_map(|it| self.change_of(it)).collect(),
@@ -302,8 +304,8 @@ impl SharedDocument {
         }
     }
 
-    /// Returns the values of every key, as they were after the edits `at` if there are any. Edits that are not here are
-    /// ignored.
+    /// Returns the values of every key as of the edits `at`, or the current ones if `at` is `None`. Edits that are not
+    /// here are ignored.
     pub(super) fn entries(&self, at: Option<&[EditId]>) -> BTreeMap<String, ConcurrentValues> {
         let heads = self.changes_at(at);
         let mut entries = BTreeMap::new();
@@ -320,12 +322,12 @@ impl SharedDocument {
         entries
     }
 
-    /// Returns the values of one key, as they were after the edits `at` if there are any. Edits that are not here are ignored.
+    /// Returns the values of one key, like [`Self::entries`].
     pub(super) fn values(&self, key: &str, at: Option<&[EditId]>) -> ConcurrentValues {
         self.values_after(key, &self.changes_at(at))
     }
 
-    /// Returns the edits behind the values of `key` that `edit` doesn't follow; all of them if there is no such edit.
+    /// Returns the edits that wrote the current values of `key`, except for `edit` and its ancestors.
     pub(super) fn unseen_by(&self, edit: Option<EditId>, key: &str) -> Vec<EditId> {
         let seen = self.values(key, Some(edit.as_slice()));
         let unseen = self.values(key, None).into_iter().filter(|it| !seen.contains(it));
@@ -351,8 +353,8 @@ impl SharedDocument {
         })
     }
 
-    /// Returns everything that was ever written under `key`, each value after those that its author had seen; up to the
-    /// edits `at` if there are any.
+    /// Returns everything that was ever written under `key`, each value after those that its author had seen.
+    /// With `at`, the history ends at these edits.
     pub(super) fn history(&self, key: &str, at: Option<&[EditId]>) -> Vec<PastValue<String>> {
         let mut to_visit = self.values(key, at);
         let mut found: BTreeMap<EditId, PastValue<String>> = BTreeMap::new();

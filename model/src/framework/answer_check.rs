@@ -26,24 +26,24 @@ pub enum AnswerError {
     NoOption {
         question: NodeId,
         option: OptionId,
-        /// Available values.
+        /// Ids of the available options, separated by commas.
         known: String,
     },
     /// A level was given, but the question takes text or a number.
     #[error("question “{0}” is an open question: it takes {1}, not a level")]
-    Open(NodeId, AcceptedInput),
+    LevelForOpenQuestion(NodeId, AcceptedInput),
     /// Text or a number was given, but the question takes a level.
     #[error("question “{0}” takes a level, not free text or a number")]
-    NotOpen(NodeId),
+    LevelRequired(NodeId),
     /// Not applicable is not allowed here.
     #[error("question “{0}” can't be “not applicable”")]
-    NoNa(NodeId),
+    NotApplicableDenied(NodeId),
     /// Not applicable without a reason.
     #[error("question “{0}”: “not applicable” needs a reason")]
     NoReason(NodeId),
-    /// The value isn't text, a number or a share from 0 to 100, as the question requires.
+    /// The answer to an open question isn't of the kind that it accepts: text, a number, or a share from 0 to 100.
     #[error("question “{0}” takes {1}")]
-    NoNumber(NodeId, AcceptedInput),
+    WrongKindOfInput(NodeId, AcceptedInput),
     /// A text is too long.
     #[error("question “{0}”: the {1} is longer than {MAX_TEXT_KIB} KiB, about ten pages")]
     TooLong(NodeId, AnswerPart),
@@ -144,8 +144,10 @@ impl Framework {
             }
             AnswerValue::Text(_) => match (&node.scale, &node.answer) {
                 (None, None | Some(OpenAnswerKind::Text)) => Ok(()),
-                (None, Some(open)) => Err(AnswerError::NoNumber(id(), AcceptedInput::new(open))),
-                (Some(_), _) => Err(AnswerError::NotOpen(id())),
+                (None, Some(open)) => {
+                    Err(AnswerError::WrongKindOfInput(id(), AcceptedInput::new(open)))
+                }
+                (Some(_), _) => Err(AnswerError::LevelRequired(id())),
             },
             AnswerValue::Number(number) => match (&node.scale, &node.answer) {
                 (None, Some(open @ (OpenAnswerKind::Percent | OpenAnswerKind::Number))) => {
@@ -155,11 +157,11 @@ impl Framework {
                     if is_valid {
                         Ok(())
                     } else {
-                        Err(AnswerError::NoNumber(id(), AcceptedInput::new(open)))
+                        Err(AnswerError::WrongKindOfInput(id(), AcceptedInput::new(open)))
                     }
                 }
-                (None, _) => Err(AnswerError::NoNumber(id(), AcceptedInput::Text)),
-                (Some(_), _) => Err(AnswerError::NotOpen(id())),
+                (None, _) => Err(AnswerError::WrongKindOfInput(id(), AcceptedInput::Text)),
+                (Some(_), _) => Err(AnswerError::LevelRequired(id())),
             },
         }
     }
@@ -167,7 +169,7 @@ impl Framework {
     fn check_not_applicable(&self, node: &Node, reason: &str) -> Result<(), AnswerError> {
         let denied = self.scale_of(node).is_some_and(|it| it.na == Permission::Deny);
         if denied {
-            return Err(AnswerError::NoNa(node.id.clone()));
+            return Err(AnswerError::NotApplicableDenied(node.id.clone()));
         }
         if reason.trim().is_empty() {
             return Err(AnswerError::NoReason(node.id.clone()));
@@ -181,7 +183,10 @@ impl Framework {
     fn check_option(&self, node: &Node, option: &OptionId) -> Result<(), AnswerError> {
         let Some(scale) = self.scale_of(node) else {
             let open = node.answer.as_ref().unwrap_or(&OpenAnswerKind::Text);
-            return Err(AnswerError::Open(node.id.clone(), AcceptedInput::new(open)));
+            return Err(AnswerError::LevelForOpenQuestion(
+                node.id.clone(),
+                AcceptedInput::new(open),
+            ));
         };
         if scale.option(option).is_some() {
             return Ok(());

@@ -1,4 +1,4 @@
-//! Checks of a pack's content, beyond its syntax. All problems are reported at once.
+//! Checks of a pack's content, beyond its syntax. All problems are collected and reported together.
 //!
 //! Rules that scoring doesn't support are refused here. No rule is silently ignored.
 
@@ -160,7 +160,7 @@ impl<'a> PackChecker<'a, '_, '_> {
 
     /// Checks the languages and the length of a text.
     fn check_text(&mut self, path: &ValuePath, text: &LocalizedText) {
-        for (language, words) in text {
+        for (language, translation) in text {
             let text_path = path.with_key(language);
             if !self.pack().languages.contains(language) {
                 let what = format!("the language “{}” is not declared", shorten(language));
@@ -170,10 +170,10 @@ impl<'a> PackChecker<'a, '_, '_> {
                     "add it to “languages” at the top, or write the text in one of those",
                 );
             }
-            if words.trim().is_empty() {
+            if translation.trim().is_empty() {
                 self.add_problem(&text_path, "the text is empty", "write it, or leave the key out");
             }
-            if words.len() > MAX_TEXT_BYTES {
+            if translation.len() > MAX_TEXT_BYTES {
                 self.add_problem(&text_path, "the text is longer than 20,000 bytes", "shorten it");
             }
         }
@@ -272,7 +272,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Refuses misspelled keys of the format. Other unknown keys belong to the source and are kept.
+    /// Refuses misspelled keys of the format. Other unknown keys are kept: they hold data of the source that the pack
+    /// was imported from.
     fn check_extra_keys(&mut self, path: &ValuePath, extra: &ExtraKeys, known: &[&str]) {
         for key in extra.keys() {
             if let Some(meant) = known.iter().find(|it| is_misspelled(key, it)) {
@@ -300,8 +301,8 @@ pub(crate) fn is_node_key(key: &str) -> bool {
     NODE_KEYS.iter().any(|it| is_misspelled(key, it))
 }
 
-/// Returns whether `key` is a misspelled `known`: in another notation, or with one letter wrong, missing, added or
-/// swapped.
+/// Returns whether `key` is a misspelled `known`: with other case or separators, or with one letter wrong, missing,
+/// added or swapped.
 fn is_misspelled(key: &str, known: &str) -> bool {
     let key: Vec<char> = key.to_lowercase().replace(['-', ' '], "_").chars().collect();
     let known: Vec<char> = known.chars().collect();
@@ -313,10 +314,10 @@ fn is_misspelled(key: &str, known: &str) -> bool {
     if known.len() < 5 || longer.len() > shorter.len() + 1 || is_plural {
         return false;
     }
-    // Both words from their first difference on.
-    let same = longer.iter().zip(shorter).take_while(|(one, other)| one == other).count();
-    let longer = longer.get(same..).unwrap_or_default();
-    let shorter = shorter.get(same..).unwrap_or_default();
+    // Removes the common prefix of both words.
+    let prefix_len = longer.iter().zip(shorter).take_while(|(one, other)| one == other).count();
+    let longer = longer.get(prefix_len..).unwrap_or_default();
+    let shorter = shorter.get(prefix_len..).unwrap_or_default();
     let has_one_wrong_letter = longer.len() == shorter.len() && longer.get(1..) == shorter.get(1..);
     let has_one_letter_more = longer.get(1..) == Some(shorter);
     let has_swapped_letters = match (longer, shorter) {

@@ -55,8 +55,10 @@ impl Scale {
 }
 
 impl Framework {
-    /// Returns the number of the level `id` at `node`. If the questions below `node` have different scales, the level
-    /// has a number only if it is the same on all of them and no other level has it.
+    /// Returns the number of the level `id` at `node`.
+    ///
+    /// If the questions below `node` have different scales, returns a number only if the level has the same one on all
+    /// these scales, and no other level has that number.
     pub fn level_number_at(&self, node: &Node, id: &OptionId) -> Option<usize> {
         let mut numbers: BTreeSet<(usize, &OptionId)> = BTreeSet::new();
         let mut to_visit = vec![node];

@@ -1,4 +1,4 @@
-//! Parser for framework packs in YAML 1.2, TOML or JSON. All problems of a file are reported at once.
+//! Parser for framework packs in YAML 1.2, TOML or JSON. All problems of a file are reported together.
 //!
 //! **Invariant:** no input causes a panic, an endless loop, or memory use beyond a small multiple of the limits in `tree`.
 
@@ -151,8 +151,10 @@ fn check_format(tree: &LocatedValue) -> Result<(), PackProblem> {
     }
 }
 
-/// Reads the parts of a pack, each with [`read_part`]. The `defaults` here and below are values for the required keys of a
-/// part. They replace missing keys, so that problems of the other keys are found at the same time.
+/// Reads the parts of a pack, each with [`read_part`].
+///
+/// The `defaults` here and below are values for the required keys of a part. They stand in for missing or invalid keys,
+/// so that the problems of the other keys are found too.
 fn read_pack(tree: &LocatedValue, problems: &mut PackProblems<'_>) -> Option<Pack> {
     let top = ValuePath::default();
     let defaults = json!({"muster_pack": 1, "id": "x", "version": "0", "title": {}, "nodes": []});
@@ -287,7 +289,7 @@ fn read_condition(
     }
 }
 
-/// Value to be read with [`read_part`], all keys at once.
+/// Arguments of [`read_part`] that are the same for all kinds of conditions.
 struct PartReader<'a, 'p, 't> {
     problems: &'a mut PackProblems<'p>,
     value: &'t LocatedValue,

@@ -1,5 +1,7 @@
 //! Scoring rules as they are written in a pack. Rules for combining respondents are here; measures and ladders have
 //! their own files.
+//!
+//! A *voice* is one person's answer to a question, or the combined answer of one team or role ([`VoiceUnit`]).
 
 use std::collections::BTreeMap;
 
@@ -39,7 +41,7 @@ pub struct RespondentRules {
     pub combine: CombineMethod,
     /// Unit whose answers count as one voice.
     pub by: VoiceUnit,
-    /// Weight of a role's voice; 1 if left out.
+    /// Weight of the voices of each role or team, by its name; 1 if left out.
     pub role_weights: BTreeMap<String, Exact>,
     /// Minimum number of voices for a value.
     pub quorum: u32,
@@ -47,7 +49,7 @@ pub struct RespondentRules {
     pub agreed: AgreedAnswerRule,
     /// Rule by which a question counts as not applicable.
     pub na: NaRule,
-    /// Difference between the lowest and highest voice from which a question is flagged as disagreement.
+    /// A question is flagged as a disagreement if its lowest and highest answer differ by at least this much.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub flag_spread: Option<Exact>,
     /// Whether answers of a role or team about itself are ignored. The tag `about:ciso` on a question, or on a node above

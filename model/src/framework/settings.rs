@@ -1,4 +1,7 @@
 //! Settings that a framework supports: target levels, facts and baselines.
+//!
+//! A *fact* is a number that is entered for a review outside its questions, such as the number of incidents. Conditions
+//! of rungs can depend on it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,10 +20,10 @@ pub const MAX_DIGITS: usize = 30;
 /// Reason why a value can't be set.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SettingError {
-    /// The framework has no such place.
+    /// The framework has no such node.
     #[error("the framework has no dimension or question “{0}”")]
     NoNode(NodeId),
-    /// The place has no such level.
+    /// The node has no such level.
     #[error("“{node}” has no level “{target_level}” to aim at: use one of {known}")]
     NoTargetLevel {
         node: NodeId,
@@ -38,7 +41,7 @@ pub enum SettingError {
         /// Available values.
         known: Vec<Name>,
     },
-    /// The framework counts no such number.
+    /// The framework has no such fact.
     #[error("the framework counts no “{id}”: {}", list_available(.known))]
     NoFact {
         id: Name,
@@ -92,8 +95,8 @@ impl Framework {
         let mut questions = Vec::new();
         let mut to_visit: Vec<(&Node, bool)> =
             self.dimensions().iter().rev().map(|it| (it, false)).collect();
-        while let Some((node, is_below)) = to_visit.pop() {
-            let is_assigned = is_below || nodes.contains(&node.id);
+        while let Some((node, has_assigned_ancestor)) = to_visit.pop() {
+            let is_assigned = has_assigned_ancestor || nodes.contains(&node.id);
             if is_assigned && node.is_question() {
                 questions.push(node);
             }
@@ -166,7 +169,8 @@ impl Framework {
         targets
     }
 
-    /// Returns the target of each question: its own, or else that of the nearest node above whose option its scale has.
+    /// Returns the target of each question: its own, or else that of its nearest ancestor. Targets that aren't an
+    /// option of the question's scale are skipped.
     pub fn question_targets(
         &self,
         targets: &BTreeMap<NodeId, TargetLevel>,

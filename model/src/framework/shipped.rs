@@ -113,8 +113,8 @@ mod tests {
             (english.hash(), english.canonical_bytes())
         );
         assert!(Arc::ptr_eq(&german, &german.in_language("de")));
-        for lacking in ["fr", "en"] {
-            assert_eq!(german.in_language(lacking), english, "{lacking}");
+        for language in ["fr", "en"] {
+            assert_eq!(german.in_language(language), english, "{language}");
         }
     }
 

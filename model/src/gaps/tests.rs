@@ -126,7 +126,7 @@ fn a_question_inherits_the_target_of_its_dimension_unless_it_has_its_own() {
 }
 
 #[test]
-fn a_profile_is_a_target_for_each_outcome() {
+fn a_question_has_a_target_option_while_its_dimension_has_a_target_rung() {
     check_gaps(
         "nist-csf-2.0",
         &[("GV.OC-01", "risk-informed")],

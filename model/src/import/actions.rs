@@ -74,21 +74,22 @@ const COLUMNS: [&str; 12] = [
     "origin of",
 ];
 /// Columns of exported sheets that are for information only.
-const REMARKS: [&str; 4] = ["about", "lifts to", "overdue", "review"];
+const INFO_COLUMNS: [&str; 4] = ["about", "lifts to", "overdue", "review"];
 
 /// Returns whether a row contains the names of the columns.
 fn is_header(cells: &[String]) -> bool {
     let names: Vec<String> = cells.iter().map(|it| plain_header(action_column(it))).collect();
     let has_column = |wanted: &str| names.iter().any(|it| it == wanted);
-    // Frameworks have an id, title and description too, but with columns that actions don't have.
+    // Sheets of frameworks have the columns id, title and description too. So a header needs a column that is specific
+    // to actions, or must have no other columns than those of actions.
     let mut specific = COLUMNS.iter().filter(|it| !["id", "title", "description"].contains(it));
     let has_specific = !has_column("question") && specific.any(|it| has_column(it));
     let has_only_known = names.iter().all(|it| it.is_empty() || COLUMNS.contains(&it.as_str()));
     (has_column("title") && (has_specific || has_only_known)) || (has_column("id") && has_specific)
 }
 
-/// Reads a sheet of actions, or returns all its problems. `owner` finds the owner by a name. Actions that are done
-/// without a date are done `today`.
+/// Reads a sheet of actions, or returns all its problems. `owner` finds the owner by a name. Actions that are done or
+/// dropped and have no date of closing get the date `today`.
 pub fn read_actions(
     bytes: &[u8],
     owner: &dyn Fn(&str) -> ActionAssignee,
@@ -143,7 +144,7 @@ pub fn read_actions(
     }
     let is_unknown = |it: &&String| {
         let name = plain_header(it);
-        !name.is_empty() && !COLUMNS.iter().chain(&REMARKS).any(|it| *it == name)
+        !name.is_empty() && !COLUMNS.iter().chain(&INFO_COLUMNS).any(|it| *it == name)
     };
     let unknown: Vec<String> = table.header.iter().filter(is_unknown).cloned().collect();
     let mut notes = table.notes.clone();
@@ -254,16 +255,18 @@ impl ActionReader<'_> {
             let hint = "gap, disagreement, finding, exercise, or empty";
             return Err(self.cell_problem("origin", "this can't be understood", hint));
         }
-        // The kind alone doesn't tell the origin.
-        let Some(of) = self.cell("origin_of") else { return Ok(None) };
+        // An origin needs both its kind and its subject, so nothing changes without the column `origin_of`.
+        let Some(subject) = self.cell("origin_of") else { return Ok(None) };
         let node = || {
-            of.parse::<NodeId>().map_err(|err| self.cell_problem("origin_of", &err.to_string(), ""))
+            subject
+                .parse::<NodeId>()
+                .map_err(|err| self.cell_problem("origin_of", &err.to_string(), ""))
         };
         let origin = match kind.as_str() {
             "gap" => Some(ActionOrigin::Gap(node()?)),
             "disagreement" => Some(ActionOrigin::Disagreement(node()?)),
-            "finding" => Some(ActionOrigin::Finding(of.to_owned())),
-            "exercise" => Some(ActionOrigin::Exercise(of.to_owned())),
+            "finding" => Some(ActionOrigin::Finding(subject.to_owned())),
+            "exercise" => Some(ActionOrigin::Exercise(subject.to_owned())),
             _ => None,
         };
         Ok(Some(ActionEntry::Origin(origin)))

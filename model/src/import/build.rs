@@ -79,10 +79,10 @@ impl PackBuilder {
         })
     }
 
-    /// Adds a translation to a text. Too long ones are cut, with a note.
-    pub(super) fn add_text(&mut self, text: &mut LocalizedText, language: &str, words: &str) {
-        let words = words.trim();
-        if words.is_empty() {
+    /// Adds a translation to a text. A translation that is too long is truncated, with a note.
+    pub(super) fn add_text(&mut self, text: &mut LocalizedText, language: &str, translation: &str) {
+        let translation = translation.trim();
+        if translation.is_empty() {
             return;
         }
         let Some(language) = language_tag(language) else {
@@ -92,10 +92,10 @@ impl PackBuilder {
             );
             return;
         };
-        let end = words.floor_char_boundary(MAX_TEXT_BYTES);
-        let short = words.get(..end).unwrap_or_default().trim_end();
-        if end < words.len() {
-            let beginning: String = words.chars().take(40).collect();
+        let end = translation.floor_char_boundary(MAX_TEXT_BYTES);
+        let short = translation.get(..end).unwrap_or_default().trim_end();
+        if end < translation.len() {
+            let beginning: String = translation.chars().take(40).collect();
             self.notes.add_note(&beginning, "a text of more than 20,000 bytes is cut off");
         }
         text.insert(language, short.to_owned());
@@ -317,9 +317,9 @@ fn declare_languages(pack: &mut Pack) {
     }
 }
 
-/// Returns `words` as a text in English.
-pub(super) fn english_text(words: &str) -> LocalizedText {
-    LocalizedText::from([("en".to_owned(), words.to_owned())])
+/// Returns `text` as a localized text in English.
+pub(super) fn english_text(text: &str) -> LocalizedText {
+    LocalizedText::from([("en".to_owned(), text.to_owned())])
 }
 
 /// Returns an option with only an id and label.
@@ -357,8 +357,10 @@ pub(super) fn compliance_scale(pack: &mut Pack) -> ScaleId {
     name
 }
 
-/// Sets the level numbers of a scale to those of the source, so that users find the same numbers. They are omitted if
-/// they are the default 1, 2, 3 …, or if a level has none or the same as another one.
+/// Sets the level numbers of a scale to those of the source, so that users find the same numbers.
+///
+/// The scale keeps the default numbers 1, 2, 3 … if a level has no number, a number is too large, or two levels have
+/// the same one.
 pub(super) fn keep_numbers(scale: &mut Scale, numbers: impl Iterator<Item = Option<usize>>) {
     let numbers: Vec<usize> = numbers.collect::<Option<_>>().unwrap_or_default();
     let different: BTreeSet<usize> = numbers.iter().copied().collect();
@@ -389,8 +391,8 @@ pub(super) enum ScoringRule {
     Sum,
 }
 
-/// Returns the kind of the top-level nodes, if they have the same one and no other node has it. Only then can a measure
-/// be defined for exactly these nodes.
+/// Returns the kind of the top-level nodes, if they all have the same kind and no node below has that kind. Only then
+/// can a measure be defined for exactly these nodes.
 fn top_level_kind(pack: &Pack) -> Option<&str> {
     let kind = pack.nodes.first()?.kind.as_str();
     let is_common = pack.nodes.iter().all(|it| it.kind == kind);
@@ -402,6 +404,7 @@ fn top_level_kind(pack: &Pack) -> Option<&str> {
 ///
 /// Questions whose scale lacks the numbers that the rule needs are tagged and don't count.
 pub(super) fn add_measures(pack: &mut Pack, rule: ScoringRule) {
+    // For each scale, whether the rule can score it.
     let scales: BTreeMap<ScaleId, bool> =
         pack.scales.iter().map(|(name, it)| (name.clone(), has_values_for(it, rule))).collect();
     let mut counted = ScoredCount::default();
@@ -425,7 +428,7 @@ pub(super) fn add_measures(pack: &mut Pack, rule: ScoringRule) {
 /// Tag of questions that no measure uses.
 const UNSCORED: &str = "unscored";
 
-/// Numbers of questions with and without the numbers that a rule needs.
+/// Counts of the questions that a rule can and can't score.
 #[derive(Default)]
 struct ScoredCount {
     scored: usize,

@@ -26,8 +26,8 @@ use crate::{
     ids::ScaleId,
 };
 
-/// Keys of a requirement that have an equivalent in packs. `display_mode` is missing, because packs know only one of its
-/// values.
+/// Keys of a requirement that have an equivalent in packs. `display_mode` isn't listed, so that it is also kept as
+/// original data: packs only have an equivalent for its value `splash`.
 const MAPPED_KEYS: [&str; 17] = [
     "urn",
     "assessable",
@@ -112,7 +112,7 @@ fn no_framework(file: &SourceFile<'_>, objects: &LocatedValue) -> ImportError {
     let found = if found.is_empty() { "nothing".to_owned() } else { found.join(" and ") };
     let what = format!("this CISO Assistant library holds {found}, no framework");
     let hint = "choose a library that has “framework” among its objects";
-    // In a workbook, the objects are sheets.
+    // In a workbook, the objects are sheets and have no line, which is stored as 0.
     let line = Some(objects.line).filter(|it| *it > 0);
     ImportError::NoFramework(ImportProblem::new(file.path, line, what, hint))
 }
@@ -130,7 +130,7 @@ fn describe_other_object(entry: &TableEntry) -> Option<String> {
         "requirement_mapping_set" | "requirement_mapping_sets" => {
             let sets = count_text(count, "mapping set", "mapping sets");
             let rows = objects.iter().map(|it| it.list_at("requirement_mappings").len());
-            // Workbooks are read without the rows.
+            // The rows of a mapping set aren't read from a workbook, so their number may be 0.
             match rows.sum::<usize>() {
                 0 => sets,
                 rows => format!("{sets} with {rows} rows"),
@@ -294,7 +294,7 @@ fn keep_unmapped_fields(node: &mut Node, table: &LocatedValue) {
     }
 }
 
-/// Marks nodes below a requirement as notes where nothing can be answered.
+/// Marks the children of a requirement as notes if they can't be assessed and have no children themselves.
 fn mark_notes(node: &mut Node) {
     for child in &mut node.children {
         mark_notes(child);

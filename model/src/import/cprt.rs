@@ -117,10 +117,10 @@ impl<'a> CprtElement<'a> {
         let mut node = build::new_node(builder.node_id(self.id, self.value.line)?, self.kind);
         self.id.clone_into(&mut node.reference);
         let (title, text) = (self.value.text_at("title"), self.value.text_at("text"));
-        // A title of one letter only repeats the end of the id.
+        // A title of one or two characters only repeats the end of the id.
         let has_title = title.chars().count() > 2 && title != self.id;
-        let words = if has_title || text.is_empty() { title } else { text };
-        builder.add_text(&mut node.text, "en", words);
+        let node_text = if has_title || text.is_empty() { title } else { text };
+        builder.add_text(&mut node.text, "en", node_text);
         if has_title {
             builder.add_text(&mut node.guidance, "en", text);
         }
@@ -196,7 +196,7 @@ fn find_parents<'a>(
     out
 }
 
-/// Returns the kind of element that is assessed: the first of a list of kinds that the export has.
+/// Returns the kind of element that becomes a question: the first of the known kinds that occurs in the export.
 fn assessed_kind<'a>(elements: &[CprtElement<'a>]) -> Option<&'a str> {
     let kinds: BTreeSet<&str> = elements.iter().map(|it| it.kind).collect();
     let candidates =

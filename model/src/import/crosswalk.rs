@@ -1,4 +1,6 @@
 //! Import of crosswalks from Muster's own files and from CISO Assistant libraries with mapping sets.
+//!
+//! A crosswalk relates the requirements of two frameworks. CISO Assistant calls it a mapping set.
 
 use super::{ImportError, ImportProblem, SkippedItem, SourceFile, source};
 use crate::{
@@ -30,7 +32,8 @@ pub fn read_crosswalks(
     file: &SourceFile<'_>,
 ) -> Result<Option<Vec<ImportedCrosswalk>>, ImportError> {
     source::check_sizes(std::slice::from_ref(file))?;
-    // A quick search avoids parsing large files without crosswalks. The first of the set keys is part of the second.
+    // A quick search avoids parsing large files without crosswalks. Searching for `SET_KEYS[0]` also finds
+    // `SET_KEYS[1]`, its plural.
     let is_candidate = |it: &str| [MUSTER_KEY, SET_KEYS[0]].iter().any(|key| it.contains(key));
     if !std::str::from_utf8(file.bytes).is_ok_and(is_candidate) {
         return Ok(None);

@@ -7,7 +7,7 @@ use encoding_rs::{Encoding, UTF_8};
 
 use super::{ImportError, ImportFault, ImportHint, ImportProblem, SourceFile, workbook};
 
-/// Possible delimiters. If two occur equally often, the first one is used, because it is rarer in texts.
+/// Possible delimiters. If two occur equally often, the one listed first is used, because it is rarer in ordinary text.
 const DELIMITERS: [u8; 4] = [b'\t', b';', b',', b'|'];
 
 /// Decoded text of a file.
@@ -30,7 +30,7 @@ pub(super) fn decode<'a>(file: &SourceFile<'a>) -> Result<DecodedText<'a>, Impor
     {
         let (text, _, malformed) = encoding.decode(file.bytes);
         if malformed || text.contains('\0') {
-            return broken(None, ImportFault::NotUtf8, ImportHint::EncodeFile);
+            return broken(None, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8);
         }
         return Ok(DecodedText { text, guessed_encoding: None });
     }
@@ -42,13 +42,13 @@ pub(super) fn decode<'a>(file: &SourceFile<'a>) -> Result<DecodedText<'a>, Impor
             let before = bytes.get(..err.valid_up_to()).unwrap_or_default();
             let Some((text, encoding)) = decode_legacy(bytes) else {
                 let line = u32::try_from(before.split(|it| *it == b'\n').count()).ok();
-                return broken(line, ImportFault::NotUtf8, ImportHint::EncodeFile);
+                return broken(line, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8);
             };
             (Cow::Owned(text), Some(encoding))
         }
     };
     if text.trim().is_empty() {
-        return broken(None, ImportFault::Empty, ImportHint::Another);
+        return broken(None, ImportFault::Empty, ImportHint::ChooseAnotherFile);
     }
     Ok(DecodedText { text, guessed_encoding })
 }
@@ -158,18 +158,18 @@ mod tests {
 
     #[test]
     fn encodings_of_spreadsheets_are_detected() {
-        let words = "id;Frage\nA1;Gibt es eine Übersicht für Geräte?\n";
-        assert_eq!(decoded(words.as_bytes()), Ok((words.to_owned(), None)));
-        let (western, _, _) = encoding_rs::WINDOWS_1252.encode(words);
-        assert_eq!(decoded(&western), Ok((words.to_owned(), Some("windows-1252"))));
+        let text = "id;Frage\nA1;Gibt es eine Übersicht für Geräte?\n";
+        assert_eq!(decoded(text.as_bytes()), Ok((text.to_owned(), None)));
+        let (western, _, _) = encoding_rs::WINDOWS_1252.encode(text);
+        assert_eq!(decoded(&western), Ok((text.to_owned(), Some("windows-1252"))));
         let polish = "id;pytanie\nA1;Czy istnieje spis urządzeń i źródeł, który jest ważny?\n";
         let (central, _, _) = encoding_rs::WINDOWS_1250.encode(polish);
         assert_eq!(decoded(&central), Ok((polish.to_owned(), Some("windows-1250"))));
         let wide: Vec<u8> = [0xff, 0xfe]
             .into_iter()
-            .chain(words.encode_utf16().flat_map(u16::to_le_bytes))
+            .chain(text.encode_utf16().flat_map(u16::to_le_bytes))
             .collect();
-        assert_eq!(decoded(&wide), Ok((words.to_owned(), None)));
+        assert_eq!(decoded(&wide), Ok((text.to_owned(), None)));
     }
 
     #[test]

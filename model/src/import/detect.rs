@@ -108,7 +108,12 @@ fn foreign_xml(file: &SourceFile<'_>) -> ImportError {
     let start = String::from_utf8_lossy(start).to_lowercase();
     if ["<html", "<!doctype html", "<table"].iter().any(|it| start.contains(it)) {
         let what = "this is a web page, not a spreadsheet";
-        return ImportError::Unknown(ImportProblem::new(file.path, None, what, ImportHint::Resave));
+        return ImportError::Unknown(ImportProblem::new(
+            file.path,
+            None,
+            what,
+            ImportHint::ResaveAsXlsx,
+        ));
     }
     unknown_format(file, ImportFault::ForeignXml)
 }
@@ -241,12 +246,13 @@ fn import_pack(
     parsed: Result<Framework, Vec<PackProblem>>,
 ) -> Result<ImportedFramework, ImportError> {
     let framework = parsed.map_err(|problems| {
-        // A problem of one part comes first, because problems of the whole pack often follow from it.
-        let of_part = problems.iter().position(|it| it.place.contains('['));
+        // A problem of a list item, such as `nodes[3]`, comes first, because problems of the whole pack often follow
+        // from it.
+        let first_item_problem = problems.iter().position(|it| it.place.contains('['));
         let problems =
             problems.into_iter().map(|it| ImportProblem::from_pack_problem(file.path, it));
         let mut problems: Vec<ImportProblem> = problems.collect();
-        if let Some(index) = of_part {
+        if let Some(index) = first_item_problem {
             let first = problems.remove(index);
             problems.insert(0, first);
         }
@@ -282,18 +288,23 @@ fn unknown_structure(tree: &LocatedValue) -> ImportFault {
         ("mapping-collection", "mapping collection"),
     ];
     if let Some((_, name)) = oscal.iter().find(|(key, _)| tree.get(key).is_some()) {
-        return ImportFault::Oscal(name);
+        return ImportFault::UnsupportedOscalDocument(name);
     }
     match tree.entries() {
         Some(entries) => {
             let keys: Vec<String> =
                 entries.iter().take(5).map(|it| it.key.chars().take(30).collect()).collect();
-            ImportFault::Keys(keys.join(", "))
+            ImportFault::UnrecognisedTopLevelKeys(keys.join(", "))
         }
         None => format!("this is {}, not a framework", tree.kind_name()).into(),
     }
 }
 
 fn unknown_format(file: &SourceFile<'_>, what: impl Into<ImportFault>) -> ImportError {
-    ImportError::Unknown(ImportProblem::new(file.path, None, what, ImportHint::Known))
+    ImportError::Unknown(ImportProblem::new(
+        file.path,
+        None,
+        what,
+        ImportHint::ListSupportedFormats,
+    ))
 }

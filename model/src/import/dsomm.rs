@@ -25,7 +25,7 @@ use crate::{
 const MAPPED_KEYS: [&str; 9] =
     ["uuid", "risk", "measure", "description", "assessment", "level", "tags", "<<", "comments"];
 
-/// Maximum number of activities that merge one another.
+/// Maximum length of a chain of activities in which each merges the fields of the next.
 const MAX_MERGES: usize = 8;
 
 /// Returns whether a file has activities.
@@ -96,7 +96,8 @@ struct DsommReader {
 }
 
 impl DsommReader {
-    /// Adds a dimension or subdimension, given with those above it, unless it is there already.
+    /// Adds the last group of `path` and its ancestors, unless they were added before, and returns its id. `path` is a
+    /// dimension, or a dimension and its subdimension.
     fn add_group(&mut self, path: &[&TableEntry]) -> Result<Option<NodeId>, ImportError> {
         let Some((last, parents)) = path.split_last() else { return Ok(None) };
         let key: Vec<String> = path.iter().map(|it| it.key.clone()).collect();

@@ -11,10 +11,10 @@ pub enum ImportFault {
     NoFile,
     /// The files are too large: their size in MiB.
     #[error("there are {0} MiB here")]
-    TooMuch(usize),
+    TooManyBytes(usize),
     /// There are too many files.
     #[error("there are {0} files here")]
-    TooMany(usize),
+    TooManyFiles(usize),
     /// The file is UTF-16, and the format needs UTF-8.
     #[error("the file is written in UTF-16")]
     Utf16,
@@ -35,7 +35,7 @@ pub enum ImportFault {
     NotWorkbook(String),
     /// A sheet of the workbook can't be read.
     #[error("sheet “{name}”: {why}")]
-    Sheet {
+    UnreadableSheet {
         /// Its name.
         name: String,
         /// Reason, in English.
@@ -50,9 +50,9 @@ pub enum ImportFault {
     /// The workbook is too large when unpacked.
     #[error("the workbook unpacks to more than 32 MiB")]
     TooLargeUnpacked,
-    /// The workbook states an impossible number of texts.
+    /// The workbook's table of shared strings states more entries than its size allows.
     #[error("the workbook claims to hold more texts than it can")]
-    FalseTextCount,
+    ImpossibleSharedStringCount,
     /// The table is too large.
     #[error("{columns} columns and {rows} rows")]
     LargeTable {
@@ -66,10 +66,10 @@ pub enum ImportFault {
     NotCsv(String),
     /// A quotation mark opens a cell and isn't closed at its end.
     #[error("a quotation mark opens a cell here and is not closed at its end")]
-    OpenQuote,
+    UnclosedQuote,
     /// The formula in this cell, like `C5`, has no value.
     #[error("cell {0} has a formula without a value")]
-    NotComputed(String),
+    UncomputedFormula(String),
     /// A cell shows an error.
     #[error("cell {cell} shows the error {error}")]
     ErrorCell {
@@ -107,10 +107,10 @@ pub enum ImportFault {
     NoRows,
     /// The file is another kind of OSCAL document: its English name.
     #[error("this is an OSCAL {0}, which holds no framework")]
-    Oscal(&'static str),
+    UnsupportedOscalDocument(&'static str),
     /// The file has an unknown structure: its first keys.
     #[error("this is a table of {0}, which is no framework format that is known")]
-    Keys(String),
+    UnrecognisedTopLevelKeys(String),
     /// A description in English.
     #[error("{0}")]
     Other(String),
@@ -121,78 +121,78 @@ pub enum ImportFault {
 pub enum ImportHint {
     /// Choose another folder.
     #[error("choose a folder with the files of a framework")]
-    Folder,
-    /// The limit of the total size.
+    ChooseFrameworkFolder,
+    /// Stay below the limit of the total size.
     #[error("32 MiB are the limit; a framework needs a tenth of that")]
-    Mebibytes,
-    /// The limit of the number of files.
+    StayBelowSizeLimit,
+    /// Stay below the limit of the number of files.
     #[error("2,000 are the limit; choose the folder of the framework itself")]
-    Files,
-    /// Save it in another encoding.
+    StayBelowFileLimit,
+    /// Save it as UTF-8; follows a fault that already mentions the file.
     #[error("save it as UTF-8")]
-    Encode,
-    /// Save the file in another encoding.
+    SaveItAsUtf8,
+    /// Save the file as UTF-8.
     #[error("save the file as UTF-8")]
-    EncodeFile,
+    SaveFileAsUtf8,
     /// Choose another file.
     #[error("choose another one")]
-    Another,
+    ChooseAnotherFile,
     /// Repair it by saving it again in a spreadsheet program.
     #[error("open it in a spreadsheet and save it again as .xlsx")]
-    Resave,
+    ResaveAsXlsx,
     /// Save the sheet again as CSV.
     #[error("save the sheet again as “CSV UTF-8”")]
-    ResaveCsv,
+    ResaveAsCsv,
     /// Close the quotation mark.
     #[error("close it, or write it twice if it belongs to the text")]
     CloseQuote,
     /// Let a spreadsheet compute the formulas.
     #[error("open the file in a spreadsheet and save it, which computes its formulas")]
-    Compute,
+    ComputeFormulas,
     /// Correct the cell.
     #[error("correct the formula, or write the value itself")]
     CorrectCell,
     /// Import a smaller part.
     #[error("take a smaller part of it")]
-    Less,
-    /// The limit is far above the size of any framework.
+    ImportSmallerPart,
+    /// A warning that the file is far larger than any framework, and may be an attack.
     #[error("a framework needs a hundredth of that; this may be an attack")]
-    Attack,
-    /// The limits of a table.
+    MayBeMalicious,
+    /// Stay below the limits of columns and rows.
     #[error("2,000 columns and 200,000 rows are the limit")]
-    Table,
-    /// Supported formats.
+    StayBelowTableLimits,
+    /// A list of the supported formats.
     #[error(
         "Muster reads its own packs, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and DSOMM folders, OpenSSF \
          criteria, XLSForms, and lists as CSV or XLSX"
     )]
-    Known,
+    ListSupportedFormats,
     /// A description in English; may be empty.
     #[error("{0}")]
     Other(String),
 }
 
 impl From<String> for ImportFault {
-    fn from(words: String) -> Self {
-        Self::Other(words)
+    fn from(text: String) -> Self {
+        Self::Other(text)
     }
 }
 
 impl From<&str> for ImportFault {
-    fn from(words: &str) -> Self {
-        Self::Other(words.to_owned())
+    fn from(text: &str) -> Self {
+        Self::Other(text.to_owned())
     }
 }
 
 impl From<String> for ImportHint {
-    fn from(words: String) -> Self {
-        Self::Other(words)
+    fn from(text: String) -> Self {
+        Self::Other(text)
     }
 }
 
 impl From<&str> for ImportHint {
-    fn from(words: &str) -> Self {
-        Self::Other(words.to_owned())
+    fn from(text: &str) -> Self {
+        Self::Other(text.to_owned())
     }
 }
 

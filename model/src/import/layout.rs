@@ -243,19 +243,16 @@ fn has_column(key: &str) -> bool {
 /// Writes text by language. Returns `false` and writes nothing if a language can't be the name of a column.
 fn write_texts(row: &mut LayoutRow, column: &str, value: &Value) -> bool {
     let Some(by_language) = value.as_object() else { return false };
-    let has_column = |(language, words): (&String, &Value)| {
+    let has_column = |(language, text): (&String, &Value)| {
         is_column_name(language)
             && !language.contains(':')
-            && words.as_str().is_some_and(|it| !it.is_empty())
+            && text.as_str().is_some_and(|it| !it.is_empty())
     };
     if !by_language.iter().all(has_column) {
         return false;
     }
-    for (language, words) in by_language {
-        row.set_cell(
-            &format!("{column}:{language}"),
-            words.as_str().unwrap_or_default().to_owned(),
-        );
+    for (language, text) in by_language {
+        row.set_cell(&format!("{column}:{language}"), text.as_str().unwrap_or_default().to_owned());
     }
     true
 }
@@ -266,39 +263,41 @@ fn write_texts_by_option(row: &mut LayoutRow, column: &str, value: &Value) -> bo
     let mut cells = Vec::new();
     for (option, texts) in by_option {
         let texts = texts.as_object().filter(|it| !it.is_empty());
-        for (language, words) in texts.into_iter().flatten() {
-            let words = words.as_str().filter(|it| !it.is_empty());
-            let Some(words) = words.filter(|_| is_column_name(language) && !language.contains(':'))
+        for (language, text) in texts.into_iter().flatten() {
+            let text = text.as_str().filter(|it| !it.is_empty());
+            let Some(text) = text.filter(|_| is_column_name(language) && !language.contains(':'))
             else {
                 return false;
             };
-            cells.push((format!("{column}:{language}:{option}"), words.to_owned()));
+            cells.push((format!("{column}:{language}:{option}"), text.to_owned()));
         }
         if texts.is_none() || !is_column_name(option) {
             return false;
         }
     }
-    for (column, words) in cells {
-        row.set_cell(&column, words);
+    for (column, text) in cells {
+        row.set_cell(&column, text);
     }
     true
 }
 
-/// Returns a list of words for one cell, or JSON if joining would change it.
+/// Joins a list of texts into one cell. Returns JSON instead if the joined cell would not be read back as the same
+/// list.
 fn join_list(value: &Value) -> String {
-    let words: Option<Vec<String>> = value
+    let items: Option<Vec<String>> = value
         .as_array()
         .map(|it| it.iter().filter_map(|it| it.as_str().map(str::to_owned)).collect());
-    let words = words.unwrap_or_default();
-    let plain = cell::join_items(&words);
-    if cell::split_items(&plain) == words && !plain.starts_with('[') {
+    let items = items.unwrap_or_default();
+    let plain = cell::join_items(&items);
+    if cell::split_items(&plain) == items && !plain.starts_with('[') {
         plain
     } else {
         value.to_string()
     }
 }
 
-/// Returns text for a cell unchanged, and other values as JSON. Text that looks like JSON is encoded too.
+/// Encodes a value for a cell: plain text stays unchanged. Other values, and text that looks like JSON, are written as
+/// JSON.
 fn encode_value(value: &Value) -> String {
     match value.as_str() {
         Some(text) if is_plain(text) => text.to_owned(),
@@ -320,11 +319,11 @@ pub(super) fn guard_cell(text: &str) -> String {
 /// Returns whether a table has this layout.
 pub(super) fn is_layout(table: &SourceTable) -> bool {
     let has = |name: &str| table.header.iter().any(|it| it == name);
-    has_rows(table)
+    has_row_and_id_columns(table)
         && (has("data") || has("parent") || table.header.iter().any(|it| it.starts_with("text:")))
 }
 
-/// Returns whether a table may be one sheet of this layout.
-fn has_rows(table: &SourceTable) -> bool {
+/// Returns whether a table has the columns `row` and `id`, which every sheet of this layout has.
+fn has_row_and_id_columns(table: &SourceTable) -> bool {
     ["row", "id"].iter().all(|name| table.header.iter().any(|it| it == name))
 }

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::{framework::Node, ids::Name};
 
-/// Prefix of the id of a question whose list has no ids. A hash of its text follows.
+/// Prefix of the generated id of a question without one. A hash of its text and headings follows.
 const DIGEST_ID: &str = "q-";
 /// Number of rows in a preview.
 const PREVIEW_ROWS: usize = 8;
@@ -74,14 +74,14 @@ pub struct ListPreview {
     pub total: usize,
 }
 
-/// The sheets of a file that contain the list, the best match first.
+/// The sheets of a file that contain the list, in the order of the file.
 pub(super) struct ListSheets {
     tables: Vec<SourceTable>,
     notes: Vec<String>,
 }
 
-/// Finds the sheets that contain the list: the one called `sheet`, or the one that looks most like a list of questions
-/// with all others that have the same columns.
+/// Finds the sheets that contain the list: the one called `sheet`, or else the one that looks most like a list of
+/// questions, together with all sheets that continue it.
 pub(super) fn choose_sheets(
     file: &SourceFile<'_>,
     tables: Vec<SourceTable>,
@@ -103,7 +103,7 @@ pub(super) fn choose_sheets(
                 format!("there is no sheet “{wanted}” with rows").into(),
                 format!("sheets are {names}").into(),
             ),
-            None => (ImportFault::NoRows, super::ImportHint::Known),
+            None => (ImportFault::NoRows, super::ImportHint::ListSupportedFormats),
         };
         return Err(ImportError::Unknown(ImportProblem::new(file.path, None, what, hint)));
     };
@@ -136,7 +136,8 @@ fn names_of(tables: &[SourceTable]) -> String {
     tables.iter().map(|it| format!("“{}”", it.name)).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns whether `other` continues the list of `first`: it has the same columns, and none of its rows or ids.
+/// Returns whether `other` continues the list of `first`: both have the same columns, and they have no row or id in
+/// common.
 fn continues_list(first: &SourceTable, other: &SourceTable) -> bool {
     let keys = |it: &SourceTable| -> std::collections::BTreeSet<String> {
         it.rows.iter().map(|it| it.cells.concat().to_lowercase()).collect()
@@ -227,9 +228,9 @@ pub(super) fn import_list(
     builder.finish()
 }
 
-/// Returns whether the reference of a question, such as `Q7`, was only counted during the import of a list without ids.
-/// In another list it belongs to another question.
-pub(crate) fn is_counted(question: &Node) -> bool {
+/// Returns whether the reference of a question, such as `Q7`, is a sequence number from the import of a list without
+/// ids. Such a reference doesn't identify the same question in another list.
+pub(crate) fn has_generated_reference(question: &Node) -> bool {
     let digits = question.reference.strip_prefix('Q').unwrap_or_default();
     question.id.as_str().starts_with(DIGEST_ID) && digits.parse::<usize>().is_ok()
 }

@@ -62,14 +62,14 @@ struct CatalogReader<'a> {
     params: OscalParameters<'a>,
     scale: ScaleId,
     selection: ControlSelection,
-    /// Whether subcategories without examples count as withdrawn. The first edition of NIST's Cybersecurity Framework 2.0
-    /// marks them by nothing else.
+    /// Whether subcategories without examples count as withdrawn. In the first edition of NIST's Cybersecurity
+    /// Framework 2.0, that is the only sign of a withdrawn subcategory.
     withdrawn_without_example: bool,
     /// Number of links to literature, which are left out.
     literature_links: usize,
-    /// Ids of controls and groups, which other groups can't have.
+    /// Ids of all controls and of the groups so far. A further group must get a different id.
     used_ids: BTreeSet<String>,
-    /// Number of groups so far that would have the same id.
+    /// Last numeric suffix given to each group id that was already taken.
     id_counts: BTreeMap<String, usize>,
 }
 
@@ -111,7 +111,7 @@ impl<'a> CatalogReader<'a> {
         }
         let prop = |name: &str| meta.list_at("props").iter().find(|it| it.text_at("name") == name);
         pack.id = if self.builder.format == SourceFormat::OscalProfile {
-            // Its identifier may be that of the catalog.
+            // A profile may repeat the identifier of its catalog, so its title is used.
             build::pack_id(meta.text_at("title"), "profile")
         } else {
             let id = prop("framework-version-identifier").or(prop("framework-identifier"));
@@ -246,8 +246,8 @@ impl<'a> CatalogReader<'a> {
         reference.clone_into(&mut node.reference);
         let (statement, explanation) = self.params.read_parts(table.list_at("parts"));
         let language = self.builder.pack.languages.first().cloned().unwrap_or("en".to_owned());
-        let words = if has_title || statement.is_empty() { title } else { &statement };
-        self.builder.add_text(&mut node.text, &language, words);
+        let text = if has_title || statement.is_empty() { title } else { &statement };
+        self.builder.add_text(&mut node.text, &language, text);
         let guidance = if has_title {
             [statement.as_str(), explanation.as_str()].join("\n\n")
         } else {

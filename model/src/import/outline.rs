@@ -1,7 +1,7 @@
 //! Frameworks in YAML or JSON with no known format: tables with an id and a name, and lists of such tables in them.
 //!
-//! The kind of a table is the name of the list that holds it (`domains`, `objectives`, `practices` …). A table without
-//! a list of tables inside can be assessed.
+//! A *table* is a map of keys and values. Each becomes a node, whose kind is the name of the list that holds it
+//! (`domains`, `objectives`, `practices` …). A table without a list of tables inside can be assessed.
 
 use serde_json::{Map, Value};
 
@@ -109,8 +109,8 @@ fn read_node(
     node.reference.clone_from(&id);
     let (text, help) = (table.first_text(&TEXT), table.first_text(&HELP));
     // A question always has a text.
-    let words = [text, help, own_id].into_iter().find(|it| !it.is_empty()).unwrap_or_default();
-    builder.add_text(&mut node.text, "en", words);
+    let node_text = [text, help, own_id].into_iter().find(|it| !it.is_empty()).unwrap_or_default();
+    builder.add_text(&mut node.text, "en", node_text);
     builder.add_text(&mut node.guidance, "en", if text.is_empty() { "" } else { help });
     node.level = table.first_text(&LEVEL).parse().ok();
     node.weight = match table.text_at("weight") {
@@ -134,7 +134,7 @@ fn read_node(
             builder.count_kind(&format!("level {level}"));
         }
     }
-    // A level that is no number is kept with the unmapped fields.
+    // A level that isn't a number is kept with the unmapped fields.
     let level_keys = if node.level.is_some() { &LEVEL[..] } else { &[] };
     let used_keys = [&ID[..], &TEXT[..], &HELP[..], level_keys, &["weight", "tags"]].concat();
     let entries = table.entries().unwrap_or_default().iter();

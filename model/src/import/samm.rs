@@ -1,7 +1,7 @@
 //! The OWASP SAMM core model: a folder of small files that refer to each other by GUID.
 //!
-//! Its files are named like `G-SM-1-A`, with the level before the stream. The usual form is `G-SM-A-1`, which ids here
-//! have as well.
+//! Its files are named like `G-SM-1-A`, with the level before the stream. The ids of imported questions use the more
+//! common order `G-SM-A-1`: function, practice, stream, level.
 
 use std::collections::BTreeMap;
 
@@ -195,7 +195,8 @@ impl<'a> SammReader<'a> {
             let Some(parent) = self.node_ids.get(stream.value.text_at("id")).cloned() else {
                 return stream.fail("the stream has no place in the tree");
             };
-            // A question is called like its stream and level: `G-SM-A-1`. Further ones of the same level are counted.
+            // The id of a question consists of its stream and level: `G-SM-A-1`. Further questions of the same level
+            // get the suffix `-2`, `-3` and so on.
             let mut id = format!("{parent}-{level}");
             let count = id_counts.entry(id.clone()).or_default();
             *count += 1;

@@ -6,7 +6,8 @@
 //! - A row in which only the question is filled changes nothing.
 //!
 //! Reports with answers of several people also have a column `respondent`. The column `review` names the review. The
-//! column `exported` tells which rows were edited, and whether an answer changed since.
+//! column `exported` holds a short hash of each answer at the time of the export. It tells whether the row was edited,
+//! and whether the answer has changed in Muster since then.
 //!
 //! Cells that a spreadsheet would run as a formula begin with `'` in the file.
 
@@ -103,7 +104,7 @@ impl SheetProblem {
 
 /// Reads a sheet of answers to `framework`, or returns all its problems.
 ///
-/// Of a workbook, the first sheet with columns of answers is read.
+/// In a workbook, only the first sheet with columns of answers is read.
 pub fn read_answers(bytes: &[u8], framework: &Framework) -> Result<AnswerSheet, Vec<SheetProblem>> {
     read_answers_of(bytes, framework, None)
 }
@@ -187,7 +188,7 @@ pub struct SheetForm<'a> {
 }
 
 impl<'a> SheetForm<'a> {
-    /// Returns the columns with the same text in each row, with this text.
+    /// Returns name and text of the columns that have the same text in every row.
     fn constant_columns(&self) -> impl Iterator<Item = (&'static str, &'a str)> + use<'a> {
         let columns = [(RESPONDENT, self.respondent), (REVIEW, self.review)];
         columns.into_iter().filter_map(|(column, text)| Some((column, text?)))
@@ -210,7 +211,7 @@ pub fn write_answers(
         cells.push(dimensions.get(&question.id).cloned().unwrap_or_default());
         cells.push(framework.localized(&question.text).to_owned());
         cells.push(exported_state(answers.get(&question.id)));
-        cells.extend(form.constant_columns().map(|(_, words)| words.to_owned()));
+        cells.extend(form.constant_columns().map(|(_, text)| text.to_owned()));
         rows.push(cells);
     }
     form.language.translate_answers(&mut rows);
@@ -234,7 +235,7 @@ fn question_names<'a>(framework: &'a Framework) -> BTreeMap<&'a NodeId, &'a str>
     questions.into_iter().map(|it| (&it.id, name(it))).collect()
 }
 
-/// Returns a short code of an answer as a sheet contains it; empty if there is none.
+/// Returns a short hash of the parts of an answer that a sheet contains; empty if there is no answer.
 fn exported_state(answer: Option<&Answer>) -> String {
     let Some(Answer { value, note, basis, evidence, .. }) = answer else { return String::new() };
     let pieces: Vec<String> = evidence.iter().map(|it| it.to_string().trim().to_owned()).collect();
@@ -298,7 +299,8 @@ fn option_by_heading<'a>(scale: &'a Scale, wanted: &str) -> Option<&'a ScaleOpti
     scale.level_by_number(number).filter(|it| has_label(it, name))
 }
 
-/// Returns whether a label only contains the number of its level, like “Level 2”. Then it is shown without the number.
+/// Returns whether a label only contains the number of its level, like “Level 2”. Such a label is shown alone, without
+/// the number before it.
 pub fn is_level_number(label: &str, number: usize) -> bool {
     LevelHeading::parse(label).is_some_and(|it| it.number == number && it.name.is_empty())
 }
@@ -453,7 +455,7 @@ fn value_cells(framework: &Framework, question: &NodeId, value: &AnswerValue) ->
         AnswerValue::Option(option) => *level = level_cell(framework, question, option),
         AnswerValue::NotApplicable { reason } => reason.clone_into(na),
         AnswerValue::DontKnow => "yes".clone_into(dont_know),
-        AnswerValue::Text(words) => words.clone_into(text),
+        AnswerValue::Text(content) => content.clone_into(text),
         AnswerValue::Number(number) => number.clone_into(text),
     }
     cells

@@ -126,13 +126,14 @@ impl SheetLanguage {
     }
 }
 
-/// Returns the column of answers with a German heading, which must be normalised by [`plain_header`].
+/// Returns the English name of the answer column with this German `heading`. The heading must be normalised by
+/// [`plain_header`].
 pub(super) fn answer_column(heading: &str) -> Option<&'static str> {
     let found = ANSWER_HEADINGS.iter().find(|(_, german)| plain_header(german) == heading);
     found.map(|(column, _)| *column)
 }
 
-/// Returns the column of actions with a German heading, or the heading itself.
+/// Returns the English name of the action column with this German `heading`. Any other heading is returned unchanged.
 pub(super) fn action_column(heading: &str) -> &str {
     let plain = plain_header(heading);
     let found = ACTION_HEADINGS.iter().find(|(_, german)| plain_header(german) == plain);

@@ -36,7 +36,7 @@ pub enum SlideTemplateError {
     /// No layout has a title.
     #[error("no layout of the presentation has a title")]
     NoLayout,
-    /// A layout links to a slide, which isn't kept: its name.
+    /// The part with this name links to a slide, and slides aren't kept.
     #[error("{0} links to a slide; remove the link from the layout")]
     LinksToSlide(String),
 }
@@ -398,7 +398,7 @@ fn placeholders(elements: &[XmlElement]) -> Vec<Placeholder> {
                 let (x, y) = (it.number("x"), it.number("y"));
                 shape.frame = Some(SlideFrame { x, y, ..SlideFrame::default() });
             }
-            // Extensions have the same name, but no size.
+            // Elements for format extensions are also called `ext`, but have no size. They must not overwrite it.
             ("ext", Some(Placeholder { frame: Some(frame), .. })) if frame.width == 0 => {
                 (frame.width, frame.height) = (it.number("cx"), it.number("cy"));
             }

@@ -32,16 +32,16 @@ pub(super) fn check_sizes(files: &[SourceFile<'_>]) -> Result<(), ImportError> {
             "",
             None,
             ImportFault::NoFile,
-            ImportHint::Folder,
+            ImportHint::ChooseFrameworkFolder,
         )));
     };
     let total: usize = files.iter().map(|it| it.bytes.len()).sum();
     if total > MAX_BYTES {
-        let (what, hint) = (ImportFault::TooMuch(total >> 20), ImportHint::Mebibytes);
+        let (what, hint) = (ImportFault::TooManyBytes(total >> 20), ImportHint::StayBelowSizeLimit);
         return Err(ImportError::TooLarge(ImportProblem::new(first.path, None, what, hint)));
     }
     if files.len() > MAX_FILES {
-        let (what, hint) = (ImportFault::TooMany(files.len()), ImportHint::Files);
+        let (what, hint) = (ImportFault::TooManyFiles(files.len()), ImportHint::StayBelowFileLimit);
         return Err(ImportError::TooLarge(ImportProblem::new("", None, what, hint)));
     }
     Ok(())
@@ -54,17 +54,19 @@ pub(super) fn read_text<'a>(file: &SourceFile<'a>) -> Result<&'a str, ImportErro
     };
     let bytes = file.bytes;
     if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
-        return broken(Some(1), ImportFault::Utf16, ImportHint::Encode);
+        return broken(Some(1), ImportFault::Utf16, ImportHint::SaveItAsUtf8);
     }
     let bytes = bytes.strip_prefix(&[0xef, 0xbb, 0xbf]).unwrap_or(bytes);
     match std::str::from_utf8(bytes) {
-        Ok(text) if text.trim().is_empty() => broken(None, ImportFault::Empty, ImportHint::Another),
+        Ok(text) if text.trim().is_empty() => {
+            broken(None, ImportFault::Empty, ImportHint::ChooseAnotherFile)
+        }
         Ok(text) => Ok(text),
         Err(_) if let Some(err) = workbook::damaged_workbook(file) => Err(err),
         Err(err) => {
             let before = bytes.get(..err.valid_up_to()).unwrap_or_default();
             let line = u32::try_from(before.split(|it| *it == b'\n').count()).ok();
-            broken(line, ImportFault::NotUtf8, ImportHint::EncodeFile)
+            broken(line, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8)
         }
     }
 }
@@ -117,7 +119,7 @@ impl LocatedValue {
         self.get(key).and_then(Self::items).unwrap_or_default()
     }
 
-    /// Returns the list at `key` for changes.
+    /// Returns the list at `key` mutably.
     pub(super) fn list_mut(&mut self, key: &str) -> Option<&mut Vec<Self>> {
         let ValueData::Table(entries) = &mut self.data else { return None };
         let entry = entries.iter_mut().find(|it| it.key == key)?;

@@ -31,7 +31,7 @@ pub(super) struct SourceTable {
     pub(super) hidden: bool,
     /// Notes on guesses, such as the encoding.
     pub(super) notes: Vec<String>,
-    /// Cells without a value.
+    /// Cells with an error or an uncomputed formula.
     pub(super) faulty: Vec<FaultyCell>,
 }
 
@@ -55,7 +55,7 @@ impl FaultyCell {
     pub(super) fn fault_and_hint(&self) -> (ImportFault, ImportHint) {
         let cell = self.cell_name();
         if self.error.is_empty() {
-            (ImportFault::NotComputed(cell), ImportHint::Compute)
+            (ImportFault::UncomputedFormula(cell), ImportHint::ComputeFormulas)
         } else {
             (ImportFault::ErrorCell { cell, error: self.error.clone() }, ImportHint::CorrectCell)
         }
@@ -80,7 +80,7 @@ impl TableRow {
         self.cells.iter().map(|it| it.trim()).enumerate().filter(|(_, it)| !it.is_empty())
     }
 
-    /// Returns the only filled cell of a row; `None` if there are several.
+    /// Returns column and text of the only filled cell of a row; `None` unless there is exactly one.
     pub(super) fn single_cell(&self) -> Option<(usize, &str)> {
         let mut filled = self.filled_cells();
         filled.next().filter(|_| filled.next().is_none())
@@ -107,7 +107,7 @@ impl SourceTable {
                 path,
                 None,
                 what,
-                ImportHint::Table,
+                ImportHint::StayBelowTableLimits,
             )));
         }
         Ok(table)
@@ -130,8 +130,8 @@ impl SourceTable {
         }
         let header = std::mem::take(&mut self.header);
         self.rows.retain(|row| {
-            let headings = row.filled_cells().filter(|(column, words)| {
-                header.get(*column).is_some_and(|heading| heading == words)
+            let headings = row.filled_cells().filter(|(column, text)| {
+                header.get(*column).is_some_and(|heading| heading == text)
             });
             headings.count() < 2
         });
@@ -165,7 +165,8 @@ pub(super) const NO_HEADING: (&str, &str) = (
     "put text that contains the delimiter in quotation marks, or give the column a heading",
 );
 
-/// Returns a note that `items`, such as answers, don't have the columns with these headings, if there are any.
+/// Returns a note that the columns with these `headings` weren't read; `None` if there are none. `items` names the
+/// content of the sheet, such as “answers”.
 pub(super) fn note_unread_columns(items: &str, headings: &[String]) -> Option<String> {
     let names: Vec<String> =
         headings.iter().map(|it| format!("“{}”", cell_values::shorten_cell(it))).collect();
@@ -219,7 +220,7 @@ pub(super) fn read_csv(file: &SourceFile<'_>) -> Result<SourceTable, ImportError
     if let Some(line) = delimited::find_unclosed_quote(text, delimiter) {
         return broken(
             line.checked_add(line_offset),
-            ImportFault::OpenQuote,
+            ImportFault::UnclosedQuote,
             ImportHint::CloseQuote,
         );
     }
@@ -234,15 +235,19 @@ pub(super) fn read_csv(file: &SourceFile<'_>) -> Result<SourceTable, ImportError
         let record = match record {
             Ok(record) => record,
             Err(err) => {
-                return broken(None, ImportFault::NotCsv(err.to_string()), ImportHint::ResaveCsv);
+                return broken(None, ImportFault::NotCsv(err.to_string()), ImportHint::ResaveAsCsv);
             }
         };
         let line =
             u32::try_from(lines.line_of(&record)).unwrap_or(u32::MAX).saturating_add(line_offset);
         cells = cells.saturating_add(record.len());
         if cells > MAX_CELLS || rows.len() > MAX_ROWS {
-            let problem =
-                ImportProblem::new(file.path, Some(line), ImportFault::LargeCsv, ImportHint::Less);
+            let problem = ImportProblem::new(
+                file.path,
+                Some(line),
+                ImportFault::LargeCsv,
+                ImportHint::ImportSmallerPart,
+            );
             return Err(ImportError::TooLarge(problem));
         }
         // Muster's own exports put `'` before texts that a spreadsheet would run as a formula.

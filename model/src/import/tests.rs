@@ -88,8 +88,8 @@ fn describe_node(node: &Node, depth: usize, out: &mut String) {
     let indent = "  ".repeat(depth);
     write!(out, "{indent}{mark}{} {}", node.kind, node.id).unwrap();
     for text in [&node.text, &node.guidance] {
-        for (language, words) in text {
-            write!(out, " | {language}: {}", words.replace('\n', "⏎")).unwrap();
+        for (language, translation) in text {
+            write!(out, " | {language}: {}", translation.replace('\n', "⏎")).unwrap();
         }
     }
     if let Some(scale) = &node.scale {

@@ -61,7 +61,7 @@ pub(super) fn build_tree(
             }
         }
     }
-    // Nodes that no top-level node leads to are in a cycle.
+    // Nodes that can't be reached from a top-level node are in a cycle or below one.
     let in_cycle = nodes.iter().position(Option::is_some).and_then(|it| lines.get(it));
     if let Some((line, id)) = in_cycle {
         let what = format!("“{id}” is below itself, in a circle");

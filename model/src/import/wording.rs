@@ -18,15 +18,15 @@ pub const OFFICIAL: &str = "official";
 
 /// A framework with official wording, and a report of matched nodes.
 #[derive(Debug, Clone, PartialEq)]
-pub struct WordedFramework {
+pub struct FrameworkWithWording {
     /// The framework.
     pub framework: Framework,
     /// Number of nodes with official wording.
     pub matched: usize,
-    /// Questions of the framework that the source doesn't have.
-    pub without: Vec<NodeId>,
-    /// Assessable nodes of the source without a question in the framework.
-    pub unused: Vec<String>,
+    /// Questions of the framework that got no official wording, because the source doesn't have them.
+    pub questions_without_text: Vec<NodeId>,
+    /// References or ids of the questions in the source that match no node of the framework.
+    pub unmatched_text_ids: Vec<String>,
 }
 
 /// Reason why the wording wasn't attached.
@@ -48,7 +48,7 @@ pub enum WordingError {
 pub fn attach_wording(
     framework: &Framework,
     source: &ImportedFramework,
-) -> Result<WordedFramework, WordingError> {
+) -> Result<FrameworkWithWording, WordingError> {
     let official_nodes = source.framework.nodes();
     let mut by_reference: BTreeMap<String, &Node> = BTreeMap::new();
     for node in official_nodes.iter().rev() {
@@ -99,16 +99,21 @@ pub fn attach_wording(
     let unused = unused
         .map(|it| if it.reference.is_empty() { it.id.to_string() } else { it.reference.clone() })
         .collect();
-    Ok(WordedFramework { framework, matched, without, unused })
+    Ok(FrameworkWithWording {
+        framework,
+        matched,
+        questions_without_text: without,
+        unmatched_text_ids: unused,
+    })
 }
 
 /// Joins copyright or licence lines, without repetitions.
 fn join_rights(own: &str, more: &[&str]) -> String {
     let mut lines: Vec<&str> = Vec::new();
-    for words in std::iter::once(&own).chain(more) {
-        let words = words.trim();
-        if !words.is_empty() && !lines.contains(&words) {
-            lines.push(words);
+    for line in std::iter::once(&own).chain(more) {
+        let line = line.trim();
+        if !line.is_empty() && !lines.contains(&line) {
+            lines.push(line);
         }
     }
     lines.join("; ")
@@ -116,11 +121,11 @@ fn join_rights(own: &str, more: &[&str]) -> String {
 
 /// Adds the official wording of one node.
 fn attach_node(node: &mut Node, official: &Node) {
-    let mut words: LocalizedText = official.text.clone();
+    let mut wording: LocalizedText = official.text.clone();
     // Some sources have only the reference as text.
-    words.retain(|_language, it| *it != official.reference);
+    wording.retain(|_language, it| *it != official.reference);
     for (language, guidance) in &official.guidance {
-        let text = words.entry(language.clone()).or_default();
+        let text = wording.entry(language.clone()).or_default();
         *text = [text.as_str(), guidance]
             .iter()
             .filter(|it| !it.is_empty())
@@ -130,7 +135,7 @@ fn attach_node(node: &mut Node, official: &Node) {
     }
     node.extra
         .insert(OFFICIAL.to_owned(), json!({"text": official.text, "guidance": official.guidance}));
-    for (language, official) in words {
+    for (language, official) in wording {
         let guidance = node.guidance.get(&language).cloned().unwrap_or_default();
         let parts = [official.as_str(), guidance.as_str()];
         let joined =

@@ -21,13 +21,13 @@ use super::{
 
 /// Maximum amount of text in all cells, in bytes.
 const MAX_TEXT: usize = 32 << 20;
-/// Maximum number of cells including empty ones, which are stored if a filled one follows.
+/// Maximum number of stored cells. This includes the empty cells before the last filled one of each row.
 const MAX_STORED_CELLS: usize = 2 * MAX_CELLS;
 /// Number of columns that are read.
 const MAX_COLUMN: u32 = 2000;
 /// Maximum number of bytes read for all sheets. Several sheets may refer to the same file of the archive.
 const MAX_READ: u64 = 2 << 30;
-/// Maximum number of recorded cells without a value, for each sheet.
+/// Maximum number of cells with an error or an uncomputed formula that are recorded for each sheet.
 const MAX_FAULTY: usize = 1000;
 
 /// Returns whether a file begins like a ZIP archive, as workbooks do.
@@ -40,8 +40,9 @@ pub(super) fn damaged_workbook(file: &SourceFile<'_>) -> Option<ImportError> {
     let extension = file.path.rsplit('.').next().unwrap_or_default();
     let is_zip = matches!(file.bytes, [b'P', b'K', 0..=8, ..]);
     let is_workbook = is_zip || extension.eq_ignore_ascii_case("xlsx");
-    let problem =
-        || ImportProblem::new(file.path, None, ImportFault::DamagedWorkbook, ImportHint::Resave);
+    let problem = || {
+        ImportProblem::new(file.path, None, ImportFault::DamagedWorkbook, ImportHint::ResaveAsXlsx)
+    };
     is_workbook.then(|| ImportError::Broken(problem()))
 }
 
@@ -54,15 +55,19 @@ pub(super) fn read_sheets(file: &SourceFile<'_>) -> Result<Vec<SourceTable>, Imp
         return Err(ImportError::Unknown(problem));
     }
     let broken = |what: ImportFault| {
-        ImportError::Broken(ImportProblem::new(file.path, None, what, ImportHint::Resave))
+        ImportError::Broken(ImportProblem::new(file.path, None, what, ImportHint::ResaveAsXlsx))
     };
     let mut book: XlsxBook<'_> = Xlsx::new(Cursor::new(file.bytes))
         .map_err(|err| broken(ImportFault::NotWorkbook(err.to_string())))?;
     let sheets = book.sheets_metadata().to_vec();
     let sheet_count = u64::try_from(sheets.len()).unwrap_or(u64::MAX);
     if contents.largest.saturating_mul(sheet_count) > MAX_READ {
-        let problem =
-            ImportProblem::new(file.path, None, ImportFault::TooManyParts, ImportHint::Attack);
+        let problem = ImportProblem::new(
+            file.path,
+            None,
+            ImportFault::TooManyParts,
+            ImportHint::MayBeMalicious,
+        );
         return Err(ImportError::TooLarge(problem));
     }
     let mut budget = WorkbookBudget { path: file.path, cells: 0, stored_cells: 0, text: 0 };
@@ -80,7 +85,10 @@ pub(super) fn read_sheets(file: &SourceFile<'_>) -> Result<Vec<SourceTable>, Imp
             // A sheet with a chart has no cells.
             Ok(None) => continue,
             Err(ReadStop::Unreadable(err)) => {
-                return Err(broken(ImportFault::Sheet { name: sheet.name, why: err.to_string() }));
+                return Err(broken(ImportFault::UnreadableSheet {
+                    name: sheet.name,
+                    why: err.to_string(),
+                }));
             }
             Err(ReadStop::TooLarge(err)) => return Err(err),
         };
@@ -133,16 +141,16 @@ fn read_sheet(
     while let Some((cell, style)) = cells.next_cell_with_style_id()? {
         let (row, column) = cell.get_position();
         let format = formats.get(style).copied().unwrap_or_default();
-        let words = cell_text(cell.get_value(), format);
-        budget.count_cell(name, row, words.len())?;
+        let text = cell_text(cell.get_value(), format);
+        budget.count_cell(name, row, text.len())?;
         if column >= MAX_COLUMN {
             continue;
         }
         if let DataRef::Error(error) = cell.get_value() {
             sheet.add_fault(row, column, error.to_string());
         }
-        if !words.is_empty() {
-            sheet.add_cell(name, cell.get_position(), words, budget)?;
+        if !text.is_empty() {
+            sheet.add_cell(name, cell.get_position(), text, budget)?;
         }
     }
     drop(cells);
@@ -174,7 +182,7 @@ impl SheetCells {
         &mut self,
         sheet: &str,
         position: (u32, u32),
-        words: String,
+        text: String,
         budget: &mut WorkbookBudget<'_>,
     ) -> Result<(), ReadStop> {
         let (row, column) = position;
@@ -190,7 +198,7 @@ impl SheetCells {
             row.cells.resize(width, String::new());
         }
         if let Some(cell) = row.cells.get_mut(column) {
-            *cell = words;
+            *cell = text;
         }
         Ok(())
     }
@@ -207,17 +215,17 @@ impl SheetCells {
         let start = self.rows.partition_point(|it| it.line < first);
         let mut rows = self.rows.iter_mut().skip(start).take_while(|it| it.line <= last);
         let top = rows.next().filter(|it| it.line == first);
-        let Some(words) = top.map(|it| it.cell(column).to_owned()).filter(|it| !it.is_empty())
+        let Some(content) = top.map(|it| it.cell(column).to_owned()).filter(|it| !it.is_empty())
         else {
             return Ok(());
         };
         for row in rows {
-            budget.count_cell(sheet, row.line, words.len())?;
+            budget.count_cell(sheet, row.line, content.len())?;
             let missing = column.saturating_add(1).saturating_sub(row.cells.len());
             budget.count_stored_cells(sheet, row.line, missing)?;
             row.cells.extend(std::iter::repeat_n(String::new(), missing));
             if let Some(cell) = row.cells.get_mut(column).filter(|it| it.is_empty()) {
-                cell.clone_from(&words);
+                cell.clone_from(&content);
             }
         }
         Ok(())
@@ -250,7 +258,12 @@ impl WorkbookBudget<'_> {
     fn check_limits(&self, sheet: &str, row: u32) -> Result<(), ReadStop> {
         if self.cells > MAX_CELLS || self.stored_cells > MAX_STORED_CELLS || self.text > MAX_TEXT {
             let what = ImportFault::LargeSheet(sheet.to_owned());
-            let problem = ImportProblem::new(self.path, row.checked_add(1), what, ImportHint::Less);
+            let problem = ImportProblem::new(
+                self.path,
+                row.checked_add(1),
+                what,
+                ImportHint::ImportSmallerPart,
+            );
             return Err(ReadStop::TooLarge(ImportError::TooLarge(problem)));
         }
         Ok(())
@@ -296,8 +309,8 @@ pub(super) fn write_workbook(tables: &[(String, Vec<Vec<String>>)]) -> Result<Ve
         sheet.set_name(name)?;
         sheet.set_freeze_panes(1, 0)?;
         for (row, cells) in (0..).zip(rows) {
-            for (column, words) in (0..).zip(cells).filter(|(_, words)| !words.is_empty()) {
-                sheet.write_string(row, column, words)?;
+            for (column, text) in (0..).zip(cells).filter(|(_, text)| !text.is_empty()) {
+                sheet.write_string(row, column, text)?;
             }
         }
     }

@@ -120,13 +120,13 @@ struct XlsformReader<'a> {
     lists: BTreeMap<String, ScaleId>,
     /// Groups that aren't ended yet: id and line.
     open_groups: Vec<(NodeId, u32)>,
-    /// Conditions of these groups, which may be empty.
+    /// The `relevant` condition of each of these groups; empty for a group without one.
     conditions: Vec<String>,
     /// Ids of questions and groups by name.
     node_ids: BTreeMap<String, NodeId>,
     /// Lines of rows by group and name.
     lines: BTreeMap<(String, String), u32>,
-    /// Index of each question with conditions, and these conditions.
+    /// Questions with conditions: the index in `unattached_nodes`, and the conditions of the question and its groups.
     conditional_nodes: Vec<(usize, Vec<String>)>,
     /// Whether a list may have the same choice several times, for different filters.
     allows_duplicates: bool,
@@ -224,7 +224,7 @@ impl<'a> XlsformReader<'a> {
             }
             let label = self.read_texts(table, row, "label");
             let mut option = build::new_option(Name::nearest(id), label);
-            // Without a column for the score, names like “3” are taken as numbers.
+            // If a choice has no score, its name is used as the score if it is a number, such as “3”.
             let number =
                 score.map(|it| row.cell(it).trim()).filter(|it| !it.is_empty()).unwrap_or(id);
             option.value = number.parse::<Exact>().ok();
@@ -376,7 +376,7 @@ impl<'a> XlsformReader<'a> {
         name
     }
 
-    /// Lets a question with several choices at once be answered as text, and adds the choices to its guidance.
+    /// Turns a multiple-choice question into one that is answered as text, and adds the choices to its guidance.
     fn describe_choices(&mut self, node: &mut Node, choices: &ChoiceSource) {
         let scale = self.lists.get(&choices.list);
         let what = if scale.is_some() {
@@ -502,13 +502,13 @@ impl<'a> XlsformReader<'a> {
 
 /// Joins the labels of choices with the same name, because answers don't distinguish them.
 fn join_labels(label: &mut LocalizedText, other: LocalizedText) {
-    for (language, words) in other {
+    for (language, translation) in other {
         let text = label.entry(language).or_default();
         if text.is_empty() {
-            *text = words;
-        } else if !text.split(" / ").any(|it| it == words) {
+            *text = translation;
+        } else if !text.split(" / ").any(|it| it == translation) {
             text.push_str(" / ");
-            text.push_str(&words);
+            text.push_str(&translation);
         }
     }
 }

@@ -46,7 +46,8 @@ impl DueItem {
     }
 }
 
-/// Returns the item of one question if it is due, with the position of the question.
+/// Returns the item of one question if it is due, with the node index of the question. `what` describes the activity,
+/// and is empty for evidence.
 fn due_item(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -59,7 +60,7 @@ fn due_item(
         inputs.answers_to(&node.id)?.values().filter(|it| is_substantive(it)).peekable();
     answers.peek()?;
     let evidence_kind = node.evidence.as_ref().map(|it| it.kind.as_str());
-    // Records with a future date don't count.
+    // Tests and evidence with a future date don't count.
     let last = answers
         .flat_map(|it| it.test_days(evidence_kind))
         .filter(|it| inputs.age_of(*it) >= 0)

@@ -1,5 +1,8 @@
 //! Values of all questions, measures and ladders. After a change of answers, only the values that depend on them are
 //! recomputed.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
+//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +18,7 @@ use super::{
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct EvaluationContext<'a> {
     pub(crate) scoring_plan: &'a ScoringPlan<'a>,
+    /// Lowest and highest value that any answers could give each measure.
     pub(crate) ranges: &'a MeasureRanges,
     pub(crate) inputs: &'a ScoringInputs,
 }
@@ -29,8 +33,10 @@ pub(crate) struct Evaluation {
     pub(crate) ladder_evaluations: LadderEvaluations,
 }
 
-/// Values that a change replaced, each after the position of its measure or ladder and its node index. They are
-/// restored after a trial change, which shows for example whether a disagreement splits a tier.
+/// Values that a change replaced, each as (position of the measure or ladder, node index, old value).
+///
+/// They are restored after a trial change. Such a trial shows, for example, whether the different answers to a question
+/// would lead to different tiers.
 #[derive(Debug, Default)]
 pub(crate) struct ReplacedValues {
     measure_values: Vec<(usize, usize, MeasureValue)>,
@@ -70,7 +76,8 @@ impl Evaluation {
         self.ladder_evaluations.get(ladder)?.get(&node_index)
     }
 
-    /// Replaces the item of a question and returns the previous one. Measures and ladders are not updated yet.
+    /// Replaces the item at the position `question` in `items`, and returns the previous one. Measures and ladders are
+    /// not updated yet.
     pub(crate) fn replace_item(
         &mut self,
         question: usize,
@@ -98,7 +105,7 @@ impl Evaluation {
     ) -> ReplacedValues {
         let EvaluationContext { scoring_plan, ranges, inputs } = context;
         let mut replaced = ReplacedValues::default();
-        for (index, inputs_by_node) in scoring_plan.inputs.iter().enumerate() {
+        for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
             for node_index in path.iter().filter(|it| inputs_by_node.contains_key(it)) {
                 let measure_context = MeasureContext { scoring_plan, items: &self.items, ranges };
                 let measure_value = measure_context

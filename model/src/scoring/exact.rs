@@ -1,7 +1,7 @@
 //! Exact rational numbers for scoring.
 //!
-//! **Invariant:** no floating-point number is converted to [`Exact`]. [`Exact::for_drawing`] converts to one, and
-//! workbooks get the number that its decimal text stands for.
+//! **Invariant:** no floating-point number is converted to [`Exact`]. Conversions to floating point are for output
+//! only: [`Exact::for_drawing`], and cells of workbooks, which are converted from the decimal text.
 
 use std::{
     cmp::Ordering,
@@ -193,8 +193,8 @@ impl Exact {
         number.numer().bits() <= bits && (is_decimal || *number.denom() <= max_denominator.into())
     }
 
-    /// Returns numerator and denominator if it is in small form. The operators call two numbers a/b and c/d. Products of
-    /// their parts always fit 128 bits.
+    /// Returns numerator and denominator if it is in small form. The product of two such parts always fits 128 bits.
+    /// Arithmetic in this file names the parts of its operands a/b and c/d.
     pub(crate) fn small_parts(&self) -> Option<(i128, i128)> {
         match &self.0 {
             ExactForm::Small(numerator, denominator) => {
@@ -204,10 +204,10 @@ impl Exact {
         }
     }
 
-    /// Returns the number of decimal places; `None` if it has no end or needs more than
+    /// Returns the number of decimal places; `None` for a repeating decimal, or if it needs more than
     /// [`MAX_PLACES`](Self::MAX_PLACES).
     fn decimal_places(&self) -> Option<u32> {
-        // A decimal ends if its denominator has no prime factors but 2 and 5.
+        // A decimal terminates if its denominator has no prime factors but 2 and 5.
         let mut rest = self.to_rational().denom().clone();
         let mut places = 0;
         for prime in [2_u32, 5] {

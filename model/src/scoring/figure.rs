@@ -11,7 +11,7 @@ use crate::{
 
 /// Decimal places shown to users.
 const DIGITS: u32 = 2;
-/// Maximum number of decimal places of a number without end. If more are needed, the fraction is shown.
+/// Maximum number of decimal places of a repeating decimal. If more are needed, the fraction is shown.
 const MAX_DIGITS: u32 = 9;
 
 /// A figure as shown to users.
@@ -65,8 +65,8 @@ pub(crate) fn digits_to_distinguish(value: &Exact, limit: &Exact) -> String {
 }
 
 impl ConditionOutcome {
-    /// Formats the difference between value and limit. It matches the rounded figures if these differ: 3.285 is shown as
-    /// 3.29, so its difference to 4 is -0.71. It is never shown as 0 unless it is 0.
+    /// Formats the difference between value and limit. If the rounded figures differ, it is their difference: 3.285 is
+    /// shown as 3.29, so its difference to 4 is -0.71. It is never shown as 0 unless it is 0.
     pub fn margin_text(&self) -> Option<String> {
         let margin = self.margin.as_ref()?;
         if let Some(rounded) = self.rounded_margin()
@@ -85,7 +85,8 @@ impl ConditionOutcome {
         Some(&value.rounded(DIGITS) - &limit.rounded(DIGITS))
     }
 
-    /// Returns whether its figures are worth showing. For a condition on one record they only repeat whether it holds.
+    /// Returns whether its figures are worth showing. For a condition that needs one piece of evidence, they would only
+    /// repeat whether it holds.
     pub fn has_figures(&self) -> bool {
         !matches!(self.text, ConditionText::Evidence { at_least: 1, .. })
     }

@@ -67,7 +67,7 @@ pub(crate) struct FlatFramework<'a> {
     pub(crate) nodes: Vec<FlatNode<'a>>,
     /// Positions of the nodes, sorted by their ids. Computed on first use because most results don't need it.
     by_id: OnceLock<Vec<usize>>,
-    /// Positions of the questions that count: active, with a scale, and within the baselines.
+    /// Node indexes of the questions that count: active, with a scale, and within the baselines.
     pub(crate) questions: Vec<usize>,
     /// Whether any question is asked only after a certain answer to another.
     pub(crate) has_dependents: bool,
@@ -134,7 +134,7 @@ impl<'a> FlatFramework<'a> {
         by_id.get(found).copied()
     }
 
-    /// Returns the index that stands for the whole framework. No node has it.
+    /// Returns the index that stands for the whole framework: one more than that of the last node.
     pub(crate) fn root(&self) -> usize {
         self.nodes.len()
     }

@@ -1,4 +1,8 @@
 //! Third stage of scoring: ladders. A ladder is a list of named rungs, such as tiers, with conditions for each rung.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *record* is here a dated piece of
+//! evidence. A *node index* is the position of a node in the `FlatFramework`; its last index, the root, stands for the
+//! whole framework.
 
 mod conditions;
 
@@ -49,7 +53,7 @@ pub(crate) fn evidence_dates(flat: &FlatFramework<'_>, inputs: &ScoringInputs) -
     evidence_dates
 }
 
-/// Updates the days of evidence for one node. A test without evidence is a statement, not a record.
+/// Updates the days of evidence for one node. An answer that is marked as tested but has no evidence adds no day.
 pub(crate) fn collect_node_dates(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -115,7 +119,7 @@ impl<'a> LadderContext<'a> {
             ConditionEvaluator { context: self, ladder, node_index, ladder_evaluations };
         let evaluated: Vec<EvaluatedRung> =
             ladder.rungs.iter().map(|it| evaluator.evaluate_rung(it)).collect();
-        // Rungs without conditions, such as the lowest one, say nothing about that.
+        // Nothing applies to the ladder if that is so for every rung with conditions. The lowest rung usually has none.
         let mut with_conditions = evaluated.iter().filter_map(|it| it.nothing_applies).peekable();
         let nothing_applies = with_conditions.peek().is_some() && with_conditions.all(|it| it);
         let may_still_hold = evaluated.iter().any(|it| it.may_still_hold);
@@ -227,8 +231,8 @@ pub(crate) fn reaches_rung(
     }
 }
 
-/// Returns whether `limit` allows `node` to be unmet if it is answered with the option at position `option`, or if it
-/// is unanswered.
+/// Returns whether `limit` allows the question `node` to be unmet. `option` is the position of its answer on `scale`,
+/// or `None` if it is unanswered.
 pub(crate) fn may_be_unmet(
     limit: &UnmetLimit,
     node: &Node,
@@ -264,6 +268,7 @@ pub(crate) fn may_get_evidence(
         asks_for_kind
             && match flat.questions.binary_search(&node_index) {
                 Ok(position) => items.get(position).is_some_and(QuestionItem::may_get_answer),
+                // The question isn't scored, so it has no item.
                 Err(_) => inputs.answers_to(&node.id).is_none_or(BTreeMap::is_empty),
             }
     })

@@ -1,4 +1,6 @@
 //! Lifts: small sets of changed answers that would lead to the next tier.
+//!
+//! The tiers are the rungs of the *main ladder*, the framework's first ladder at the root.
 
 mod search;
 mod what_if;
@@ -39,7 +41,7 @@ pub struct Lift {
     pub steps: Vec<LiftStep>,
     /// Whether it is proven that no smaller set exists.
     pub is_smallest: bool,
-    /// Number of changes up to which every set was tried.
+    /// Size up to which all sets of changes were tried without success.
     pub tried_up_to: usize,
 }
 
@@ -62,7 +64,7 @@ pub enum NoLift {
     /// The highest rung is reached.
     #[error("the highest tier is reached")]
     AtTop,
-    /// No change of answers leads there.
+    /// No change of answers leads to the next rung.
     #[error("no change of answers leads to “{rung}”: {why}")]
     OutOfReach {
         /// The name of the next rung.

@@ -23,7 +23,7 @@ pub(crate) struct LiveScoring<'a> {
     pub(crate) ranges: MeasureRanges,
     /// Values of questions, measures and ladders.
     pub(crate) evaluation: Evaluation,
-    /// Respondents; `None` after an answer changed.
+    /// Respondents of each dimension. If `None`, they are determined again when the outcome is built.
     pub(crate) people: Option<RespondentsByDimension>,
 }
 
@@ -50,8 +50,8 @@ impl<'a> LiveScoring<'a> {
         )
     }
 
-    /// Recomputes the values at and above `changed_nodes` that the ladder at position `ladder` depends on: measures and
-    /// the ladders listed before it.
+    /// Recomputes everything that the ladder at position `ladder` depends on, at and above `changed_nodes`: all
+    /// measures, and the ladders listed before it.
     pub(crate) fn update_ladder_inputs(
         &mut self,
         inputs: &ScoringInputs,
@@ -100,7 +100,8 @@ impl<'a> LiveScoring<'a> {
             .build_outcome(framework, None)
     }
 
-    /// Returns the rungs reached on the way from a question to the root.
+    /// Returns the rung that each ladder reaches at each node from a question up to the root. `question` is a position
+    /// in `flat.questions`.
     pub(crate) fn rungs_above(&self, question: usize) -> Vec<Option<usize>> {
         let start = self.scoring_plan.flat.questions.get(question).copied();
         let path = self.scoring_plan.flat.with_ancestors(start.as_slice());

@@ -1,4 +1,7 @@
 //! Second stage of scoring: measures. These are figures computed from the values of questions or from other measures.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. The *policies* of a measure say how
+//! missing (`blank`) and “not applicable” (`na`) inputs count; see `framework/rules/measures.rs`.
 
 use std::collections::BTreeMap;
 
@@ -67,13 +70,14 @@ enum InputValue {
     Blank,
 }
 
-/// Inputs of a measure, sorted by its policies.
-struct SortedInputs {
+/// Inputs of a measure, classified by its policies as used, excluded or missing.
+struct ClassifiedInputs {
     computed: ComputedMeasure,
     used: Vec<CountedNumber>,
+    /// Whether an input has no number and may not be skipped, which leaves the measure without a value.
     is_blocked: bool,
     /// Names of inputs that don't apply and therefore leave the measure without a value.
-    blocking: Vec<String>,
+    blocking_names: Vec<String>,
 }
 
 /// A number that the operator uses.
@@ -103,12 +107,12 @@ impl<'a> MeasureContext<'a> {
         numbers: impl ExactSizeIterator<Item = InputNumber>,
     ) -> ComputedMeasure {
         let total = numbers.len();
-        let (computed, used, blocking) = (empty_measure(), Vec::new(), Vec::new());
-        let mut sorted = SortedInputs { computed, used, is_blocked: false, blocking };
+        let (computed, used, blocking_names) = (empty_measure(), Vec::new(), Vec::new());
+        let mut classified = ClassifiedInputs { computed, used, is_blocked: false, blocking_names };
         for number in numbers {
-            self.sort_input(measure, number, &mut sorted);
+            self.classify_input(measure, number, &mut classified);
         }
-        let SortedInputs { mut computed, used, mut is_blocked, blocking } = sorted;
+        let ClassifiedInputs { mut computed, used, mut is_blocked, blocking_names } = classified;
         if let Some(BlankPolicy::SkipUpTo(max_share)) = &measure.blank {
             let applicable = Exact::count(total - computed.excluded.len());
             let share = Exact::count(computed.missing.len()).checked_div(&applicable);
@@ -117,8 +121,8 @@ impl<'a> MeasureContext<'a> {
         let needs_first_answer = measure.blank == Some(BlankPolicy::WorstOnceBegun) && total > 0;
         let nothing_yet = (needs_first_answer && computed.missing.len() == total)
             || (!is_blocked && used.is_empty() && !computed.missing.is_empty());
-        computed.measure_value = if !blocking.is_empty() {
-            MeasureValue::Missing(Clause::NotApplicable(blocking))
+        computed.measure_value = if !blocking_names.is_empty() {
+            MeasureValue::Missing(Clause::NotApplicable(blocking_names))
         } else if nothing_yet {
             MeasureValue::Missing(Clause::NothingAnswered)
         } else if is_blocked {
@@ -131,8 +135,13 @@ impl<'a> MeasureContext<'a> {
         computed
     }
 
-    /// Sorts an input by the measure's policies: used, excluded or missing.
-    fn sort_input(self, measure: &Measure, input: InputNumber, sorted: &mut SortedInputs) {
+    /// Classifies an input by the measure's policies, and adds it to `classified`.
+    fn classify_input(
+        self,
+        measure: &Measure,
+        input: InputNumber,
+        classified: &mut ClassifiedInputs,
+    ) {
         let (scoring_plan, origin) = (self.scoring_plan, input.origin);
         let target = self.target_value(origin);
         let range = || {
@@ -148,14 +157,14 @@ impl<'a> MeasureContext<'a> {
                     target.and_then(|it| answer_number(scoring_plan, measure, origin, it, Some(it)))
                 }
                 Some(NaPolicy::Block) => {
-                    return sorted.blocking.push(input_name(scoring_plan, origin));
+                    return classified.blocking_names.push(input_name(scoring_plan, origin));
                 }
                 Some(NaPolicy::Exclude) | None => {
-                    return sorted.computed.excluded.push((origin, why));
+                    return classified.computed.excluded.push((origin, why));
                 }
             },
             InputValue::Blank => {
-                sorted.computed.missing.push(origin);
+                classified.computed.missing.push(origin);
                 match &measure.blank {
                     Some(BlankPolicy::Worst | BlankPolicy::WorstOnceBegun) => {
                         worst_number(measure, range())
@@ -170,14 +179,14 @@ impl<'a> MeasureContext<'a> {
         };
         match number {
             Some(number) => {
-                sorted.computed.used.push((origin, number.clone()));
-                sorted.used.push(CountedNumber {
+                classified.computed.used.push((origin, number.clone()));
+                classified.used.push(CountedNumber {
                     number,
                     weight: input.weight,
                     level: input.level,
                 });
             }
-            None => sorted.is_blocked = true,
+            None => classified.is_blocked = true,
         }
     }
 
@@ -239,7 +248,7 @@ fn question_node<'a>(scoring_plan: &ScoringPlan<'a>, position: usize) -> Option<
     scoring_plan.flat.node(*scoring_plan.flat.questions.get(position)?)
 }
 
-/// Returns the number that a measure uses for an answer. The question's target may limit it.
+/// Returns the number that a measure uses for an answer. With `cap: target`, it is at most the value of `target`.
 pub(crate) fn answer_number(
     scoring_plan: &ScoringPlan<'_>,
     measure: &Measure,
@@ -287,7 +296,7 @@ pub(crate) fn answer_number(
     }
 }
 
-/// Limits a value and maps it to 0 to 1, if the measure asks for it.
+/// Applies the measure's `cap` to a value, and maps it from `range` onto 0 to 1 if the measure has `normalise`.
 pub(crate) fn transform_value(
     measure: &Measure,
     value: &Exact,
@@ -437,7 +446,7 @@ fn measure_outcome(
     }
 }
 
-/// Applies the operator, without the steps that follow it.
+/// Applies only the operator, without scaling and rounding.
 pub(crate) fn apply_operator(measure: &Measure, used: &[CountedNumber]) -> Option<Exact> {
     let numbers = || used.iter().map(|it| &it.number);
     match measure.op {

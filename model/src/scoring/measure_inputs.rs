@@ -1,4 +1,5 @@
-//! Inputs of each measure at each of its nodes. They depend only on the framework, so they are determined once.
+//! Inputs of each measure at each of its nodes. They depend only on the framework and its baselines, not on answers, so
+//! they are determined once.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -14,7 +15,7 @@ use crate::{
 /// Source of a measure's inputs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum InputSource {
-    /// All questions below.
+    /// All questions below; `of: items` in a pack.
     Items,
     /// The same measure at the nearest nodes below.
     Children,
@@ -55,7 +56,7 @@ pub(crate) struct MeasureInput {
 pub(crate) enum InputOrigin {
     /// A question, by its position among all questions.
     Question(usize),
-    /// A measure at a node, by the positions of both.
+    /// Another measure at a node: the position of the measure in the pack, and the node index.
     Measure(usize, usize),
 }
 
@@ -66,7 +67,7 @@ pub(crate) type InputTable = Arc<Vec<BTreeMap<usize, Vec<MeasureInput>>>>;
 #[derive(Debug)]
 pub(crate) struct ScoringPlan<'a> {
     pub(crate) flat: FlatFramework<'a>,
-    pub(crate) inputs: InputTable,
+    pub(crate) measure_inputs: InputTable,
 }
 
 impl<'a> ScoringPlan<'a> {
@@ -84,7 +85,7 @@ impl<'a> ScoringPlan<'a> {
                     .collect()
             })
             .collect();
-        Self { flat, inputs: Arc::new(inputs) }
+        Self { flat, measure_inputs: Arc::new(inputs) }
     }
 
     /// Creates a plan from `inputs` that were determined for the same framework and `baselines`.
@@ -93,7 +94,7 @@ impl<'a> ScoringPlan<'a> {
         baselines: &BTreeSet<Name>,
         inputs: InputTable,
     ) -> Self {
-        Self { flat: FlatFramework::with_baselines(pack, baselines), inputs }
+        Self { flat: FlatFramework::with_baselines(pack, baselines), measure_inputs: inputs }
     }
 
     pub(crate) fn measure_at(&self, index: usize) -> Option<&'a Measure> {
@@ -101,7 +102,7 @@ impl<'a> ScoringPlan<'a> {
     }
 
     pub(crate) fn inputs_of(&self, index: usize, node_index: usize) -> &[MeasureInput] {
-        self.inputs.get(index).and_then(|it| it.get(&node_index)).map_or(&[], Vec::as_slice)
+        self.measure_inputs.get(index).and_then(|it| it.get(&node_index)).map_or(&[], Vec::as_slice)
     }
 
     pub(crate) fn index_of(&self, id: &str) -> Option<usize> {
@@ -170,8 +171,8 @@ fn inputs_at(
     }
 }
 
-/// Returns the nodes whose values of another measure `measure` uses at the node `top`. The other one is computed at
-/// `other_place`.
+/// Returns the nodes at which `measure`, computed at the node `top`, reads the values of another measure. That other
+/// measure is computed at `other_place`.
 fn nodes_read(
     flat: &FlatFramework<'_>,
     measure: &Measure,

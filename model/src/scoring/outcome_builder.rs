@@ -1,5 +1,8 @@
 //! Builds the result of a review from the evaluated questions, measures and ladders, with an explanation of each
 //! figure.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
+//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -37,7 +40,7 @@ pub(crate) struct OutcomeBuilder<'a> {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PreviousOutcome<'a> {
     pub(crate) outcome: &'a ReviewOutcome,
-    /// The questions whose answers changed.
+    /// Node indexes of the questions whose answers changed.
     pub(crate) changed: &'a [usize],
     /// These questions and every node above them.
     pub(crate) path: &'a [usize],
@@ -91,7 +94,7 @@ impl OutcomeBuilder<'_> {
 
     /// Returns the first measure that is computed at `node_index`.
     fn main_measure(&self, node_index: usize) -> Option<usize> {
-        self.context.scoring_plan.inputs.iter().position(|it| it.contains_key(&node_index))
+        self.context.scoring_plan.measure_inputs.iter().position(|it| it.contains_key(&node_index))
     }
 
     fn dimension_outcomes(&self) -> Vec<DimensionOutcome> {
@@ -108,14 +111,19 @@ impl OutcomeBuilder<'_> {
         let tier = ladders
             .find_map(|(ladder, evaluations)| Some((ladder, evaluations.get(&node_index)?)))
             .and_then(|(ladder, evaluation)| self.tier_at(ladder, evaluation.reached?));
-        let items = self.evaluation.items.get(flat.question_range(node_index)).unwrap_or_default();
-        let is_complete = !items.iter().any(QuestionItem::may_get_answer);
+        let question_items =
+            self.evaluation.items.get(flat.question_range(node_index)).unwrap_or_default();
+        let is_complete = !question_items.iter().any(QuestionItem::may_get_answer);
         let provisional = if is_complete { None } else { self.provisional };
-        let figure_range = provisional
+        // Scores that the missing answers can still lead to.
+        let possible_range = provisional
             .zip(measure)
             .and_then(|(provisional, it)| provisional.measure_range(it, node_index))
             .cloned();
-        let (worst, best) = figure_range.unzip();
+        let (worst, best) = possible_range.unzip();
+        // Lowest and highest score that any answers could give, whatever is answered so far.
+        let scale_bounds =
+            measure.and_then(|it| self.context.ranges.get(it)?.get(&node_index).cloned());
         let title = flat.pack.localized(&node.text);
         Some(DimensionOutcome {
             id: node.id.clone(),
@@ -125,10 +133,10 @@ impl OutcomeBuilder<'_> {
             }),
             worst,
             best,
-            range: measure.and_then(|it| self.context.ranges.get(it)?.get(&node_index).cloned()),
+            range: scale_bounds,
             tier,
-            answered: items.iter().filter(|it| it.applies() && !it.is_blank()).count(),
-            applicable: items.iter().filter(|it| it.applies()).count(),
+            answered: question_items.iter().filter(|it| it.applies() && !it.is_blank()).count(),
+            applicable: question_items.iter().filter(|it| it.applies()).count(),
             people: self.people.get(&node_index).map_or(0, Vec::len),
         })
     }
@@ -155,7 +163,7 @@ impl OutcomeBuilder<'_> {
         previous: Option<PreviousOutcome<'_>>,
     ) -> BTreeMap<NodeId, QuestionOutcome> {
         let Some(previous) = previous else {
-            let all = 0..self.context.scoring_plan.flat.root();
+            let all = 0..self.context.scoring_plan.flat.nodes.len();
             return all.filter_map(|node_index| self.question_outcome(node_index)).collect();
         };
         let mut questions = previous.outcome.questions.clone();

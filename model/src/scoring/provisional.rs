@@ -7,6 +7,9 @@
 //! 1. [`PossibleInput`]: the numbers that an input may have.
 //! 2. [`ResolvedInput`]: the same after the measure's policies for missing and inapplicable inputs.
 //! 3. [`ValueRange`]: the lowest and highest value that the operator makes of them.
+//!
+//! An input *drops out* if it turns out not to count, for example because it doesn't apply. A question *awaits a
+//! dependency* if an unanswered question decides whether it is asked at all.
 
 mod range;
 mod rungs;
@@ -56,7 +59,7 @@ struct InputSpan {
 pub(crate) fn full_ranges(scoring_plan: &ScoringPlan<'_>) -> MeasureRanges {
     let mut ranges: MeasureRanges = Vec::new();
     let nodes_upwards = scoring_plan.flat.nodes_upwards();
-    for (index, inputs_by_node) in scoring_plan.inputs.iter().enumerate() {
+    for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
         ranges.push(BTreeMap::new());
         let Some(measure) = scoring_plan.measure_at(index) else { continue };
         for node_index in nodes_upwards.iter().copied().filter(|it| inputs_by_node.contains_key(it))
@@ -163,7 +166,7 @@ impl RangeContext<'_> {
     /// Recomputes the range of every measure at the nodes of `path`, which lists lower nodes first.
     fn update_ranges(self, path: &[usize], value_ranges: &mut ValueRanges) {
         let scoring_plan = self.context.scoring_plan;
-        for (index, inputs_by_node) in scoring_plan.inputs.iter().enumerate() {
+        for (index, inputs_by_node) in scoring_plan.measure_inputs.iter().enumerate() {
             let Some(measure) = scoring_plan.measure_at(index) else { continue };
             for node_index in path.iter().filter(|it| inputs_by_node.contains_key(it)) {
                 let value_range = self.provisional_range(
@@ -279,7 +282,7 @@ impl RangeContext<'_> {
         let Some(item) = self.evaluation.items.get(position) else {
             return PossibleInput { may_be_missing: true, ..PossibleInput::default() };
         };
-        let is_unsettled = item.is_unsettled;
+        let awaits_dependency = item.awaits_dependency;
         match &item.state {
             QuestionState::Value(combined) => {
                 let origin = InputOrigin::Question(position);
@@ -288,11 +291,11 @@ impl RangeContext<'_> {
                 let may_be_missing = number.is_none();
                 PossibleInput {
                     range: number.map(|it| (it.clone(), it)),
-                    may_drop_out: is_unsettled,
+                    may_drop_out: awaits_dependency,
                     may_be_missing,
                 }
             }
-            QuestionState::NotApplicable(_) if !is_unsettled => {
+            QuestionState::NotApplicable(_) if !awaits_dependency => {
                 PossibleInput { may_drop_out: true, ..PossibleInput::default() }
             }
             QuestionState::NotApplicable(_) | QuestionState::Blank => {
@@ -301,7 +304,7 @@ impl RangeContext<'_> {
                 let allows_na = scale.is_some_and(|it| it.scale.na == Permission::Allow);
                 PossibleInput {
                     range: range.cloned(),
-                    may_drop_out: is_unsettled || allows_na,
+                    may_drop_out: awaits_dependency || allows_na,
                     may_be_missing: range.is_none(),
                 }
             }
@@ -363,11 +366,11 @@ fn extreme_outcome(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opt
         Operator::Min | Operator::Max => {
             let required = || spans.iter().filter(|it| !it.may_drop_out);
             let (is_min, has_required) = (measure.op == Operator::Min, required().next().is_some());
-            // Optional inputs count if they move the result towards this end. Otherwise the extreme case is without
-            // them.
-            let optional_count = is_min == is_low;
-            let takes_min = if optional_count || has_required { is_min } else { !is_min };
-            let candidates: Vec<Exact> = if optional_count || !has_required {
+            // Optional inputs are included if they can only move the result towards `end`. Otherwise they are left out.
+            // If all inputs are optional, the extreme case is that only one of them remains.
+            let includes_optional = is_min == is_low;
+            let takes_min = if includes_optional || has_required { is_min } else { !is_min };
+            let candidates: Vec<Exact> = if includes_optional || !has_required {
                 spans.iter().map(bound).collect()
             } else {
                 required().map(bound).collect()

@@ -1,4 +1,7 @@
 //! First stage of scoring: combines the answers of all respondents into one value per question.
+//!
+//! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it. The
+//! *figure* of an option is its value, or its position if the scale has no values.
 
 mod unscored;
 mod voices;
@@ -26,11 +29,11 @@ use crate::{
 pub(crate) struct QuestionItem {
     /// Value that counts in measures and ladders.
     pub(crate) state: QuestionState,
-    /// Whether the question may yet be asked: that depends on an unanswered question.
-    pub(crate) is_unsettled: bool,
+    /// Whether it is still unknown if this question is asked, because the question in its `depends_on` is unanswered.
+    pub(crate) awaits_dependency: bool,
     /// Value of the target, if a measure needs it.
     pub(crate) target: Option<CombinedValue>,
-    /// The same value for the result, with its explanation.
+    /// `state` in the form in which the result shows it, with its explanation.
     pub(crate) outcome: QuestionOutcome,
 }
 
@@ -63,7 +66,7 @@ const MIN_REASON_CHARS: usize = 5;
 /// Respondents by dimension; sorted.
 pub(crate) type RespondentsByDimension = BTreeMap<usize, Vec<MemberId>>;
 
-/// Returns the state of all questions of `flat` in their order, and the respondents.
+/// Returns the items of all questions of `flat` in their order, and the respondents.
 pub(crate) fn question_items(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -113,13 +116,13 @@ fn exclude_unasked(flat: &FlatFramework<'_>, inputs: &ScoringInputs, items: &mut
                 if let QuestionState::Blank = item.state {
                     item.exclude(ValueSource::NotYetAsked);
                 }
-                item.is_unsettled = true;
+                item.awaits_dependency = true;
             }
         }
     }
 }
 
-/// Returns the state of the question at `position`, without considering whether it is asked.
+/// Returns the item of the question at `position` in `flat.questions`, without considering whether it is asked.
 pub(crate) fn question_item(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -143,7 +146,7 @@ impl QuestionItem {
 
     /// Returns whether an answer is missing, or may still be needed.
     pub(crate) fn may_get_answer(&self) -> bool {
-        self.is_blank() || self.is_unsettled
+        self.is_blank() || self.awaits_dependency
     }
 
     pub(crate) fn applies(&self) -> bool {
@@ -168,16 +171,16 @@ fn asked_states(
 ) -> Vec<AskedState> {
     let mut known: BTreeMap<usize, AskedState> = BTreeMap::new();
     for start in &flat.questions {
-        // Questions that wait for the last one of this list.
+        // Stack of undecided questions. Each depends on the one after it.
         let mut path = vec![*start];
-        while let Some(here) = path.last().copied() {
-            let condition = flat.node(here).and_then(|it| it.depends_on.as_ref());
+        while let Some(current) = path.last().copied() {
+            let condition = flat.node(current).and_then(|it| it.depends_on.as_ref());
             let state = match condition.and_then(|it| flat.node_index(&it.node)) {
                 None => AskedState::Yes,
                 Some(other) => match known.get(&other) {
-                    Some(AskedState::Yes) => is_asked_after(flat, inputs, items, here, other),
+                    Some(AskedState::Yes) => is_asked_after(flat, inputs, items, current, other),
                     Some(it) => *it,
-                    // Packs with such circles are refused. This only ensures that the loop ends.
+                    // Packs with cyclic dependencies are refused. This only ensures that the loop ends.
                     None if path.contains(&other) => AskedState::Unknown,
                     None => {
                         path.push(other);
@@ -185,7 +188,7 @@ fn asked_states(
                     }
                 },
             };
-            known.insert(here, state);
+            known.insert(current, state);
             path.pop();
         }
     }
@@ -292,7 +295,7 @@ impl<'a> QuestionContext<'a> {
             dont_know: tally.dont_know,
             not_applicable: tally.not_applicable,
         };
-        QuestionItem { state, is_unsettled: false, target: self.target_value(), outcome }
+        QuestionItem { state, awaits_dependency: false, target: self.target_value(), outcome }
     }
 
     /// Returns the value of the target option, or of the best option if no target is set. `None` if no measure uses
@@ -318,7 +321,7 @@ impl<'a> QuestionContext<'a> {
         let values = || chosen().filter_map(|(option, _)| self.option_at(option)?.value.as_ref());
         let (low, high) = (values().min()?, values().max()?);
         let spread = high - low;
-        (spread >= *limit && low < high).then_some(ValueNote::Apart(spread))
+        (spread >= *limit && low < high).then_some(ValueNote::Spread(spread))
     }
 
     fn option_at(&self, option: usize) -> Option<&'a ScaleOption> {
@@ -384,7 +387,7 @@ impl<'a> QuestionContext<'a> {
         let quorum = usize::try_from(rule.quorum).unwrap_or(usize::MAX);
         let counted = if is_not_applicable { total } else { with_value };
         if counted < quorum {
-            return (QuestionState::Blank, ValueSource::Few { counted, needed: quorum });
+            return (QuestionState::Blank, ValueSource::TooFewVoices { counted, needed: quorum });
         }
         if is_not_applicable {
             let how = ValueSource::NotApplicableByRespondents { n: not_applicable, of: total };
@@ -396,7 +399,7 @@ impl<'a> QuestionContext<'a> {
         };
         match self.combine_voices(&voices) {
             Some(combined) => (QuestionState::Value(combined), how),
-            None => (QuestionState::Blank, ValueSource::Weightless),
+            None => (QuestionState::Blank, ValueSource::AllWeightsZero),
         }
     }
 
@@ -447,7 +450,7 @@ impl<'a> QuestionContext<'a> {
         CombinedValue { option, value, met, credit }
     }
 
-    /// Returns whether an answer has this proof.
+    /// Returns whether any answer to the question that chooses a level has this proof.
     fn is_proven(&self, proof: ProofKind) -> bool {
         let answers = self.answers.into_iter().flat_map(BTreeMap::values);
         let mut claims = answers.filter(|it| matches!(it.value, AnswerValue::Option(_)));

@@ -23,7 +23,7 @@ pub struct ScoredReview {
     framework: FrameworkHash,
     /// Answers, settings and other data of the review that the result depends on.
     inputs: Arc<ScoringInputs>,
-    /// Questions and measures that each measure is computed from. They follow from the framework alone.
+    /// Questions and measures that each measure is computed from. They don't depend on answers.
     measure_inputs: InputTable,
     /// Lowest and highest possible value of each measure.
     ranges: MeasureRanges,
@@ -31,21 +31,22 @@ pub struct ScoredReview {
     evaluation: Evaluation,
     /// Respondents of each dimension.
     people: RespondentsByDimension,
-    /// Results that are possible while questions are open.
+    /// Results that are possible while answers are missing.
     provisional: Option<ProvisionalRange>,
     outcome: Arc<ReviewOutcome>,
 }
 
 impl ScoredReview {
-    /// Scores `inputs`. If only answers differ from `before`, only the values that depend on them are recomputed.
+    /// Scores `inputs`. If they differ from the inputs of `previous_review` only in answers, only the values that
+    /// depend on them are recomputed.
     pub fn update_or_score(
         framework: &Framework,
         inputs: &Arc<ScoringInputs>,
-        before: Option<Self>,
+        previous_review: Option<Self>,
     ) -> Self {
-        let before = before.filter(|it| it.framework == framework.hash());
-        let after = before.and_then(|it| it.update(framework, inputs));
-        after.unwrap_or_else(|| Self::new(framework, inputs))
+        let previous_review = previous_review.filter(|it| it.framework == framework.hash());
+        let updated = previous_review.and_then(|it| it.update(framework, inputs));
+        updated.unwrap_or_else(|| Self::new(framework, inputs))
     }
 
     /// Returns the result.
@@ -71,7 +72,7 @@ impl ScoredReview {
         Self {
             framework,
             inputs,
-            measure_inputs: scoring_plan.inputs,
+            measure_inputs: scoring_plan.measure_inputs,
             ranges,
             evaluation,
             people,
@@ -131,7 +132,7 @@ impl ScoredReview {
         Some(Self {
             framework,
             inputs,
-            measure_inputs: scoring_plan.inputs,
+            measure_inputs: scoring_plan.measure_inputs,
             ranges,
             evaluation,
             people,

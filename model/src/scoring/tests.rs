@@ -139,7 +139,8 @@ fn inputs(script: &str) -> ScoringInputs {
     inputs
 }
 
-/// Formats the tier, its range (“band”) and all measures.
+/// Formats the tier, the range of possible tiers (“band”) and all measures. “At most” marks a range that may be wider
+/// than necessary.
 fn render(outcome: &ReviewOutcome) -> String {
     let tier = |tier: &Option<Tier>| tier.as_ref().map_or("-".to_owned(), |it| it.name.clone());
     let mut out = format!("tier: {}", tier(&outcome.tier));
@@ -174,7 +175,7 @@ fn tier_of(pack: &str, script: &str) -> String {
 }
 
 #[test]
-fn at_the_limit_a_tier_is_reached_and_just_below_it_is_not() {
+fn a_tier_is_reached_at_its_limit_but_not_just_below() {
     assert_eq!(tier_of(FIVE, "a: l=2.6 s=2.6 p=2.6 t=2.6 m=2.6"), "strategic");
     assert_eq!(tier_of(FIVE, "a: l=2.59 s=2.6 p=2.6 t=2.6 m=2.6"), "early");
     assert_eq!(tier_of(FIVE, "a: l=2.59 s=3 p=2.6 t=2.6 m=2.6"), "strategic");
@@ -208,9 +209,12 @@ fn only_a_dated_record_proves_an_exercise() {
     let undated = Evidence::of_text("minutes", "exercise-record", None);
     let dated_by_test = Answer { evidence: vec![undated], ..answer("4@2026-11-20") };
     assert_eq!(score_answer(dated_by_test).0, "optimized");
-    let stated = Answer { evidence: Vec::new(), ..answer("4@2026-11-20") };
-    let lacking = "p is tested by own statement only, without a record";
-    assert_eq!(score_answer(stated), ("strategic".to_owned(), lacking.to_owned()));
+    let without_evidence = Answer { evidence: Vec::new(), ..answer("4@2026-11-20") };
+    let expected_detail = "p is tested by own statement only, without a record";
+    assert_eq!(
+        score_answer(without_evidence),
+        ("strategic".to_owned(), expected_detail.to_owned())
+    );
 
     let tier_and_detail = |kind: &str, day: Option<&str>| {
         let day = day.map(|it| it.parse().unwrap());
@@ -221,9 +225,9 @@ fn only_a_dated_record_proves_an_exercise() {
     assert_eq!(tier_and_detail("exercise-record", Some("2026-07-20")), found);
     assert_eq!(tier_and_detail("Exercise record", Some("2026-07-20")), found);
     assert_eq!(tier_and_detail("exercise-record", Some("2025-07-20")).0, "strategic");
-    let lacking = "the evidence for p has no exercise-record with a date";
+    let expected_detail = "the evidence for p has no exercise-record with a date";
     for (kind, day) in [("exercise-record", None), ("policy", Some("2026-07-20")), ("", None)] {
-        let expected = ("strategic".to_owned(), lacking.to_owned());
+        let expected = ("strategic".to_owned(), expected_detail.to_owned());
         assert_eq!(tier_and_detail(kind, day), expected, "{kind} {day:?}");
     }
 }
@@ -463,7 +467,7 @@ fn missing_answers_count_as_the_measure_defines() {
 }
 
 #[test]
-fn several_voices_become_one_value() {
+fn answers_of_several_respondents_are_combined_into_one_value() {
     let combine = |rule: &str, script: &str| {
         let pack = ten_questions(MEAN, &format!("respondents: {rule}"));
         let outcome = score_review(&parse_framework(&pack), &inputs(script));

@@ -70,47 +70,48 @@ impl ReviewChange {
     }
 }
 
-/// Returns the changes from `then` to `now`, answers first. Answers that were given too late to count are ignored.
-pub fn find_changes(then: &Review, now: &Review) -> Vec<ReviewChange> {
+/// Returns the changes from `signed` to `current`, answers first. Late answers don't count, and are ignored.
+pub fn find_changes(signed: &Review, current: &Review) -> Vec<ReviewChange> {
     let mut changes = BTreeSet::new();
-    let members: BTreeSet<MemberId> = then.lanes.keys().chain(now.lanes.keys()).copied().collect();
+    let members: BTreeSet<MemberId> =
+        signed.lanes.keys().chain(current.lanes.keys()).copied().collect();
     for member in members {
-        let (was, is) = (then.lanes.get(&member), now.lanes.get(&member));
-        changes.extend(changed_answers(member, was, is));
+        let (old, new) = (signed.lanes.get(&member), current.lanes.get(&member));
+        changes.extend(changed_answers(member, old, new));
     }
-    changes.extend(changed_agreements(then, now));
-    changes.extend(changed_settings(&then.settings, &now.settings));
-    if let (Some(was), Some(is)) = (&then.inputs, &now.inputs) {
-        let is_in_both = |it: &&MemberId| was.roles.contains_key(it) && is.roles.contains_key(it);
-        // The hash of the inputs covers teams only if the result depends on them. While it is equal, a new team is no change.
-        let teams_may_count = then.inputs_hash != now.inputs_hash;
+    changes.extend(changed_agreements(signed, current));
+    changes.extend(changed_settings(&signed.settings, &current.settings));
+    if let (Some(old), Some(new)) = (&signed.inputs, &current.inputs) {
+        let is_in_both = |it: &&MemberId| old.roles.contains_key(it) && new.roles.contains_key(it);
+        // The inputs hash covers teams only if the result depends on them. If it is unchanged, teams are ignored.
+        let teams_may_count = signed.inputs_hash != current.inputs_hash;
         let differs = |it: &&MemberId| {
-            was.roles.get(*it) != is.roles.get(*it)
-                || (teams_may_count && was.teams.get(*it) != is.teams.get(*it))
+            old.roles.get(*it) != new.roles.get(*it)
+                || (teams_may_count && old.teams.get(*it) != new.teams.get(*it))
         };
         changes.extend(
-            was.roles.keys().filter(is_in_both).filter(differs).map(|it| ReviewChange::Person(*it)),
+            old.roles.keys().filter(is_in_both).filter(differs).map(|it| ReviewChange::Person(*it)),
         );
-        let reassigned = was.assigned.symmetric_difference(&is.assigned);
+        let reassigned = old.assigned.symmetric_difference(&new.assigned);
         changes.extend(reassigned.map(|it| ReviewChange::Assigned(it.clone())));
     }
-    if then.as_of != now.as_of {
-        changes.insert(ReviewChange::Day(now.as_of));
+    if signed.as_of != current.as_of {
+        changes.insert(ReviewChange::Day(current.as_of));
     }
     changes.into_iter().collect()
 }
 
 fn changed_answers(
     member: MemberId,
-    then: Option<&LaneView>,
-    now: Option<&LaneView>,
+    signed: Option<&LaneView>,
+    current: Option<&LaneView>,
 ) -> Vec<ReviewChange> {
     fn counted<'a>(lane: Option<&'a LaneView>, question: &NodeId) -> Vec<&'a Answer> {
         current_answers(lane.and_then(|it| it.counted.get(question)))
     }
-    let lanes = then.into_iter().chain(now);
+    let lanes = signed.into_iter().chain(current);
     let questions: BTreeSet<&NodeId> = lanes.flat_map(|it| it.counted.keys()).collect();
-    let differs = |it: &&NodeId| counted(then, it) != counted(now, it);
+    let differs = |it: &&NodeId| counted(signed, it) != counted(current, it);
     let changed = questions.into_iter().filter(differs);
     changed.map(|it| ReviewChange::Answer { question: it.clone(), member }).collect()
 }
@@ -122,28 +123,31 @@ fn current_answers(state: Option<&AnswerState>) -> Vec<&Answer> {
     values.filter_map(|it| it.answer.as_deref()).collect()
 }
 
-fn changed_agreements(then: &Review, now: &Review) -> Vec<ReviewChange> {
+fn changed_agreements(signed: &Review, current: &Review) -> Vec<ReviewChange> {
     let values = |review: &Review, question: &NodeId| -> Vec<Agreement> {
         let all = review.board.agreed.get(question).into_iter().flatten();
         all.map(|(it, _, _)| it.clone()).collect()
     };
     let questions: BTreeSet<&NodeId> =
-        then.board.agreed.keys().chain(now.board.agreed.keys()).collect();
-    let differs = |it: &&NodeId| values(then, it) != values(now, it);
+        signed.board.agreed.keys().chain(current.board.agreed.keys()).collect();
+    let differs = |it: &&NodeId| values(signed, it) != values(current, it);
     questions.into_iter().filter(differs).map(|it| ReviewChange::Agreed(it.clone())).collect()
 }
 
 /// Returns the nodes whose targets differ.
-pub(super) fn changed_targets(then: &ReviewSettings, now: &ReviewSettings) -> Vec<ReviewChange> {
-    let names = changed_names(&then.targets, &now.targets);
+pub(super) fn changed_targets(
+    signed: &ReviewSettings,
+    current: &ReviewSettings,
+) -> Vec<ReviewChange> {
+    let names = changed_names(&signed.targets, &current.targets);
     names.map(|it| ReviewChange::Target(it.clone())).collect()
 }
 
-fn changed_settings(then: &ReviewSettings, now: &ReviewSettings) -> Vec<ReviewChange> {
-    let mut changes = changed_targets(then, now);
-    let facts = changed_names(&then.facts, &now.facts);
+fn changed_settings(signed: &ReviewSettings, current: &ReviewSettings) -> Vec<ReviewChange> {
+    let mut changes = changed_targets(signed, current);
+    let facts = changed_names(&signed.facts, &current.facts);
     changes.extend(facts.map(|it| ReviewChange::Fact(it.clone())));
-    if has_other_values(then.baselines.as_ref(), now.baselines.as_ref()) {
+    if has_other_values(signed.baselines.as_ref(), current.baselines.as_ref()) {
         changes.push(ReviewChange::Baselines);
     }
     changes
@@ -151,16 +155,16 @@ fn changed_settings(then: &ReviewSettings, now: &ReviewSettings) -> Vec<ReviewCh
 
 /// Returns the names whose settings have different values.
 fn changed_names<'a, T: PartialEq>(
-    then: &'a BTreeMap<Name, EffectiveSetting<T>>,
-    now: &'a BTreeMap<Name, EffectiveSetting<T>>,
+    signed: &'a BTreeMap<Name, EffectiveSetting<T>>,
+    current: &'a BTreeMap<Name, EffectiveSetting<T>>,
 ) -> impl Iterator<Item = &'a Name> {
-    map_diff::differing_keys(then, now, has_other_values)
+    map_diff::differing_keys(signed, current, has_other_values)
 }
 
 /// Returns whether the values differ, regardless of author and time.
 fn has_other_values<T: PartialEq>(
-    then: Option<&EffectiveSetting<T>>,
-    now: Option<&EffectiveSetting<T>>,
+    signed: Option<&EffectiveSetting<T>>,
+    current: Option<&EffectiveSetting<T>>,
 ) -> bool {
-    then.map(EffectiveSetting::values) != now.map(EffectiveSetting::values)
+    signed.map(EffectiveSetting::values) != current.map(EffectiveSetting::values)
 }

@@ -14,9 +14,9 @@ impl Review {
     /// answer. An agreed answer records them as its basis.
     pub fn current_answers(&self, question: &NodeId) -> Vec<(MemberId, EditId)> {
         let current = self.lanes.values().filter_map(|lane| {
-            let stated = lane.answers.get(question)?;
-            stated.now.answer.as_ref()?;
-            Some((lane.member, stated.now.change))
+            let state = lane.answers.get(question)?;
+            state.now.answer.as_ref()?;
+            Some((lane.member, state.now.change))
         });
         current.collect()
     }
@@ -32,16 +32,17 @@ impl Review {
         if agreed.based_on.is_empty() {
             return BTreeSet::new();
         }
-        let now: BTreeSet<(MemberId, EditId)> =
+        let current: BTreeSet<(MemberId, EditId)> =
             self.current_answers(question).into_iter().collect();
-        let then: BTreeSet<(MemberId, EditId)> = agreed.based_on.iter().copied().collect();
+        let basis: BTreeSet<(MemberId, EditId)> = agreed.based_on.iter().copied().collect();
         let readable = |member: &MemberId| {
             self.lanes.get(member).is_some_and(|it| it.access != LaneAccess::Sealed)
         };
-        let changed = now.symmetric_difference(&then).map(|(member, _)| *member);
+        let changed = current.symmetric_difference(&basis).map(|(member, _)| *member);
         let is_repeated = |member: &MemberId| {
-            let then = agreed.based_on.iter().find(|it| it.0 == *member);
-            then.is_some_and(|it| self.board.repeated_answers.contains(&(question.clone(), it.1)))
+            let recorded = agreed.based_on.iter().find(|it| it.0 == *member);
+            recorded
+                .is_some_and(|it| self.board.repeated_answers.contains(&(question.clone(), it.1)))
         };
         changed.filter(readable).filter(|it| !is_repeated(it)).collect()
     }
@@ -59,13 +60,14 @@ pub(super) fn repeated_answers(
     for (question, agreements) in &board.agreed {
         for (member, change) in agreements.iter().flat_map(|it| &it.0.based_on) {
             let lane = lanes.get(member).filter(|it| it.access != LaneAccess::Sealed);
-            let now = lane.and_then(|it| it.answers.get(question)).map(|it| &it.now);
-            let Some(now) = now.filter(|it| it.answer.is_some() && it.change != *change) else {
+            let current = lane.and_then(|it| it.answers.get(question)).map(|it| &it.now);
+            let Some(current) = current.filter(|it| it.answer.is_some() && it.change != *change)
+            else {
                 continue;
             };
             let all = history(*member, question);
-            let then = all.iter().map(|it| &it.value).find(|it| it.change == *change);
-            if then.is_some_and(|it| value(it) == value(now)) {
+            let recorded = all.iter().map(|it| &it.value).find(|it| it.change == *change);
+            if recorded.is_some_and(|it| value(it) == value(current)) {
                 found.insert((question.clone(), *change));
             }
         }

@@ -1,4 +1,6 @@
-//! Conflicts: one record that was written in two places at once. All values are kept until a member chooses one.
+//! Conflicts: an answer, agreed answer or field of an action that was written concurrently.
+//!
+//! All values are kept until a member chooses one.
 
 use std::collections::BTreeMap;
 
@@ -12,18 +14,17 @@ use crate::{
     time::Timestamp,
 };
 
-/// A record with several current values.
+/// An answer or agreed answer with several current values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Conflict {
     pub review: ReviewId,
     pub question: NodeId,
-    /// Subject of the record.
     pub subject: ConflictSubject,
-    /// All values; the one that counts until then comes first.
+    /// All values. The first one counts until the conflict is resolved.
     pub values: Vec<ConflictingValue>,
 }
 
-/// Subject of a record, which decides who may resolve the conflict.
+/// Kind of answer that is in conflict, which decides who may resolve the conflict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConflictSubject {
     /// One person's answer, written on two of their devices.
@@ -40,7 +41,7 @@ pub struct ConflictingValue {
     pub content: ConflictContent,
     pub by: Option<MemberId>,
     pub device: Option<DeviceId>,
-    /// The moment they claimed.
+    /// Time, as claimed by the author.
     pub at: Timestamp,
 }
 
@@ -62,11 +63,11 @@ impl ConflictingValue {
 pub enum ConflictContent {
     /// One person's answer.
     Answer(Option<Answer>),
-    /// The group's.
+    /// The agreed answer of the group.
     Agreed(Option<Agreement>),
 }
 
-/// A field of an action that was set differently in two places at once.
+/// A field of an action that was set to different values concurrently.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConflictingField {
     /// Assessment of the plan.
@@ -75,19 +76,19 @@ pub struct ConflictingField {
     /// Title of the action.
     pub title: String,
     pub field: ActionField,
-    /// All values; the one that counts until then comes first.
+    /// All values. The first one counts until the conflict is resolved.
     pub values: Vec<AuthoredEntry>,
 }
 
 impl ConflictingField {
-    /// Returns the change that keeps the value at `place`. The others stay in the history.
-    pub fn keep_value(&self, place: usize) -> Option<Edit> {
-        let entry = self.values.get(place)?.entry.clone();
+    /// Returns the change that keeps the value at `index`. The others stay in the history.
+    pub fn keep_value(&self, index: usize) -> Option<Edit> {
+        let entry = self.values.get(index)?.entry.clone();
         Some(Edit::Plan { assessment: self.assessment, entries: vec![(self.action, entry)] })
     }
 }
 
-/// Questions to which one member gave several answers, when none can be chosen any more.
+/// Questions with conflicting answers of one member, after the reveal has fixed which of them counts.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub struct FixedConflict {
     pub review: ReviewId,
@@ -175,7 +176,7 @@ impl Workspace {
         conflicts
     }
 
-    /// Returns every field of an action that was set differently at once.
+    /// Returns every field of an action that was set to different values concurrently.
     pub fn conflicting_fields(&self) -> Vec<ConflictingField> {
         let plans = self.plans.iter();
         let actions = plans.flat_map(|(at, plan)| plan.actions.values().map(|it| (*at, it)));
@@ -233,10 +234,10 @@ pub enum ResolveRefusal {
 }
 
 impl Conflict {
-    /// Returns the change that keeps the value at `place`. The others stay in the history.
-    pub fn keep_value(&self, place: usize) -> Option<Edit> {
+    /// Returns the change that keeps the value at `index`. The others stay in the history.
+    pub fn keep_value(&self, index: usize) -> Option<Edit> {
         let (review, question) = (self.review, self.question.clone());
-        let value = self.values.get(place)?;
+        let value = self.values.get(index)?;
         Some(match (value.content.clone(), self.subject) {
             (ConflictContent::Answer(answer), ConflictSubject::GuestAnswer(guest)) => {
                 let recording = answer.as_ref().and_then(|it| it.recording);

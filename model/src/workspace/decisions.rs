@@ -6,7 +6,7 @@ use crate::{
     time::Timestamp,
 };
 
-/// A decision about a closed review that the closing didn't know. It is kept and doesn't count.
+/// A decision about a closed review that the author of the closing hadn't seen. It is kept and doesn't count.
 #[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct LateDecision {
     pub decision: SharedDecision,

@@ -1,5 +1,6 @@
-//! Names that are taken. Two devices may give the same name at the same time: then both stay, and either can be
-//! corrected.
+//! Checks whether a name or title is already in use.
+//!
+//! Two devices may give the same name concurrently. Then both items keep it, and either can be renamed.
 
 use super::{Assessment, Review, Workspace};
 use crate::{
@@ -19,8 +20,8 @@ impl Workspace {
                 others.any(|it| it.removed.is_none() && same(&it.name))
             }
             RenameTarget::Device(id) => {
-                let has = |it: &&super::Member| it.devices.iter().any(|it| it.device == id);
-                let devices = self.members.values().filter(has).flat_map(|it| &it.devices);
+                let owns_device = |it: &&super::Member| it.devices.iter().any(|it| it.device == id);
+                let devices = self.members.values().filter(owns_device).flat_map(|it| &it.devices);
                 devices.into_iter().any(|it| it.device != id && same(&it.name))
             }
             RenameTarget::Assessment(id) => {
@@ -54,14 +55,19 @@ impl Workspace {
         self.has_other_review(assessment, None, title)
     }
 
-    fn has_other_review(&self, target: AssessmentId, but: Option<ReviewId>, title: &str) -> bool {
+    fn has_other_review(
+        &self,
+        target: AssessmentId,
+        except: Option<ReviewId>,
+        title: &str,
+    ) -> bool {
         let versions = self.versions_of(target);
-        let mut others = self.reviews.values().filter(|it| Some(it.id) != but);
+        let mut others = self.reviews.values().filter(|it| Some(it.id) != except);
         others.any(|it| versions.contains(&it.assessment) && is_same_name(&it.title, title))
     }
 
-    /// Returns an assessment, and those that are the same thing by another version of its framework: they share title
-    /// and scope.
+    /// Returns the assessment `id` and the others of its series: those with the same title and scope, and a version of
+    /// the same framework.
     pub fn versions_of(&self, id: AssessmentId) -> Vec<AssessmentId> {
         let Some(assessment) = self.assessments.get(&id) else { return Vec::new() };
         let is_version = |it: &&Assessment| self.is_same_series(assessment, it);

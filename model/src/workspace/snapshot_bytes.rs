@@ -57,7 +57,7 @@ impl Review {
     }
 }
 
-/// A lane as it is written. If the present answers are also those that count, they are written once.
+/// A lane as it is written. If the current answers are also those that count, they are written once.
 #[derive(Serialize, Deserialize)]
 pub(super) struct SavedLane {
     member: MemberId,

@@ -14,7 +14,7 @@ pub struct SnapshotDiff {
     pub people: Vec<String>,
     /// Titles of reviews that were not known before.
     pub reviews: Vec<String>,
-    /// Answers that two devices of one person now state differently, and did not before, while one can be chosen.
+    /// New conflicts between two devices of one member. Only open reviews count, where they can still be resolved.
     pub conflicts: usize,
     /// Agreed answers, comments, settings and actions that are new.
     pub decisions: usize,
@@ -35,13 +35,13 @@ impl SnapshotDiff {
                 let old = old.and_then(|it| it.lanes.get(member));
                 diff.compare_answers(lane, old, review.state);
             }
-            let agreed = |it: &&NodeId| {
-                let was = old.and_then(|old| old.board.agreed.get(it));
-                was != review.board.agreed.get(it)
+            let has_changed = |it: &&NodeId| {
+                let previous = old.and_then(|old| old.board.agreed.get(it));
+                previous != review.board.agreed.get(it)
             };
             let comments_before = old.map_or(0, |it| it.board.comments.len());
             let new_decisions = [
-                review.board.agreed.keys().filter(agreed).count(),
+                review.board.agreed.keys().filter(has_changed).count(),
                 review.settings.count_changes_since(old.map(|it| &it.settings)),
                 review.board.comments.len().saturating_sub(comments_before),
             ];
@@ -55,12 +55,13 @@ impl SnapshotDiff {
     }
 
     fn compare_answers(&mut self, lane: &LaneView, old: Option<&LaneView>, state: ReviewState) {
-        for (question, stated) in lane.answers.iter() {
-            let was = old.and_then(|it| it.answers.get(question));
-            if was.map(|it| &it.now.answer) != Some(&stated.now.answer) {
+        for (question, answer_state) in lane.answers.iter() {
+            let previous = old.and_then(|it| it.answers.get(question));
+            if previous.map(|it| &it.now.answer) != Some(&answer_state.now.answer) {
                 self.answers = self.answers.saturating_add(1);
             }
-            let is_conflict = stated.is_conflict() && !was.is_some_and(AnswerState::is_conflict);
+            let is_conflict =
+                answer_state.is_conflict() && !previous.is_some_and(AnswerState::is_conflict);
             if is_conflict && state == ReviewState::Open {
                 self.conflicts = self.conflicts.saturating_add(1);
             }

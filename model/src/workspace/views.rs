@@ -138,7 +138,7 @@ impl WorkspaceViews {
         }
     }
 
-    /// Lets `run_tasks` build several documents at once.
+    /// Lets `run_tasks` build several documents in parallel.
     pub fn build_with(&mut self, run_tasks: RunTasks) {
         self.documents.build_with(run_tasks);
     }
@@ -180,10 +180,10 @@ impl WorkspaceViews {
         reject_reason
     }
 
-    /// Notes that `author` wrote `envelope` right after `before`, whether it can be read here or not. Call this before adding
-    /// the content of the envelope: which changes of a removed device count depends on the order of its log.
-    pub fn add_log_link(&mut self, author: DeviceId, envelope: EnvelopeId, before: EnvelopeId) {
-        if self.logs.add_envelope(author, envelope, before)
+    /// Notes that `author` wrote `envelope` right after `previous`, whether it can be read here or not. Call this
+    /// before adding the content of the envelope: the order of a removed device's log decides which changes count.
+    pub fn add_log_link(&mut self, author: DeviceId, envelope: EnvelopeId, previous: EnvelopeId) {
+        if self.logs.add_envelope(author, envelope, previous)
             && self.documents.authority.is_limited(author)
         {
             self.is_up_to_date = false;

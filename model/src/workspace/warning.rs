@@ -1,4 +1,4 @@
-//! Warnings about a workspace, as data with the names known then.
+//! Warnings about a workspace. They are data, with names and titles already looked up; the app words the sentences.
 
 mod envelope_flaw;
 
@@ -22,7 +22,7 @@ pub enum Warning {
         what: HistoryEvent,
         why: RejectReason,
     },
-    /// So many entries of the control history wait for others that are not here yet.
+    /// Number of entries of the control history that wait for others that are not here yet.
     HistoryWaits(usize),
     /// Changes of another member don't count.
     ChangesExpired {
@@ -58,14 +58,14 @@ pub enum Warning {
         /// Author of the answers, if it concerns answers.
         whose: Option<String>,
     },
-    /// So many more warnings.
+    /// Number of further warnings, which are left out of the list.
     More(usize),
     /// A record of the log is damaged.
     InvalidRecord { row: u64, why: EnvelopeFlaw },
     /// The content of an envelope is invalid.
     InvalidEnvelope {
         envelope: EnvelopeId,
-        /// Owner of the device that wrote it.
+        /// The device that wrote it.
         device: DeviceId,
         why: EnvelopeFlaw,
     },
@@ -75,11 +75,11 @@ pub enum Warning {
         /// Devices that sent it.
         from: Vec<DeviceId>,
     },
-    /// A device wrote on two branches at once.
+    /// The log of a device has forked: it signed two envelopes with the same predecessor.
     ForkedLog(DeviceId),
-    /// So many envelopes wait for earlier ones of their author.
+    /// Number of envelopes that wait for earlier ones of their author.
     EnvelopesWait(usize),
-    /// So many entries arrived without their content, although no authorised member destroyed it.
+    /// Number of entries that arrived without their content, although no authorised member destroyed it.
     MissingContent(usize),
 }
 
@@ -105,7 +105,7 @@ pub enum ChangeRefusal {
     Observer,
     /// Only facilitators and owners do more than comment, and report on actions.
     OnlyComments,
-    /// Its author or device was gone by then, or in another role.
+    /// Its author had been removed or demoted, or its device revoked, when it was written.
     Past,
     /// The edit is invalid, or not for this kind of document.
     InvalidEdit(EditError),
@@ -114,9 +114,9 @@ pub enum ChangeRefusal {
 /// Reason why this device left a workspace.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceExit {
-    /// Its person left.
+    /// Its member left.
     Left,
-    /// Its member was removed.
+    /// Its member was removed, by the member with this name.
     Removed(Option<String>),
     /// It was revoked.
     Revoked,

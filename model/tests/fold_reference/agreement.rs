@@ -1,4 +1,5 @@
-//! Tests that both implementations have the same results, and that the random histories contain all that matters.
+//! Tests that `fold_history` and the reference implementation (`naive`) give the same results, and that the random
+//! histories cover all relevant situations.
 
 use std::{collections::BTreeMap, fmt::Write as _};
 
@@ -38,7 +39,7 @@ fn both_results(entries: &[HistoryEntry]) -> (Summary, Summary) {
     (Summary::of_fold(entries, &fold(entries)), Summary::of_reference(&reference))
 }
 
-fn is_agreed(entries: &[HistoryEntry]) -> bool {
+fn results_match(entries: &[HistoryEntry]) -> bool {
     let (of_fold, of_reference) = both_results(entries);
     of_fold == of_reference
 }
@@ -48,8 +49,8 @@ fn minimize(mut entries: Vec<HistoryEntry>) -> Vec<HistoryEntry> {
     let mut at = entries.len();
     while at > 1 {
         at -= 1;
-        if let Some(fewer) = history::without(&entries, at)
-            && !is_agreed(&fewer)
+        if let Some(fewer) = history::without_operation(&entries, at)
+            && !results_match(&fewer)
         {
             entries = fewer;
             // Later operations may have been needed only because of this one.
@@ -64,7 +65,7 @@ fn both_implementations_have_the_same_result() {
     let seeds = std::env::var("MUSTER_CASES").ok().and_then(|it| it.parse().ok()).unwrap_or(SEEDS);
     for seed in 0..seeds {
         for entries in [history::random_history(seed), history::submission_history(seed)] {
-            if is_agreed(&entries) {
+            if results_match(&entries) {
                 continue;
             }
             let entries = minimize(entries);

@@ -1,4 +1,4 @@
-//! Random histories of a workspace: twelve people, more devices, six branches that sometimes meet.
+//! Random histories of a workspace: twelve people, more devices, six concurrent branches that sometimes merge.
 //!
 //! People, devices, operations, keys and so on have small numbers here, so that a printed history can be read. The
 //! functions `device`, `person`, `ticket` … return their real ids.
@@ -21,7 +21,7 @@ pub(crate) type KeyNumber = u8;
 pub(crate) type CodeNumber = u8;
 /// Devices, each with its last operations that count.
 pub(crate) type Cutoffs = Vec<(Device, Vec<OpIndex>)>;
-/// Some of three edits of a lane that don't follow each other: each of the lowest three bits stands for one.
+/// A subset of three concurrent edits of a lane, as a bit set: each of the lowest three bits stands for one edit.
 pub(crate) type HeadSet = u8;
 
 /// Number of devices. The first twelve belong to different people; the others may be admitted later.
@@ -108,7 +108,7 @@ pub(crate) enum Operation {
     CloseReview(OpIndex, Vec<(Device, HeadSet)>),
     /// Destroys an assessment.
     Destroy(OpIndex),
-    /// Asks the first people to sign a review, and the second ones no longer.
+    /// Asks the people in the first list to sign a review, and withdraws the request from those in the second.
     AskToSign(OpIndex, Vec<Device>, Vec<Device>),
     Sign(OpIndex),
     ChangeKey(KeyNumber),
@@ -171,7 +171,7 @@ impl RandomNumbers {
         u8::try_from(self.below(usize::from(n))).unwrap()
     }
 
-    /// Returns true with a probability of 1 to `n`.
+    /// Returns true with a probability of 1 in `n`.
     fn once_in(&mut self, n: usize) -> bool {
         self.below(n) == 0
     }
@@ -457,15 +457,18 @@ fn random_cutoffs(random: &mut RandomNumbers, entries: &[HistoryEntry]) -> Cutof
 
 /// Returns the history without the operation `removed`: those that followed it follow its parents. `None` if it created the
 /// assessment or review of another operation.
-pub(crate) fn without(entries: &[HistoryEntry], removed: OpIndex) -> Option<Vec<HistoryEntry>> {
-    // The new place of an operation; `None` for the removed one.
-    let moved = |index: OpIndex| {
+pub(crate) fn without_operation(
+    entries: &[HistoryEntry],
+    removed: OpIndex,
+) -> Option<Vec<HistoryEntry>> {
+    // The new index of an operation; `None` for the removed one.
+    let new_index = |index: OpIndex| {
         if index > removed { Some(index - 1) } else { (index < removed).then_some(index) }
     };
-    let all_moved =
-        |indexes: &[OpIndex]| indexes.iter().filter_map(|it| moved(*it)).collect::<Vec<_>>();
+    let new_indexes =
+        |indexes: &[OpIndex]| indexes.iter().filter_map(|it| new_index(*it)).collect::<Vec<_>>();
     let cutoffs = |cutoffs: &Cutoffs| -> Cutoffs {
-        cutoffs.iter().map(|(device, indexes)| (*device, all_moved(indexes))).collect()
+        cutoffs.iter().map(|(device, indexes)| (*device, new_indexes(indexes))).collect()
     };
     let parents_of_removed = entries.get(removed)?.parents.clone();
     let mut out = Vec::new();
@@ -475,40 +478,42 @@ pub(crate) fn without(entries: &[HistoryEntry], removed: OpIndex) -> Option<Vec<
             entry.parents.retain(|it| *it != removed);
             entry.parents.extend(&parents_of_removed);
         }
-        entry.parents = all_moved(&entry.parents);
+        entry.parents = new_indexes(&entry.parents);
         entry.operation = match entry.operation {
             Operation::SetRole(who, role, it) => Operation::SetRole(who, role, cutoffs(&it)),
             Operation::Remove(who, it) => Operation::Remove(who, cutoffs(&it)),
-            Operation::Revoke(who, it) => Operation::Revoke(who, all_moved(&it)),
+            Operation::Revoke(who, it) => Operation::Revoke(who, new_indexes(&it)),
             Operation::ConfirmLogs(it) => Operation::ConfirmLogs(cutoffs(&it)),
             Operation::OpenReview(index, secrecy, people) => {
-                Operation::OpenReview(moved(index)?, secrecy, people)
+                Operation::OpenReview(new_index(index)?, secrecy, people)
             }
             Operation::Assign { review, person, is_asked } => {
-                Operation::Assign { review: moved(review)?, person, is_asked }
+                Operation::Assign { review: new_index(review)?, person, is_asked }
             }
             Operation::LaneKey { review, whose, key, openly, to } => {
-                Operation::LaneKey { review: moved(review)?, whose, key, openly, to }
+                Operation::LaneKey { review: new_index(review)?, whose, key, openly, to }
             }
             Operation::Submit { review, heads, keeps_earlier } => {
-                Operation::Submit { review: moved(review)?, heads, keeps_earlier }
+                Operation::Submit { review: new_index(review)?, heads, keeps_earlier }
             }
-            Operation::Reveal(index, it) => Operation::Reveal(moved(index)?, it),
-            Operation::PublishKey(index, it) => Operation::PublishKey(moved(index)?, it),
-            Operation::CloseReview(index, lanes) => Operation::CloseReview(moved(index)?, lanes),
-            Operation::Destroy(index) => Operation::Destroy(moved(index)?),
+            Operation::Reveal(index, it) => Operation::Reveal(new_index(index)?, it),
+            Operation::PublishKey(index, it) => Operation::PublishKey(new_index(index)?, it),
+            Operation::CloseReview(index, lanes) => {
+                Operation::CloseReview(new_index(index)?, lanes)
+            }
+            Operation::Destroy(index) => Operation::Destroy(new_index(index)?),
             Operation::AskToSign(index, wanted, unwanted) => {
-                Operation::AskToSign(moved(index)?, wanted, unwanted)
+                Operation::AskToSign(new_index(index)?, wanted, unwanted)
             }
-            Operation::Sign(index) => Operation::Sign(moved(index)?),
-            Operation::SetDue(index, it) => Operation::SetDue(moved(index)?, it),
-            Operation::RemoveReview(index) => Operation::RemoveReview(moved(index)?),
-            Operation::RestoreReview(index) => Operation::RestoreReview(moved(index)?),
+            Operation::Sign(index) => Operation::Sign(new_index(index)?),
+            Operation::SetDue(index, it) => Operation::SetDue(new_index(index)?, it),
+            Operation::RemoveReview(index) => Operation::RemoveReview(new_index(index)?),
+            Operation::RestoreReview(index) => Operation::RestoreReview(new_index(index)?),
             Operation::Rename(NamedItem::Assessment(index), it) => {
-                Operation::Rename(NamedItem::Assessment(moved(index)?), it)
+                Operation::Rename(NamedItem::Assessment(new_index(index)?), it)
             }
             Operation::Rename(NamedItem::Review(index), it) => {
-                Operation::Rename(NamedItem::Review(moved(index)?), it)
+                Operation::Rename(NamedItem::Review(new_index(index)?), it)
             }
             unchanged @ (Operation::Genesis
             | Operation::Invite { .. }

@@ -42,7 +42,7 @@ impl Author {
     }
 }
 
-/// What a reading of the history takes for granted, because an earlier reading found it.
+/// Findings of earlier readings of the history, which the next reading takes as given.
 #[derive(Debug, Clone, Default)]
 struct Assumptions {
     revocations: BTreeMap<OpIndex, Rank>,
@@ -51,13 +51,13 @@ struct Assumptions {
     closings: BTreeMap<OpIndex, EffectiveClosing>,
 }
 
-/// Operations by which others had received something before a revocation was known.
+/// Evidence that other members had received an operation before they knew of a revocation. Such an operation counts;
+/// `control/fold/receipts.rs` explains the rule.
 #[derive(Debug, Clone, Default)]
 struct Receipts {
     /// All reveals and closings.
     conclusions: Vec<Conclusion>,
-    /// Revocations, reveals and closings, each with a confirmation that is read before it although its author didn't know
-    /// the confirmation.
+    /// Pairs of a revocation, reveal or closing, and a concurrent confirmation that is read before it.
     confirmed: BTreeSet<(OpIndex, OpIndex)>,
 }
 
@@ -272,7 +272,7 @@ fn settle_revocations<'a>(
             readings_left -= 1;
             assumed.revocations = reading.effective_revocations;
         } else {
-            // The readings repeat in a circle: revocations that were dropped once stay dropped.
+            // The readings cycle without settling. From here on revocations are only dropped, so that the loop ends.
             let count = assumed.revocations.len();
             assumed.revocations.retain(|it, _| reading.effective_revocations.contains_key(it));
             if assumed.revocations.len() == count {

@@ -37,14 +37,14 @@ impl NeedFile {
         Self { workspace, envelopes, files: BTreeSet::new() }
     }
 
-    /// Lists the attached files that are here.
+    /// Sets the attached files that this device has.
     #[must_use]
     pub fn with_files<'a>(self, files: impl IntoIterator<Item = &'a FileId>) -> Self {
         let files = files.into_iter().map(|it| short_id(it.as_bytes())).collect();
         Self { files, ..self }
     }
 
-    /// Returns whether the attached file `id` is lacking.
+    /// Returns whether the replica that wrote this need file lacks the attached file `id`.
     pub fn lacks_file(&self, id: &FileId) -> bool {
         !self.files.contains(&short_id(id.as_bytes()))
     }
@@ -65,7 +65,7 @@ impl NeedFile {
         Ok(out)
     }
 
-    /// Reads a file. Nothing may follow.
+    /// Parses a need file. Trailing bytes are an error.
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
         if bytes.len() > MAX_LENGTH {
             return Err(BundleError::TooLarge);

@@ -1,11 +1,11 @@
-//! Request files, which carry a join request to a member where no network does.
+//! Request files, which carry a join request to a member when there is no network connection.
 //!
 //! ```text
 //! bytes  = "MUSTERREQUEST" | ver:1 | workspace:32 | sealed
 //! sealed = nonce:24 | XChaCha20-Poly1305(join request, aad = workspace)
 //! ```
 //!
-//! The key follows from the id of the invitation. The ticket's holder and the members know it, outsiders don't. The
+//! The key is derived from the id of the invitation. The ticket's holder and the members know it, outsiders don't. The
 //! request inside is the one that travels over the network: it proves that its author holds the ticket and the device.
 
 use muster_model::ids::{InviteId, WorkspaceId};

@@ -65,7 +65,7 @@ fn open_as(bytes: &[u8], identity: &Identity) -> Result<super::OpenedBundle, Bun
 }
 
 #[test]
-fn a_member_opens_a_bundle_whoever_brings_it() {
+fn a_member_device_opens_a_bundle_made_for_it() {
     let opened = open_as(&bundle_for_ana(), &ana()).unwrap();
     assert_eq!(opened.records, records());
     assert_eq!(
@@ -86,7 +86,7 @@ fn a_stranger_can_read_only_the_cover_of_a_bundle() {
 }
 
 #[test]
-fn a_passphrase_opens_for_whoever_has_it_and_a_short_one_is_refused() {
+fn any_device_opens_a_bundle_with_its_passphrase_and_a_short_one_is_refused() {
     let passphrase = Passphrase::new("paper boat seven lamps\n");
     let bytes = pack_bundle(
         workspace_id(),
@@ -216,7 +216,8 @@ proptest! {
         let mut altered = bundle_for_ana();
         let at = flip.index(altered.len());
         altered[at] ^= 0x40;
-        // The type of an unused stanza may be altered without harm; the records never.
+        // Age adds a random, unused entry to its header. A change there may go unnoticed, but the records must stay
+        // intact.
         if let Ok(opened) = open_as(&altered, &ana()) {
             prop_assert_eq!(opened.records, records());
         }

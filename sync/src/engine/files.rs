@@ -23,7 +23,7 @@ use crate::{
     wire::{FileMessage, MAX_IDS},
 };
 
-/// A connection, by the number its owner gave it.
+/// Id of a connection, assigned by the caller.
 pub type FileLinkId = u64;
 
 /// Most pieces in transit over one connection.
@@ -46,8 +46,8 @@ pub enum FileInput {
     Disconnected(FileLinkId),
     /// Files that answers refer to and that are missing here, with their lengths. Small ones are fetched first.
     MissingFiles(BTreeMap<FileId, u64>),
-    /// Answers [`FileAction::StartDownload`] with the number of stored pieces. `None` says that the file can't be stored,
-    /// now or at a later piece.
+    /// Answers [`FileAction::StartDownload`] with the number of stored pieces. `None` means that the file can't be
+    /// stored. The caller also sends `None` if a later piece can't be written.
     DownloadStarted(FileId, Option<u32>),
     /// A file was added by the user or by a bundle.
     FileAdded(FileId),
@@ -60,7 +60,7 @@ pub enum FileInput {
 pub enum FileAction {
     /// Send this message over the connection.
     Send(FileLinkId, FileMessage),
-    /// Begin a file, or go on with it, and answer [`FileInput::DownloadStarted`].
+    /// Start or resume storing a file, and answer with [`FileInput::DownloadStarted`].
     StartDownload(FileId, PieceHashes),
     /// Append this piece.
     AppendPiece(FileId, Vec<u8>),
@@ -233,11 +233,11 @@ impl FileExchange {
             self.peers.values().filter_map(|it| it.download.as_ref()).map(|it| it.id).collect();
         for (link, peer) in &mut self.peers {
             if peer.download.is_none() {
-                let free = self
+                let candidates = self
                     .missing
                     .iter()
                     .filter(|(id, _)| peer.available.contains(id) && !downloading.contains(id));
-                if let Some((_, id)) = free.map(|(id, len)| (*len, *id)).min() {
+                if let Some((_, id)) = candidates.map(|(id, len)| (*len, *id)).min() {
                     downloading.insert(id);
                     peer.download = Some(FileDownload::new(id, now));
                     out.push(FileAction::Send(*link, FileMessage::RequestHashes(id)));
@@ -355,6 +355,7 @@ impl FilePeer {
         else {
             return self.skip_reply();
         };
+        // Length 0 means that the peer can't provide the file.
         if len == 0 {
             self.available.remove(&id);
             self.download = None;
@@ -382,6 +383,7 @@ impl FilePeer {
         let Some(piece_hashes) = &download.piece_hashes else {
             return Err(ProtocolViolation::InvalidFile);
         };
+        // An empty piece means that the peer can't provide the file any more.
         if bytes.is_empty() {
             download.received = download.received.saturating_add(1);
             self.available.remove(&id);

@@ -3,8 +3,8 @@
 //! Envelopes are grouped by the first eight bytes of their author's key. Two devices may share a group. A group is
 //! divided into buckets of 64 sequence numbers. If a log has forked, a sequence number has several ids.
 //!
-//! A *placeholder* stands for an envelope that is here without the content it should have. It has an id of its own, so
-//! that replicas can compare placeholders too.
+//! A *placeholder* represents an envelope that arrived without its payload although its assessment isn't known to be
+//! destroyed. Its id is the envelope's id with all bits inverted, so that replicas can compare placeholders too.
 //!
 //! **Invariant:** equal sets have equal digests, in whatever order they were built.
 
@@ -80,7 +80,7 @@ pub struct GroupSummary {
 #[derive(Debug, Clone, Default)]
 pub struct EnvelopeIndex {
     groups: BTreeMap<DevicePrefix, IndexGroup>,
-    /// Envelopes that are here with the content they should have.
+    /// Envelopes that need no placeholder: they have their payload, or it was destroyed on purpose.
     complete: BTreeSet<EnvelopeId>,
     /// Ids of the placeholders themselves.
     placeholders: BTreeSet<EnvelopeId>,
@@ -100,7 +100,7 @@ struct IndexGroup {
 
 #[derive(Debug, Clone, Default)]
 struct IndexBucket {
-    /// Ids after their sequence numbers, each with whether it belongs to the control history.
+    /// Maps sequence number and id to whether the envelope belongs to the control history.
     ids: BTreeMap<(u32, EnvelopeId), bool>,
     digest: OnceLock<[u8; 32]>,
 }
@@ -129,7 +129,8 @@ impl EnvelopeIndex {
         true
     }
 
-    /// Returns the bucket of an entry that is about to change. All digests above it are computed again when needed.
+    /// Returns the bucket of an entry that is about to change. Clears the cached digests of the bucket, its group and
+    /// the root.
     fn reset_digests(&mut self, entry: &IndexEntry) -> &mut IndexBucket {
         self.root = OnceLock::new();
         let group = self.groups.entry(DevicePrefix::of_device(&entry.author)).or_default();
@@ -144,13 +145,13 @@ impl EnvelopeIndex {
         self.complete.contains(id)
     }
 
-    /// Returns whether a peer that lists `id` has nothing new: the same is listed here, or `id` is the placeholder of an
-    /// envelope that is here with its content.
+    /// Returns whether an `id` that a peer offers needn't be requested: this index has the same id, or `id` is the
+    /// placeholder of an envelope that is complete here.
     pub fn knows(&self, id: &EnvelopeId) -> bool {
         self.contains(id) || self.placeholders.contains(id) || self.contains(&placeholder_id(id))
     }
 
-    /// Returns how many envelopes lack the content they should have.
+    /// Returns the number of placeholders.
     pub fn missing_payloads(&self) -> u64 {
         u64::try_from(self.placeholders.len()).unwrap_or(u64::MAX)
     }

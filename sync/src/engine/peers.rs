@@ -1,5 +1,5 @@
-//! Choice of peers to dial: six at random, and those nearby, with growing intervals between attempts. A single
-//! exchange goes through all known devices instead.
+//! Choice of peers to dial: six at random, and those nearby, with growing intervals between attempts. A one-off
+//! exchange (`muster sync`) dials all known devices instead.
 //!
 //! A device is identified by its iroh endpoint key. The caller numbers its links, reports their state, and passes only
 //! members' devices. Access is controlled elsewhere.
@@ -9,31 +9,31 @@ use std::{collections::BTreeMap, time::Duration};
 use super::SeededRng;
 use crate::wire::DisconnectReason;
 
-/// Most links this side keeps up by dialling.
+/// Maximum number of outgoing links (connections), including attempts.
 pub const MAX_OUTGOING: usize = 6;
-/// Most links this side keeps up by dialling those on the same network, beside the others.
+/// Maximum number of additional outgoing links to devices on the local network.
 pub const MAX_NEARBY: usize = 10;
-/// Most links that others may keep up to this side.
+/// Maximum number of incoming links.
 pub const MAX_INCOMING: usize = 32;
-/// Most links and dials of this side while it goes through all known devices.
+/// Maximum number of outgoing links and attempts while all known devices are dialled.
 pub const MAX_DIALLING_ALL: usize = 64;
 
 const MIN_WAIT: Duration = Duration::from_secs(1);
 const MAX_WAIT: Duration = Duration::from_mins(1);
-/// Age of a stable link. When it breaks, waiting starts with the shortest interval again.
+/// Age from which a link counts as stable. If a stable link breaks, the backoff starts at `MIN_WAIT` again.
 const STABLE_AFTER: Duration = Duration::from_secs(30);
 /// Longest interval between two links of devices that dialled each other at the same time.
 const SIMULTANEOUS: Duration = Duration::from_secs(10);
 
 /// A device, by its endpoint key.
 pub type EndpointKey = [u8; 32];
-/// A link, by the number its owner gave it.
+/// Id of a link, assigned by the caller.
 pub type PeerLinkId = u64;
 
 /// Input of the peer table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PeerInput {
-    /// A member's device may be reachable: found on the network, or its address was typed or stood in a ticket.
+    /// A member's device may be reachable: found on the network, or its address was typed or came with a ticket.
     MayBeReachable(EndpointKey),
     /// A member's device was found on this network.
     FoundNearby(EndpointKey),
@@ -66,9 +66,10 @@ pub enum DialledBy {
 /// Action for the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PeerAction {
-    /// Dial, in place of any dial under way there; answer [`PeerInput::Connected`] or [`PeerInput::DialFailed`].
+    /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
+    /// [`PeerInput::DialFailed`].
     Dial(EndpointKey),
-    /// Close this link and say why. Needs no answer. A new link that isn't closed at once is kept.
+    /// Close this link with this reason. Needs no answer. A new link is accepted unless this action is returned for it.
     Disconnect(PeerLinkId, DisconnectReason),
 }
 
@@ -78,7 +79,7 @@ pub struct PeerTable {
     me: EndpointKey,
     known: BTreeMap<EndpointKey, KnownPeer>,
     rng: SeededRng,
-    /// Position of each device in the order in which all are dialled, while a single exchange goes through them.
+    /// Position of each device in the order in which all are dialled, during a one-off exchange; otherwise `None`.
     dial_order: Option<BTreeMap<EndpointKey, u64>>,
 }
 
@@ -87,7 +88,7 @@ struct KnownPeer {
     failed_attempts: u32,
     state: PeerState,
     /// Whether it was found on this network, and no attempt to dial it has failed since.
-    near: bool,
+    is_nearby: bool,
 }
 
 impl KnownPeer {
@@ -129,7 +130,7 @@ impl PeerTable {
                 self.note_sighting(now, endpoint);
                 let dials_all = self.dial_order.is_some();
                 if let Some(peer) = self.known.get_mut(&endpoint) {
-                    peer.near = true;
+                    peer.is_nearby = true;
                     // It may have failed to answer at a former address.
                     if dials_all && let PeerState::Waiting { until } = &mut peer.state {
                         peer.failed_attempts = 0;
@@ -146,7 +147,7 @@ impl PeerTable {
                 if self.known.get(&endpoint).is_some_and(KnownPeer::is_dialling) {
                     self.extend_wait(now, endpoint);
                     if let Some(peer) = self.known.get_mut(&endpoint) {
-                        peer.near = false;
+                        peer.is_nearby = false;
                     }
                 }
             }
@@ -211,8 +212,11 @@ impl PeerTable {
         if endpoint == self.me {
             return;
         }
-        let new_peer =
-            KnownPeer { failed_attempts: 0, state: PeerState::Waiting { until: now }, near: false };
+        let new_peer = KnownPeer {
+            failed_attempts: 0,
+            state: PeerState::Waiting { until: now },
+            is_nearby: false,
+        };
         let peer = self.known.entry(endpoint).or_insert(new_peer);
         if let PeerState::Waiting { until } = &mut peer.state {
             let earliest = if peer.failed_attempts > 0 { now + MIN_WAIT } else { now };
@@ -255,15 +259,15 @@ impl PeerTable {
     ) -> Vec<PeerAction> {
         let mut out = Vec::new();
         let incoming = self.count_links(DialledBy::Them);
-        let (failed_attempts, near) =
-            self.known.get(&endpoint).map_or((0, false), |it| (it.failed_attempts, it.near));
+        let (failed_attempts, is_nearby) =
+            self.known.get(&endpoint).map_or((0, false), |it| (it.failed_attempts, it.is_nearby));
         if let Some(PeerState::Linked { link: old, by: old_by, since }) = self.peer_state(&endpoint)
         {
-            // Both sides keep the link that the lesser key dialled. Otherwise the older one is dead, and the newer one
-            // is kept.
-            let crossed = old_by != by && now.saturating_sub(since) < SIMULTANEOUS;
-            let ours_stays = self.me < endpoint;
-            if crossed && (old_by == DialledBy::Us) == ours_stays {
+            // If both sides dialled at the same time, both keep the link that the device with the smaller key dialled.
+            // In all other cases the older link is assumed dead, and the newer one is kept.
+            let is_simultaneous = old_by != by && now.saturating_sub(since) < SIMULTANEOUS;
+            let keeps_outgoing = self.me < endpoint;
+            if is_simultaneous && (old_by == DialledBy::Us) == keeps_outgoing {
                 return vec![PeerAction::Disconnect(link, DisconnectReason::Replaced)];
             }
             out.push(PeerAction::Disconnect(old, DisconnectReason::Replaced));
@@ -271,7 +275,7 @@ impl PeerTable {
             return vec![PeerAction::Disconnect(link, DisconnectReason::Full)];
         }
         let state = PeerState::Linked { link, by, since: now };
-        self.known.insert(endpoint, KnownPeer { failed_attempts, state, near });
+        self.known.insert(endpoint, KnownPeer { failed_attempts, state, is_nearby });
         out
     }
 
@@ -300,20 +304,24 @@ impl PeerTable {
         peer.state = PeerState::Waiting { until: now + wait };
     }
 
-    /// Dials due devices up to the limit. While all are dialled, they have an order. Otherwise the order is random, and
-    /// nearby devices have a limit of their own.
+    /// Dials due devices up to the limit. During a one-off exchange, they follow `dial_order`. Otherwise the order is
+    /// random, and nearby devices have a limit of their own.
     fn dial_due(&mut self, now: Duration, out: &mut Vec<PeerAction>) {
         let Self { known, rng, dial_order, .. } = self;
-        let (mut far, mut near) =
+        let (mut general_slots, mut nearby_slots) =
             if dial_order.is_some() { (MAX_DIALLING_ALL, 0) } else { (MAX_OUTGOING, MAX_NEARBY) };
-        let mut take_place = |peer: &KnownPeer| {
-            let room = if peer.near && near > 0 { &mut near } else { &mut far };
+        let mut take_slot = |peer: &KnownPeer| {
+            let room = if peer.is_nearby && nearby_slots > 0 {
+                &mut nearby_slots
+            } else {
+                &mut general_slots
+            };
             let is_free = *room > 0;
             *room = room.saturating_sub(1);
             is_free
         };
         for peer in known.values().filter(|it| it.is_outgoing()) {
-            take_place(peer);
+            take_slot(peer);
         }
         let is_due =
             |it: &KnownPeer| matches!(it.state, PeerState::Waiting { until } if until <= now);
@@ -329,7 +337,7 @@ impl PeerTable {
         due.sort_unstable();
         for (.., endpoint) in due {
             if let Some(peer) = known.get_mut(&endpoint)
-                && take_place(peer)
+                && take_slot(peer)
             {
                 peer.state = PeerState::Dialling { since: now };
                 out.push(PeerAction::Dial(endpoint));
@@ -337,9 +345,9 @@ impl PeerTable {
         }
     }
 
-    fn count_links(&self, whose: DialledBy) -> usize {
+    fn count_links(&self, dialled_by: DialledBy) -> usize {
         let linked =
-            |it: &&KnownPeer| matches!(it.state, PeerState::Linked { by, .. } if by == whose);
+            |it: &&KnownPeer| matches!(it.state, PeerState::Linked { by, .. } if by == dialled_by);
         self.known.values().filter(linked).count()
     }
 }

@@ -67,10 +67,10 @@ pub enum SessionInput {
     RecordsRead {
         /// The records found, in the order asked for.
         records: Vec<Vec<u8>>,
-        /// Number of ids that were looked up, from the first.
+        /// Number of ids, from the start of the list, that were looked up before the budget ran out.
         looked_up: usize,
     },
-    /// Answers [`SessionAction::StoreRecords`], once it is on disk and in the index.
+    /// Answers [`SessionAction::StoreRecords`], once the records are on disk and in the index.
     RecordsStored {
         /// The envelopes this replica now has, whether they were new or not.
         ids: Vec<EnvelopeId>,
@@ -83,7 +83,7 @@ pub enum SessionInput {
     NewEnvelopes(Vec<EnvelopeId>),
     /// The user requested an exchange now.
     Refresh,
-    /// Sends a gossip message, which is never stored.
+    /// Sends a gossip message: transient information such as addresses, which never enters the log.
     SendGossip(Vec<u8>),
     /// Time passed. Once a second is enough.
     Tick,
@@ -160,8 +160,8 @@ pub struct SyncSession {
 }
 
 impl SyncSession {
-    /// Begins a session of `device`; [`SessionInput::Connected`] sets it going. `seed` determines the random intervals
-    /// between rounds.
+    /// Begins a session of `device`; [`SessionInput::Connected`] starts the first round. `seed` determines the random
+    /// intervals between rounds.
     pub fn new(device: &DeviceId, seed: u64, now: Duration) -> Self {
         let mut rng = SeededRng::new(seed);
         Self {
@@ -451,7 +451,7 @@ fn total_length(records: &[Vec<u8>]) -> u64 {
         .fold(0, u64::saturating_add)
 }
 
-/// Token bucket: `capacity` at once, and one more each `refill`.
+/// Token bucket that holds up to `capacity` tokens and gains one per `refill` interval.
 #[derive(Debug)]
 pub(super) struct RateLimiter {
     capacity: u32,
@@ -465,7 +465,7 @@ impl RateLimiter {
         Self { capacity, available: capacity, refill, since: now }
     }
 
-    /// Takes one, if there is one.
+    /// Takes a token; `false` if none is left.
     pub(super) fn try_acquire(&mut self, now: Duration) -> bool {
         while self.available < self.capacity && now.saturating_sub(self.since) >= self.refill {
             self.available += 1;

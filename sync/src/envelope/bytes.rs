@@ -1,4 +1,4 @@
-//! The layout of a record, byte by byte. Knows lengths and order, not meaning.
+//! Byte layout of a record: framing, header fields and padding. The format is described in `envelope.rs`.
 
 use muster_model::{
     ids::{DeviceId, EnvelopeId, KeyId, StreamId},

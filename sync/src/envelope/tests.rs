@@ -259,7 +259,7 @@ fn an_unknown_kind_is_kept() {
 }
 
 #[test]
-fn a_signature_by_somebody_else_is_refused() {
+fn a_signature_by_another_device_is_refused() {
     let eve = Signer::from_secret(&[6; 32]);
     let forged = with_valid_signature(&eve, lane_envelope(b"level 3").record());
     check_result(&forged, &expect!["the envelope is not signed by its author for this workspace"]);

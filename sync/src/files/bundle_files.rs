@@ -15,7 +15,7 @@ pub struct PackedFiles {
 }
 
 impl WorkspaceFiles {
-    /// Returns the files that are here and that `need` lacks, small ones first. One that turns out to be damaged is
+    /// Returns the local files that the need file doesn't list (all without one), small ones first. Damaged files are
     /// left out.
     pub fn pack_files(&self, need: Option<&NeedFile>) -> PackedFiles {
         let lacking =

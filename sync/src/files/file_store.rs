@@ -1,4 +1,4 @@
-//! Storage of sealed files, complete or partial. On disk there is one file each beside the log.
+//! Storage of sealed files, complete or partial. Each is a file of its own, in a folder beside the log.
 //!
 //! They are not in the log's database. There, a file of 25 MiB would be written twice, block all other writers
 //! meanwhile, and be part of every backup. Damaged files are fetched again, which must never affect the log.
@@ -236,7 +236,7 @@ impl FileStore {
     /// Deletes all files, also partial and damaged ones, except those for which `keep` returns `true`.
     pub fn delete_others(&self, keep: &dyn Fn(&FileId) -> bool) -> Result<(), FileError> {
         for entry in self.entries()? {
-            // What belongs to a file has its id and an extension.
+            // Complete, partial and damaged files are all named by their id, the last two with an extension.
             let name = entry.file_name();
             let id = name.to_str().and_then(|it| it.split('.').next()?.parse::<FileId>().ok());
             if id.is_some_and(|it| !keep(&it)) {

@@ -7,7 +7,8 @@ use blake3::{
 };
 use muster_model::ids::FileId;
 
-/// Length of a piece in bytes; the last may be shorter. A power of two of BLAKE3's chunks.
+/// Length of a piece in bytes; the last may be shorter. It is a power-of-two number of BLAKE3 chunks, so each piece is
+/// a subtree of the file's hash tree.
 pub const PIECE_LENGTH: usize = 64 * 1024;
 /// Most pieces of a file: 25 MiB, sealed.
 pub const MAX_PIECES: usize = 402;
@@ -59,7 +60,7 @@ impl PieceHashes {
         count_pieces(self.len).and_then(|it| u32::try_from(it).ok()).unwrap_or(0)
     }
 
-    /// Returns the values of the pieces.
+    /// Returns the hash of each piece; empty for a file of one piece.
     pub fn hashes(&self) -> &[[u8; 32]] {
         &self.hashes
     }

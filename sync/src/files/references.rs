@@ -29,7 +29,8 @@ pub(super) struct FileReferences {
 
 #[derive(Debug)]
 struct LaneFiles {
-    /// Current answers, and those that count.
+    /// The lane's current answers, and the answers that count for the result. They differ after a late answer, for
+    /// example.
     answers: [LaneAnswers; 2],
     files: Vec<FileRef>,
 }
@@ -37,7 +38,7 @@ struct LaneFiles {
 impl FileReferences {
     /// Searches `workspace` for references. Returns whether they changed.
     pub(super) fn update_references(&mut self, workspace: &Workspace) -> bool {
-        let mut before = std::mem::take(&mut self.lanes);
+        let mut previous_lanes = std::mem::take(&mut self.lanes);
         let mut references = BTreeMap::new();
         for review in workspace.reviews.values() {
             for lane in review.lanes.values() {
@@ -46,7 +47,7 @@ impl FileReferences {
                     it.answers.iter().zip(&answers).all(|(old, new)| Arc::ptr_eq(old, new))
                 };
                 let key = (review.id, lane.member);
-                let lane_files = match before.remove(&key).filter(is_unchanged) {
+                let lane_files = match previous_lanes.remove(&key).filter(is_unchanged) {
                     Some(unchanged) => unchanged,
                     None => LaneFiles { files: find_files(&answers), answers },
                 };

@@ -41,7 +41,7 @@ pub fn seal_file(plain: &[u8], key: &ContentKey) -> Result<Vec<u8>, FileError> {
     Ok(out)
 }
 
-/// Opens a file of `piece_hashes`, whose pieces `read` brings one by one.
+/// Decrypts the file that `piece_hashes` describes. `read` returns the encrypted piece with the given number.
 pub fn open_file(
     piece_hashes: &PieceHashes,
     key: &ContentKey,
@@ -108,7 +108,7 @@ mod tests {
         assert!(matches!(seal_file(&vec![1; most + 1], &key), Err(FileError::TooLarge)));
     }
 
-    /// Golden: what was sealed once must open for ever.
+    /// The format must never change, so that files sealed by earlier versions still open.
     #[test]
     fn the_ciphertext_of_a_file_is_stable() {
         let sealed = seal_file(b"minutes", &ContentKey::from_bytes([7; 32])).unwrap();

@@ -1,4 +1,5 @@
-//! The recovery code: an owner key that lives on paper only.
+//! The recovery code: a signing key with an owner's rights that is kept on paper and stored on no device. It restores
+//! ownership if the owners' devices are lost.
 
 use std::fmt;
 
@@ -51,7 +52,7 @@ impl RecoverySecret {
 
     /// Reads a code. Case, spaces and dashes don't matter.
     pub fn parse(text: &str) -> Result<Self, RecoveryError> {
-        // The code leaves out the last character, which is always 0.
+        // In base32 the 18 bytes take 29 characters. The last is always 0, so `to_text` leaves it out.
         let whole = Zeroizing::new([text.as_bytes(), b"0"].concat());
         let bytes = code_encoding().decode(&whole).map(Zeroizing::new);
         let bytes = bytes.ok().ok_or(RecoveryError::NotACode)?;
@@ -67,12 +68,12 @@ impl RecoverySecret {
         }
     }
 
-    /// Returns the offline owner's public key, for the genesis of a workspace.
+    /// Returns the public recovery key, for the genesis of a workspace.
     pub fn device_id(&self) -> DeviceId {
         self.signer().device_id()
     }
 
-    /// Returns the signer of the offline owner.
+    /// Returns the signer of the recovery key.
     pub fn signer(&self) -> Signer {
         Signer::from_secret(&keys::derive_key(&self.0, b"muster recovery v1", "sign"))
     }

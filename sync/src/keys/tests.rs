@@ -93,7 +93,7 @@ fn an_invalid_recipient_is_rejected() {
 }
 
 #[test]
-fn keys_are_found_by_name() {
+fn keys_are_found_by_id() {
     let mut keyring = KeyRing::default();
     let id = keyring.insert(key());
     assert_eq!(keyring.insert(key()), id);

@@ -1,6 +1,6 @@
 //! Discovery of devices on this network by multicast DNS, under names that reveal nothing to outsiders.
 //!
-//! **Invariant:** only sockets are announced, and only sockets are accepted. The relay in use isn't revealed on the
+//! **Invariant:** only IP addresses with ports are announced and accepted. The relay in use isn't revealed on the
 //! network, and an announcement can't name a relay to contact.
 
 use std::net::{IpAddr, SocketAddr};

@@ -16,7 +16,7 @@ use crate::wire::DisconnectReason;
 
 /// Most handshakes at the same time.
 const MAX_HANDSHAKES: usize = 64;
-/// Number of handshakes from which on a peer must prove its address first.
+/// With this many handshakes in progress, a new peer must first prove its address (QUIC retry).
 const VALIDATE_ADDRESS_FROM: usize = 16;
 /// Limit of concurrent join requests. Members never wait for them.
 const MAX_JOIN_REQUESTS: usize = 8;
@@ -46,7 +46,7 @@ pub enum IncomingConnection {
 pub(super) struct AccessList {
     /// Devices of current members.
     pub(super) members: BTreeSet<[u8; 32]>,
-    /// Devices that were removed. They get a reason.
+    /// Devices that were removed. When rejected, they are told that they were removed.
     pub(super) removed: BTreeSet<[u8; 32]>,
 }
 

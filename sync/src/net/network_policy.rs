@@ -30,7 +30,7 @@ const BIND_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NetworkPolicy {
     pub mode: NetworkMode,
-    /// The relay of [`NetworkMode::Relay`]; without it that mode reaches as far as [`NetworkMode::Lan`].
+    /// The relay of [`NetworkMode::Relay`]; without it that mode uses direct connections only.
     pub relay: Option<Relay>,
 }
 
@@ -74,7 +74,7 @@ pub fn public_relays() -> BTreeSet<RelayUrl> {
     all.iter().filter_map(relay_url).collect()
 }
 
-/// Returns the address of a relay as this side writes it.
+/// Converts iroh's relay URL to Muster's own type.
 pub(super) fn relay_url(url: &iroh::RelayUrl) -> Option<RelayUrl> {
     url.to_string().parse().ok()
 }
@@ -166,7 +166,7 @@ pub(super) fn port_of(secret: &[u8; 32]) -> u16 {
     u16::from_le_bytes([low, high]) | 0xc000
 }
 
-/// No device of Muster listens below this port; services of others do.
+/// Lowest port that is dialled. Lower ports belong to other services; Muster never listens there.
 const FIRST_PORT: u16 = 1024;
 
 /// Returns whether packets may go to `socket` in `mode`. `own_addresses` are those of this device.
@@ -203,11 +203,11 @@ fn is_on_this_network(ip: IpAddr, own_addresses: &[IpAddr]) -> bool {
     is_private(ip) || own_addresses.iter().any(has_prefix_of)
 }
 
-/// Returns whether gateways don't pass packets to `ip` on to the internet.
+/// Returns whether `ip` is an address that isn't routed on the internet.
 pub(super) fn is_private(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => {
-            // 100.64.0.0/10 is for private networks over others, and for providers.
+            // 100.64.0.0/10 is the shared address space of VPN overlays and carrier-grade NAT.
             let is_shared = matches!(ip.octets(), [100, 64..=127, ..]);
             ip.is_private() || ip.is_loopback() || ip.is_link_local() || is_shared
         }
@@ -230,7 +230,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn in_the_mode_this_network_only_addresses_on_it_are_dialled() {
+    fn lan_mode_dials_only_addresses_on_the_local_network() {
         let own: [IpAddr; 2] = ["141.20.5.7".parse().unwrap(), "2001:db8:1:2::7".parse().unwrap()];
         let may = |mode, socket: &str| may_be_dialled(mode, &socket.parse().unwrap(), &own);
         for near in [

@@ -38,14 +38,14 @@ const MAX_BATCH: usize = 512;
 pub(super) struct NodeActor {
     context: NodeContext,
     open_workspaces: BTreeMap<WorkspaceId, OpenWorkspace>,
-    /// Workspaces whose logs aren't read yet, as they were shown last.
+    /// Cached snapshots of the workspaces whose logs aren't read yet.
     cached: BTreeMap<WorkspaceId, CachedWorkspace>,
     unopened: Vec<UnopenedWorkspace>,
     /// Number of workspaces that can't be shown before their logs are read.
     unread: usize,
     state_sender: watch::Sender<Arc<NodeState>>,
     received: mpsc::Receiver<NodeMessage>,
-    /// Attempts to join.
+    /// Background tasks that send join requests and close their endpoints.
     tasks: JoinSet<()>,
     last_tick: Timestamp,
 }
@@ -85,7 +85,8 @@ impl NodeActor {
             .map_err(|source| CommandError::DataDir { path: path.clone(), source })
     }
 
-    /// Reads the logs of workspaces that a cached snapshot stands for. If they can't be listed, it is tried again later.
+    /// Reads the logs of the workspaces that are shown from cached snapshots. If the data directory can't be listed,
+    /// the snapshots stay, and a later call tries again.
     fn read_cached_workspaces(&mut self) {
         if self.cached.is_empty() {
             return;
@@ -226,9 +227,9 @@ impl NodeActor {
         let cached = self.cached.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, it.synced_workspace()));
         let workspaces = cached.chain(current).collect();
-        let now = NodeState { workspaces, unopened: self.unopened.clone(), reading: self.unread };
-        if !now.is_same(&self.state_sender.borrow()) {
-            self.state_sender.send_replace(Arc::new(now));
+        let state = NodeState { workspaces, unopened: self.unopened.clone(), reading: self.unread };
+        if !state.is_same(&self.state_sender.borrow()) {
+            self.state_sender.send_replace(Arc::new(state));
         }
     }
 

@@ -1,4 +1,7 @@
-//! Commands that the window and the command line send to the node.
+//! Commands that the window and the command line send to the node, with their replies and errors.
+//!
+//! *Verification words* are derived from the key of a joining device. The joiner and a member compare them by phone or
+//! in person before the device is admitted.
 
 use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, sync::Arc, time::Duration};
 
@@ -26,7 +29,7 @@ use crate::{
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NetworkMode {
-    /// Files only.
+    /// No network; changes travel by file only.
     #[default]
     Off,
     /// This network: mDNS, typed addresses and those in tickets.
@@ -48,7 +51,7 @@ impl NetworkMode {
         }
     }
 
-    /// Returns how soon a device that is online answers a first call, also one on a bad line.
+    /// Returns the time within which an online device accepts a connection, even over a poor link.
     pub(crate) fn response_time(self) -> Duration {
         match self {
             Self::Off | Self::Loopback => Duration::from_millis(600),
@@ -77,7 +80,7 @@ pub enum AddressError {
     Endpoint,
     #[error("“{0}” is not an IP address and port, like 192.168.1.20:7300 or [fe80::1]:7300")]
     Socket(String),
-    /// The relay in it is none.
+    /// The relay URL in it is invalid.
     #[error(transparent)]
     Relay(#[from] RelayError),
 }
@@ -91,9 +94,9 @@ impl fmt::Display for DeviceAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@", DeviceId::from_bytes(self.endpoint))?;
         let sockets = self.sockets.iter().map(SocketAddr::to_string);
-        let places: Vec<String> =
+        let locations: Vec<String> =
             sockets.chain(self.relay.iter().map(RelayUrl::to_string)).collect();
-        f.write_str(&places.join(","))
+        f.write_str(&locations.join(","))
     }
 }
 
@@ -107,12 +110,12 @@ impl FromStr for DeviceAddress {
             return Err(AddressError::Shape);
         }
         let mut address = Self { endpoint: *endpoint.as_bytes(), sockets: Vec::new(), relay: None };
-        for place in sockets.split(',').map(str::trim) {
-            if place.contains("://") {
-                address.relay = Some(place.parse()?);
+        for location in sockets.split(',').map(str::trim) {
+            if location.contains("://") {
+                address.relay = Some(location.parse()?);
             } else {
-                let head = || AddressError::Socket(place.chars().take(60).collect());
-                address.sockets.push(place.parse().ok().ok_or_else(head)?);
+                let invalid_socket = || AddressError::Socket(location.chars().take(60).collect());
+                address.sockets.push(location.parse().ok().ok_or_else(invalid_socket)?);
             }
         }
         Ok(address)
@@ -122,7 +125,7 @@ impl FromStr for DeviceAddress {
 /// Command to the node.
 #[derive(Debug)]
 pub enum NodeCommand {
-    /// Begins a workspace with the names of its founder and their device.
+    /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
     CreateWorkspace { name: String, me: String, device: String },
     /// Changes a workspace.
     Edit { workspace: WorkspaceId, edit: Edit },
@@ -144,7 +147,7 @@ pub enum NodeCommand {
         /// Host for a device that isn't in the workspace yet; `None` for one that is.
         recovery_host: Option<RecoveryHost>,
     },
-    /// Makes a new recovery code in place of the one there is.
+    /// Replaces the recovery code with a new one.
     ReplaceRecoveryCode { workspace: WorkspaceId },
     /// Sets and stores the network mode, for all processes on this data directory.
     SetMode { workspace: WorkspaceId, mode: NetworkMode },
@@ -172,7 +175,7 @@ pub enum NodeCommand {
     },
     /// Returns all answers that were recorded for guests in open reviews.
     GuestHistory { workspace: WorkspaceId },
-    /// Returns everything that groups ever agreed on.
+    /// Returns all agreed answers, including replaced ones.
     AgreementHistory { workspace: WorkspaceId },
     /// Returns a lane or board as a plain Automerge file.
     ExportDocument { workspace: WorkspaceId, stream: StreamId },
@@ -243,9 +246,9 @@ pub enum JoinByFile {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum JoinDecision {
     /// None yet: the device is admitted if the ticket alone allows it. Otherwise the request waits for a member who
-    /// compares the words.
+    /// compares the verification words.
     AsTicketAllows,
-    /// The words were compared, and the device is admitted.
+    /// The verification words were compared, and the device is admitted.
     Admit,
 }
 
@@ -289,7 +292,7 @@ pub struct TicketOptions {
     pub dimensions: Vec<NodeId>,
     /// Number of times it may be used.
     pub uses: u32,
-    /// For how long, in milliseconds.
+    /// Time until it expires, in milliseconds.
     pub valid_ms: u64,
     /// Note on the intended person.
     pub note: String,
@@ -298,15 +301,15 @@ pub struct TicketOptions {
 /// Result of a command.
 #[derive(Debug)]
 pub enum CommandReply {
-    /// The text that was kept; empty if there is none.
+    /// The stored draft; empty if there is none.
     Draft {
         workspace: WorkspaceId,
         draft: Vec<u8>,
     },
-    /// A workspace began, or has another recovery code. Show the code once.
+    /// A workspace was created, or its recovery code was replaced. Show the code once.
     Created {
         workspace: WorkspaceId,
-        /// Secret words that can restore ownership.
+        /// The recovery code, which can restore ownership.
         recovery: String,
     },
     /// The change is on disk.
@@ -323,7 +326,7 @@ pub enum CommandReply {
     /// An owner has to decide; ask again later with the same ticket.
     AwaitingApproval {
         workspace: WorkspaceId,
-        /// Words to compare with the owner.
+        /// Verification words to compare with the owner.
         words: String,
     },
     /// A request file, or the answer to one.
@@ -387,9 +390,9 @@ pub struct InvitePreview {
     pub role: Role,
     /// Titles of the dimensions assigned.
     pub dimensions: Vec<String>,
-    /// Whether the device is admitted at once. Otherwise an owner decides.
+    /// Whether the device is admitted automatically. Otherwise an owner decides.
     pub auto_admit: bool,
-    /// Words to compare with the inviter.
+    /// Verification words to compare with the inviter.
     pub words: String,
 }
 
@@ -397,9 +400,9 @@ pub struct InvitePreview {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JoinFile {
     pub workspace: WorkspaceId,
-    /// Device that asks to join. Both sides compare its words.
+    /// Device that asks to join. Both sides compare its verification words.
     pub device: DeviceId,
-    /// Name of its person.
+    /// Name of the person who asks to join.
     pub name: String,
     /// The file; `None` while the request waits for a decision.
     pub bytes: Option<Vec<u8>>,
@@ -429,10 +432,10 @@ pub struct VerifyReport {
     pub sealed: usize,
     /// Lanes and boards rebuilt.
     pub views: usize,
-    /// Signatures under reviews that were computed again and hold.
+    /// Sign-offs whose result was computed again and matches.
     #[serde(skip_serializing_if = "is_zero")]
     pub signatures: usize,
-    /// Signatures under reviews of which not everything can be read here.
+    /// Sign-offs that can't be checked, because some of their answers can't be read here.
     #[serde(skip_serializing_if = "is_zero")]
     pub signatures_unchecked: usize,
     /// Attached files read and checked.

@@ -14,7 +14,7 @@ pub(super) fn read_draft(dir: &WorkspaceDir, key: &LocalKey) -> Vec<u8> {
     key.open_local_value(NAME, &sealed).unwrap_or_default()
 }
 
-/// Keeps `draft` in place of the one before; an empty one removes the file.
+/// Stores `draft`, replacing the previous one; an empty one removes the file.
 pub(super) fn write_draft(dir: &WorkspaceDir, key: &LocalKey, draft: &[u8]) -> io::Result<()> {
     if draft.is_empty() {
         return folder::remove_if_exists(&dir.draft_path());

@@ -54,13 +54,13 @@ pub enum Transport {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExchangeOutcome {
-    /// Both had the same in the end. A bundle: all that was in it is here, or is on its way.
+    /// Both devices had the same envelopes in the end. Exported and imported bundles always have this outcome.
     Equal,
-    /// The connection ended before both had the same.
+    /// The connection ended before both devices had the same envelopes.
     Partly,
-    /// The other device hung up, and why.
+    /// The other device refused to continue, for this reason.
     TurnedAway(DisconnectReason),
-    /// This device hung up, and why.
+    /// This device refused to continue, for this reason.
     CutOff(DisconnectReason),
 }
 
@@ -69,7 +69,7 @@ pub enum ExchangeOutcome {
 pub(super) enum ConnectionEnd {
     /// The peer closed it, or it broke.
     Theirs(Option<DisconnectReason>),
-    /// This side.
+    /// This device closed it.
     Ours(DisconnectReason),
 }
 
@@ -80,8 +80,8 @@ impl ConnectionEnd {
         matches!(reason, DisconnectReason::Silent | DisconnectReason::Slow)
     }
 
-    /// Returns whether an unfinished exchange was cut short. Nothing is missing if the peer had everything: it may have left
-    /// without a word.
+    /// Returns whether an unfinished exchange was cut short. Nothing is missing if the peer had everything: it may just
+    /// have quit without giving a reason.
     pub(super) fn interrupts_exchange(&self, peer: Option<PeerProgress>) -> bool {
         self.is_failure() && peer.is_some_and(|it| !it.has_everything)
     }

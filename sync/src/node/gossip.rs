@@ -1,4 +1,4 @@
-//! Gossip between peers: addresses of devices. Messages are never stored.
+//! Gossip between peers: addresses of devices. The messages never enter the log.
 
 use super::command::DeviceAddress;
 use crate::wire::MAX_GOSSIP;
@@ -7,7 +7,7 @@ use crate::wire::MAX_GOSSIP;
 const MAX_ADDRESSES: usize = 24;
 /// Limit of addresses in one message.
 const ADDRESSES_PER_MESSAGE: usize = 2;
-/// Limit of sockets for one device.
+/// Limit of socket addresses for one device.
 const MAX_SOCKETS: usize = 8;
 
 /// Writes messages with the addresses of this device and others.

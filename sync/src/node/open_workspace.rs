@@ -78,7 +78,7 @@ pub(super) struct NetworkSettings {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct LastSeen {
     at: Timestamp,
-    /// Number of envelopes here when the device had all of them; 0 if it lacked some.
+    /// Number of envelopes on this device at that time, if the peer had all of them; otherwise 0.
     complete_count: u64,
     /// Number of this device's envelopes that the peer had.
     own_envelopes: u64,
@@ -194,7 +194,7 @@ impl OpenWorkspace {
         self.context.send_event(NodeEvent::Warning { workspace, sentence: sentence.into() });
     }
 
-    /// Refuses where nothing can be written.
+    /// Fails if the workspace is read-only.
     pub(super) fn check_writable(&self) -> Result<(), CommandError> {
         match &self.read_only {
             Some(why) => Err(CommandError::ReadOnly(why.clone())),
@@ -235,8 +235,8 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, SETTINGS, &self.settings)
     }
 
-    /// Follows the mode and relay that another process set. Returns whether one did. The mode that this process was
-    /// started with is overridden by [`NetworkMode::Off`] only.
+    /// Adopts the mode and relay that another process stored. Returns whether they had changed. The mode that this
+    /// process was started with is overridden by [`NetworkMode::Off`] only.
     fn follow_settings(&mut self) -> Result<bool, CommandError> {
         let stored: Option<NetworkSettings> =
             local_values::read_value(&mut self.replica, SETTINGS)?;
@@ -421,7 +421,8 @@ impl OpenWorkspace {
         Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), lanes, last_row })
     }
 
-    /// Returns whether the keys are protected by a passphrase. Nothing is shown then before it is given.
+    /// Returns whether the keys are protected by a passphrase. Then no snapshot is cached, because nothing may be shown
+    /// before the passphrase is entered.
     fn is_protected(&self) -> bool {
         Identity::load(&self.dir.key_path()).is_err()
     }

@@ -28,13 +28,13 @@ pub(super) fn open_workspace(
 ) -> Result<OpenedReplica, CommandError> {
     let OpenedStore { store, repair_notice, read_only } = open_store(dir)?;
     let store = Box::new(store.with_local_key(identity.local_key()));
-    // A repaired log has other rows.
+    // `saved` refers to row numbers, which a repair changes.
     let saved = saved.filter(|_| repair_notice.is_none());
     let replica = Replica::open_saved(dir.workspace(), identity, store, saved)?;
     Ok(OpenedReplica { replica, repair_notice, read_only })
 }
 
-/// The log of a workspace. The texts are those of [`OpenedReplica`].
+/// The opened log of a workspace. `repair_notice` and `read_only` are as in [`OpenedReplica`].
 struct OpenedStore {
     store: SqliteStore,
     repair_notice: Option<String>,
@@ -89,8 +89,8 @@ fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     ))
 }
 
-/// Makes the folder of a workspace that begins here or is joined, with its first records. It appears complete or not at
-/// all.
+/// Creates the folder of a new or joined workspace, with its first records. The folder is prepared under another name
+/// and then renamed, so it is never incomplete.
 pub(super) fn create_workspace(
     dir: &WorkspaceDir,
     identity: Identity,

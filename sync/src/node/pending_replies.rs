@@ -13,8 +13,8 @@ pub(super) type ReplySender = oneshot::Sender<CommandResult>;
 
 /// Time after which a silent device isn't waited for any more, even on a slow connection.
 const MAX_SILENCE: Duration = Duration::from_secs(4);
-/// Idle time after which an exchange counts as finished, plus some round trips: received envelopes may make the peer
-/// write others, as a reveal does.
+/// Idle time after which an exchange counts as finished; `IDLE_ROUND_TRIPS` round trips are added. The wait is needed
+/// because a peer may react to envelopes with its own, such as keys after a reveal.
 const IDLE_TIME: Duration = Duration::from_millis(250);
 const IDLE_ROUND_TRIPS: u32 = 2;
 
@@ -64,9 +64,11 @@ pub(super) struct SyncProgress {
     pub(super) now: Duration,
     /// Whether nothing is left to exchange with those connected.
     pub(super) idle: bool,
-    /// Whether a device may answer at any moment, because it was dialled just now or is dialled next.
+    /// Whether a device was dialled so recently that it may still answer, or is about to be dialled. Decides the end of
+    /// the search once a device was reached.
     pub(super) expecting: bool,
-    /// Whether a known device has neither answered nor been given up.
+    /// Whether any dial is still pending, however long it has taken. Decides the end of the search while no device was
+    /// reached.
     pub(super) searching: bool,
     /// Whether this device was admitted and can show something.
     pub(super) is_admitted: bool,
@@ -143,6 +145,7 @@ impl PendingReplies {
     /// Notes that a device was reached.
     pub(super) fn note_device(&mut self, now: Duration, device: DeviceId) {
         for wait in &mut self.idle {
+            // `|` instead of `||`: both sets must be updated.
             if wait.reached.insert(device) | wait.interrupted.remove(&device) {
                 wait.last_activity = now;
             }

@@ -8,8 +8,8 @@
 //!
 //! Closed reviews are taken from it even after the log was read, because nothing in their lanes changes any more.
 //!
-//! **Invariant:** a snapshot is used only while program and log are what they were when it was written. Nothing is
-//! written or sent because of it. Removing the file costs time and nothing else.
+//! **Invariant:** a cached snapshot is used only while the executable and the log are unchanged since it was written.
+//! It is for display: nothing is written or sent on its basis. Deleting the file only slows the next start.
 
 use std::{
     fs::{self, File},
@@ -40,10 +40,10 @@ use crate::{
 const TITLE: &[u8] = b"muster shown \x01";
 /// Name under which the content is sealed.
 const NAME: &str = "shown";
-/// Length of the log's header, which counts the changes to the log.
+/// Length of the `SQLite` file header, which contains a change counter.
 const LOG_HEADER: u64 = 100;
 
-/// Length of a file, and when it changed.
+/// Length of a file and its modification time in nanoseconds; `None` if it can't be read.
 type FileStamp = Option<(u64, u128)>;
 
 /// State of program, log and attached files, found out without reading the log.
@@ -102,7 +102,7 @@ impl PendingSnapshot {
     }
 }
 
-/// A snapshot that stands for a workspace until its log is read.
+/// A cached snapshot, which is shown until the workspace's log is read.
 #[derive(Debug)]
 pub(super) struct CachedWorkspace {
     pub(super) dir: WorkspaceDir,

@@ -127,7 +127,7 @@ pub struct PeerDevice {
 pub enum NodeEvent {
     /// Envelopes came from a device.
     Received { workspace: WorkspaceId, from: DeviceId, envelopes: usize },
-    /// A device connected or went away.
+    /// A device connected or disconnected.
     Peer { workspace: WorkspaceId, device: DeviceId, online: bool },
     /// A device was admitted or asks to be.
     JoinRequested {
@@ -135,7 +135,7 @@ pub enum NodeEvent {
         device: DeviceId,
         /// Name of the person: as given, or as known here if they come with a further device.
         name: String,
-        /// Whether they are in.
+        /// `true` if the device was admitted, `false` if it waits for a decision.
         admitted: bool,
     },
     /// A warning for the user.

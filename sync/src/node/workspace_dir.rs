@@ -17,7 +17,7 @@ pub(super) struct WorkspaceDir {
 }
 
 impl WorkspaceDir {
-    /// Returns the place of `workspace` under `data_dir`.
+    /// Returns the folder of `workspace` under `data_dir`.
     pub(super) fn new(data_dir: &Path, workspace: WorkspaceId) -> Self {
         Self { workspace, folder: data_dir.join("workspaces").join(workspace.to_string()) }
     }
@@ -78,12 +78,12 @@ impl WorkspaceDir {
     /// Removes files beside the log that may still contain destroyed content: damaged logs that were put aside, and
     /// files that an interrupted process was writing.
     pub(super) fn remove_copies(&self) -> io::Result<()> {
-        const BEGINNINGS: [&str; 4] =
+        const PREFIXES: [&str; 4] =
             ["log.sqlite.damaged-", "log.sqlite.new-", "shown.new-", "draft.new-"];
         for entry in fs::read_dir(&self.folder)? {
             let entry = entry?;
             let name = entry.file_name();
-            if BEGINNINGS.iter().any(|it| name.to_string_lossy().starts_with(it)) {
+            if PREFIXES.iter().any(|it| name.to_string_lossy().starts_with(it)) {
                 fs::remove_file(entry.path())?;
             }
         }
@@ -98,8 +98,8 @@ impl WorkspaceDir {
         self.folder.join("key")
     }
 
-    /// Removes the key file without a passphrase that stays beside the protected one if removing the passphrase was
-    /// interrupted.
+    /// Deletes `key.new`. If removing the passphrase was interrupted, that file holds the unprotected key beside the
+    /// protected one.
     pub(super) fn remove_plain_key(&self) {
         let path = self.key_path().with_extension("new");
         if let Err(err) = folder::remove_if_exists(&path) {
@@ -111,12 +111,12 @@ impl WorkspaceDir {
         self.folder.join("log.sqlite")
     }
 
-    /// The snapshot that stands for the workspace until its log is read.
+    /// File of the cached snapshot, which is shown until the log is read.
     pub(super) fn snapshot_path(&self) -> PathBuf {
         self.folder.join("shown")
     }
 
-    /// Text that is typed and not saved yet.
+    /// File of the draft: text that is typed and not saved yet.
     pub(super) fn draft_path(&self) -> PathBuf {
         self.folder.join("draft")
     }

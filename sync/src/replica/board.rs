@@ -50,16 +50,16 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let control = self.control();
-        let Some(record) = control.review(review) else {
+        let Some(review_record) = control.review(review) else {
             return refuse_edit(EditRefusal::NoReview);
         };
-        let assessment = record.assessment;
+        let assessment = review_record.assessment;
         let has_agreements = edits.iter().any(|it| matches!(it, BoardEdit::Agree { .. }));
         let role = self.my_role();
         if has_agreements && role < Some(Role::Facilitator) {
             return refuse_edit(EditRefusal::OnlyFacilitatorsAgree);
         }
-        if has_agreements && record.state == ReviewState::Closed {
+        if has_agreements && review_record.state == ReviewState::Closed {
             return refuse_edit(EditRefusal::ReviewClosed);
         }
         self.write_board(assessment, edits, now)
@@ -82,10 +82,10 @@ impl Replica {
         if review.as_ref().is_some_and(|it| !belongs(it)) {
             return refuse_edit(EditRefusal::NoReviewInAssessment);
         }
-        let record = review.and_then(|it| control.reviews.get(&it));
-        let is_closed = record.is_some_and(|it| it.state == ReviewState::Closed);
+        let review_record = review.and_then(|it| control.reviews.get(&it));
+        let is_closed = review_record.is_some_and(|it| it.state == ReviewState::Closed);
         let framework = self.assessment_framework(assessment)?;
-        // A target can still change unless the framework computes the result with it.
+        // In a closed review only targets can still change, unless the framework computes the result with them.
         let may_change =
             |it: &Setting| matches!(it, Setting::Target { .. }) && !framework.counts_targets();
         if is_closed && !settings.iter().all(may_change) {
@@ -116,11 +116,11 @@ impl Replica {
         }
         let board = self.state.views.board(assessment);
         let framework = self.assessment_framework(assessment)?;
-        // Known actions, and new ones, which need a title.
-        let mut with_title: BTreeSet<ActionId> = board.map(Board::actions).unwrap_or_default();
-        with_title.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
+        // An entry must belong to an existing action, or to a new one that gets its title in this change.
+        let mut titled_actions: BTreeSet<ActionId> = board.map(Board::actions).unwrap_or_default();
+        titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
         for (action, entry) in entries {
-            if !with_title.contains(action) {
+            if !titled_actions.contains(action) {
                 return refuse_edit(PlanError::NoTitle);
             }
             entry.check_entry(&framework).map_err(EditRefusal::from)?;

@@ -46,8 +46,9 @@ impl Replica {
         NeedFile::from_index(self.workspace, &self.state.index)
     }
 
-    /// Packs the envelopes that a need file lacks, or all, with `files` in their stored format; for all members'
-    /// devices, or under a passphrase. Returns the bundle and its number of envelopes.
+    /// Packs a bundle for all members' devices, or under a passphrase. Returns it with its number of envelopes.
+    ///
+    /// It holds the envelopes that `need` doesn't list (all without a need file), and `files` in their stored format.
     pub fn pack_bundle(
         &mut self,
         need: Option<&NeedFile>,
@@ -70,7 +71,8 @@ impl Replica {
         Ok((bundle::pack_bundle(self.workspace, now, &lock, content, &notice)?, records.len()))
     }
 
-    /// Packs the operations that removed devices for these devices.
+    /// Builds the removal notice: the operations that removed devices, encrypted for those former devices. Guests'
+    /// stand-in devices are left out.
     fn pack_removal_notice(&mut self) -> Result<Vec<u8>, StoreError> {
         let former = self.control().former.values().filter(|it| it.card.recorder.is_none());
         let (recipients, removals): (Vec<String>, BTreeSet<EnvelopeId>) =
@@ -97,7 +99,8 @@ impl Replica {
         Ok((bundle::pack_bundle(self.workspace, now, &lock, content, &[])?, records.len()))
     }
 
-    /// Returns the records that `need` lacks, or all, if they fit a bundle together with `files`.
+    /// Returns the records that `need` doesn't list (all without a need file). Fails if they and `files` exceed the
+    /// size of a bundle.
     fn missing_records(
         &mut self,
         need: Option<&NeedFile>,

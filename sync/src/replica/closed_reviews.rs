@@ -1,5 +1,8 @@
 //! Closed reviews, restored from the saved snapshot of an earlier run. Their lanes are read from the log only when
 //! their content is needed.
+//!
+//! A lane is *complete* here if all its envelopes were applied when the snapshot was saved. Only such lanes are skipped
+//! at the next start.
 
 use std::{
     mem,
@@ -37,7 +40,8 @@ pub struct SavedReviews {
 }
 
 impl DerivedState {
-    /// Returns the list for the row of an envelope with content, if its lane is skipped now.
+    /// Returns the rows noted for the envelope's lane, if that lane is skipped at the start and the envelope has a
+    /// payload. The caller then notes its row instead of decrypting it.
     pub(super) fn unread_rows(&mut self, envelope: &VerifiedEnvelope) -> Option<&mut Vec<u64>> {
         let rows = self.unread_lanes.get_mut(&envelope.header().stream);
         rows.filter(|_| envelope.header().kind.may_be_bare() && !envelope.is_bare())
@@ -62,7 +66,7 @@ impl Replica {
             return None;
         }
         let mut lanes = self.state.views.complete_lanes();
-        // Envelopes that wait, or can't be opened, are not among the changes.
+        // Keeps only lanes in which every envelope became an applied change: none is waiting or undecryptable.
         let envelopes = &self.state.erasures.complete;
         lanes.retain(|id, it| envelopes.get(id).is_some_and(|all| all.len() == it.changes));
         Some(lanes)
@@ -80,7 +84,7 @@ impl Replica {
         }
         let (workspace, local_key) = (self.workspace, self.identity.local_key());
         let has_lost_answers = Arc::clone(&self.state.has_lost_answers);
-        // All lanes could be read with the keys that are here.
+        // The skipped lanes were readable when they were saved, so the current keys suffice.
         let keyring = self.state.keys.keyring.clone();
         let open = move |it: &StoredRecord| {
             let envelope = it.verify(workspace, &local_key).ok()?;

@@ -1,4 +1,4 @@
-//! The log of each device, as far as it is complete.
+//! The log of each device: the chain of envelopes that it wrote, each naming the previous one.
 //!
 //! **Invariant:** an envelope is accepted once, and only after its author's previous one. If a log forks (an old backup
 //! was restored, a machine was cloned), both branches are accepted and the fork is reported.
@@ -56,7 +56,7 @@ impl LogWriter<'_> {
     }
 }
 
-/// Every device's log as far as it is complete.
+/// Every device's log up to its first gap, and the envelopes that wait behind gaps.
 #[derive(Debug, Default)]
 pub(super) struct DeviceLogs {
     /// Accepted envelopes with their author and number.

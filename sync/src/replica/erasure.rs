@@ -19,9 +19,9 @@ use crate::{
     store::StoreError,
 };
 
-/// Local value that is set while the log's file may still contain destroyed content.
+/// Name of a local value that is `[1]` while the log's file may still contain destroyed content.
 const WIPE_PENDING: &str = "destroyed-untidy";
-/// Local value that is set while files may be left that only destroyed content referred to.
+/// Name of a local value that is `[1]` while files may be left that only destroyed content referred to.
 const FILES_PENDING: &str = "destroyed-files";
 
 /// Envelopes that must lose their content, or have lost it.
@@ -61,7 +61,7 @@ impl ErasureIndex {
             return;
         }
         self.complete.entry(header.stream).or_default().insert(envelope.id());
-        // Later envelopes can be read now that this one has its content.
+        // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
         self.is_stale |= self.bare.remove(&envelope.id()).is_some();
     }
 
@@ -101,7 +101,7 @@ impl Replica {
         if ids.is_empty() {
             return Ok(());
         }
-        // They stay in the index until this succeeds, so that it is tried again.
+        // If this fails, the ids stay in `complete`, and the next call tries again.
         self.erase_payloads(&ids)?;
         self.rebuild_state()?;
         self.wipe_erased()

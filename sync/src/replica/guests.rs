@@ -1,7 +1,8 @@
 //! Guests: members without Muster, whose answers a facilitator records.
 //!
-//! For other members, a guest is a member with a device. The keys of that device are derived from those of the
-//! recording device, which writes with them.
+//! Every envelope needs a device as its author, so a guest gets a *stand-in device* for each *recorder*: a real device
+//! that records for them. The recorder derives the stand-in's keys from its own seed and signs with them. To other
+//! members it looks like any other device of a member.
 
 use muster_model::{
     answer::{Answer, Recording},
@@ -27,10 +28,10 @@ use crate::{
     ticket::Ticket,
 };
 
-/// Validity of the invitation that admits a guest at once, in milliseconds.
+/// Validity of the invitation with which a stand-in device is admitted, in milliseconds.
 const ADMISSION_MS: u64 = 60_000;
 
-/// Request to admit a device of a guest, whose keys this device keeps.
+/// Request to admit a stand-in device.
 struct GuestAdmission {
     /// The guest, if it is a further device of theirs.
     member: Option<MemberId>,
@@ -40,7 +41,8 @@ struct GuestAdmission {
 }
 
 impl Replica {
-    /// Finds the identities that this device keeps for guests. They were admitted one after the other.
+    /// Finds this device's stand-in devices. They are numbered in the order of admission, so the search ends at the
+    /// first number that was never admitted.
     pub(super) fn find_guests(&mut self) {
         loop {
             let next = self.identity.for_guest(self.state.guests.len());
@@ -51,7 +53,8 @@ impl Replica {
         }
     }
 
-    /// Runs `work` with the identity of a guest in place of this device's own. Transactions begin and end outside.
+    /// Runs `work` with the identity of a guest in place of this device's own. `work` must not begin or end a
+    /// transaction.
     fn run_as<T>(&mut self, guest: &Identity, work: impl FnOnce(&mut Self) -> T) -> T {
         let own = std::mem::replace(&mut self.identity, guest.clone());
         let result = work(self);
@@ -108,7 +111,7 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Admits a device of a guest, as any joiner is admitted: with an invitation that serves only this once.
+    /// Admits a device of a guest, as any joiner is admitted: with a single-use invitation.
     fn admit_guest(
         &mut self,
         admission: GuestAdmission,
@@ -172,8 +175,8 @@ impl Replica {
         if let Some(known) = self.state.guests.iter().find(is_theirs) {
             return Ok(known.clone());
         }
-        let own_device = GuestAdmission { member: Some(member), name, dimensions: Vec::new() };
-        self.admit_guest(own_device, now, ids)
+        let admission = GuestAdmission { member: Some(member), name, dimensions: Vec::new() };
+        self.admit_guest(admission, now, ids)
     }
 
     /// Returns whether facilitators can't read the answers of `review` before the reveal.
@@ -205,7 +208,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Removes a member. Facilitators who aren't owners can only remove guests.
+    /// Removes a member. Facilitators who aren't owners can only remove guests: the guest's stand-in device then writes
+    /// the removal, as if the guest left.
     pub(super) fn remove_member(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         let control = self.control();
         let is_guest = control.members.get(&member).is_some_and(|it| it.guest);
@@ -218,7 +222,7 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Revokes the devices of guests whose keys `recorders` keep. The guests stay, and others can record for them.
+    /// Revokes the stand-in devices of `recorders`. The guests stay, and others can record for them.
     pub(super) fn revoke_guests_of(
         &mut self,
         recorders: &[DeviceId],
@@ -231,7 +235,7 @@ impl Replica {
         let mut ids = Vec::new();
         for device in guest_devices {
             let op = ControlOp::Revoke { cutoff: self.log_cutoff(device) };
-            // Only owners revoke the devices of others.
+            // Only owners may revoke others' devices, so a stand-in of this device revokes itself.
             let own = self.state.guests.iter().find(|it| it.device_id() == device).cloned();
             ids.push(match own {
                 Some(guest) => self.run_as(&guest, |it| it.write_op(op, now))?,
@@ -241,8 +245,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Revokes the devices of guests whose recorders were removed or demoted by members who didn't know of them. Returns
-    /// whether anything was written.
+    /// Revokes stand-in devices that were left behind, because the member who removed or demoted their recorder didn't
+    /// know of them. Returns whether anything was written.
     pub(super) fn revoke_orphaned_guests(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let control = self.control();
         if self.my_role() != Some(Role::Owner) {
@@ -258,8 +262,8 @@ impl Replica {
         Ok(true)
     }
 
-    /// Writes due operations for the devices of guests, and revokes those of members who have a device of their own by
-    /// now. Returns whether anything was written.
+    /// Writes the pending key announcements and submissions of stand-in devices, and revokes the stand-ins of guests
+    /// who have since joined with a real device. Returns whether anything was written.
     pub(super) fn write_due_for_guests(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         self.find_guests();
         let mut wrote = false;
@@ -279,11 +283,11 @@ impl Replica {
     }
 }
 
-/// Returns `answers` with `recording` in place of how they came about before.
+/// Sets the `recording` of each answer: who recorded it for a guest, how and when.
 pub(super) fn with_recording(
     answers: Vec<(NodeId, Option<Answer>)>,
     recording: Option<Recording>,
 ) -> Vec<(NodeId, Option<Answer>)> {
-    let one = |answer: Answer| Answer { recording, ..answer };
-    answers.into_iter().map(|(question, answer)| (question, answer.map(one))).collect()
+    let set_recording = |answer: Answer| Answer { recording, ..answer };
+    answers.into_iter().map(|(question, answer)| (question, answer.map(set_recording))).collect()
 }

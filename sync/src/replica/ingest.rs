@@ -1,4 +1,4 @@
-//! Acceptance of records from peers and bundles.
+//! Acceptance of records from peers and bundles: signature check, storage quota, storing and applying.
 
 use muster_model::{ids::EnvelopeId, workspace::warning::EnvelopeFlaw};
 
@@ -15,7 +15,7 @@ impl Replica {
     pub fn accept_records(&mut self, records: &[Vec<u8>]) -> Result<Vec<IngestResult>, StoreError> {
         let mut accepted = Vec::with_capacity(records.len());
         let mut envelopes = Vec::new();
-        // Envelopes that were here without their content, which arrives now.
+        // Complete envelopes that replace bare ones, which were stored without their payload.
         let mut completed = Vec::new();
         let mut quota = self.state.quota.for_batch(|it| self.is_known(it));
         let (crypto, workspace) = (&*self.crypto, self.workspace);

@@ -100,7 +100,7 @@ pub enum JoinAnswer {
     },
     /// An owner has to decide.
     Waiting {
-        /// Words to compare.
+        /// Verification words, which the joiner and the owner compare.
         words: String,
         /// The first envelope of the workspace.
         genesis: Vec<u8>,
@@ -273,7 +273,8 @@ impl Replica {
     /// Writes the admission, and every key of the control history for the new device.
     pub(super) fn admit_device(&mut self, request: &JoinRequest, now: Timestamp) -> WriteResult {
         let JoinRequest { invite, card, name, proof, .. } = request.clone();
-        // Checked here, because the history accepts admissions by members who don't know that an invitation is over.
+        // Checked here, because the history accepts admissions by members who didn't know that the invitation was
+        // revoked, expired or used up.
         self.control().invites.get(&invite).map_or(Ok(()), |it| check_usable(it, now))?;
         let admitted = self.write_op(ControlOp::Admit { invite, card, name, proof }, now)?;
         let keys = self.send_keys(&request.card)?;

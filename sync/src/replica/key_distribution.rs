@@ -1,5 +1,4 @@
-//! Distribution of keys: the keys that are here, the devices that were sent one, and the keys that this device has to
-//! announce.
+//! Distribution of keys: which keys this device has, which devices were sent them, and which it still has to send.
 //!
 //! A *control key* seals the control history and the boards. It is replaced whenever a member or device is removed
 //! ([`removal`](super::removal)). Envelopes of the keys stream carry a copy for each device, and *links*: older keys that are
@@ -7,6 +6,10 @@
 //!
 //! A *lane key* seals one member's answers in one review. Operations of the control history *announce* it: before the
 //! reveal with a copy for each reader, and afterwards *published* for all members.
+//!
+//! A *copy* (or *wrap*) is a key encrypted for one device. The history *grants* a lane key to this device if a valid
+//! operation publishes it or has a copy for it. A device whose copy of a control key can't be decrypted writes a
+//! *complaint*, so that another member sends the key again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,7 +30,7 @@ use crate::{
     keys::{ContentKey, KeyRing, KeyRotationLink, KeysPayload, keys_stream_key},
 };
 
-/// Most complaints about keys of one sender that don't open.
+/// Maximum number of complaints that this device writes about the broken copies of one sender.
 const MAX_COMPLAINTS: usize = 8;
 
 /// The keys that are here, and the devices known to have them.
@@ -50,10 +53,11 @@ pub(super) struct KeyDistribution {
     sealed_to: BTreeSet<(KeyId, DeviceId)>,
     /// Lane keys that are here because the control history grants them.
     granted: BTreeSet<KeyId>,
-    /// Numbers of operations, links and keys when the last search found no new key.
-    searched: Option<[usize; 3]>,
-    /// Numbers of operations and granted keys when all grants were last found to be valid.
-    confirmed: Option<[usize; 2]>,
+    /// Numbers of operations, links and keys when `collect_keys` last found nothing new. While they are the same, it
+    /// needn't search again.
+    counts_at_last_search: Option<[usize; 3]>,
+    /// Numbers of operations and granted keys when `has_lost_grant` last found all grants valid.
+    counts_at_last_check: Option<[usize; 2]>,
 }
 
 impl KeyDistribution {
@@ -64,20 +68,23 @@ impl KeyDistribution {
         keys
     }
 
-    /// Notes the lane keys that an operation publishes under the control key `under`.
-    pub(super) fn add_published(&mut self, op: &ControlOp, under: KeyId) {
+    /// Notes the lane keys that an operation publishes under the control key `control_key`.
+    pub(super) fn add_published(&mut self, op: &ControlOp, control_key: KeyId) {
         for key in published_keys(op) {
-            self.published.entry(ContentKey::from_bytes(key).id()).or_default().insert(under);
+            self.published.entry(ContentKey::from_bytes(key).id()).or_default().insert(control_key);
         }
     }
 
-    /// Returns whether `key` was published to people who don't have `current`, the latest control key.
+    /// Returns whether the lane key `key` was published under a control key other than `current`, so that a removed
+    /// member may know it.
     pub(super) fn is_known_to_others(&self, key: &KeyId, current: KeyId) -> bool {
         self.published.get(key).is_some_and(|all| all.iter().any(|it| *it != current))
     }
 
-    /// Notes a lane key that `author` announced. One that this device announced itself is added, even if the operation turns
-    /// out to be void: a member who was removed without knowing it keeps their answers.
+    /// Notes a lane key that `author` announced.
+    ///
+    /// A key that this device announced itself goes into the key ring even if the operation is void, so that a member
+    /// who was removed without knowing it can still read their own answers.
     pub(super) fn add_announced(
         &mut self,
         crypto: &dyn CryptoProvider,
@@ -140,15 +147,15 @@ impl KeyDistribution {
     ) {
         loop {
             let links = self.links.values().map(Vec::len).sum();
-            let basis = [views.operation_count(), links, self.keyring.len()];
-            if self.searched == Some(basis) {
+            let counts = [views.operation_count(), links, self.keyring.len()];
+            if self.counts_at_last_search == Some(counts) {
                 return;
             }
             let granted = self.new_grants(crypto, identity, views.control());
             self.granted.extend(granted.iter().map(ContentKey::id));
             let linked = self.new_linked_keys();
             if granted.is_empty() && linked.is_empty() {
-                self.searched = Some(basis);
+                self.counts_at_last_search = Some(counts);
             }
             for key in granted.into_iter().chain(linked) {
                 self.keyring.insert(key);
@@ -184,10 +191,10 @@ impl KeyDistribution {
         found
     }
 
-    /// Returns whether the control history no longer grants a lane key that is here because it did.
+    /// Returns whether a lane key in `granted` is no longer granted, because the operation that granted it became void.
     pub(super) fn has_lost_grant(&mut self, views: &WorkspaceViews, device: DeviceId) -> bool {
-        let basis = [views.operation_count(), self.granted.len()];
-        if self.granted.is_empty() || self.confirmed == Some(basis) {
+        let counts = [views.operation_count(), self.granted.len()];
+        if self.granted.is_empty() || self.counts_at_last_check == Some(counts) {
             return false;
         }
         let mut lost = self.granted.clone();
@@ -198,12 +205,12 @@ impl KeyDistribution {
             lost.retain(|key| !lane.wraps.contains_key(&(*key, device)));
         }
         if lost.is_empty() {
-            self.confirmed = Some(basis);
+            self.counts_at_last_check = Some(counts);
         }
         !lost.is_empty()
     }
 
-    /// Returns every key that follows from `key`, itself included. A link that doesn't open leads nowhere.
+    /// Returns `key` and all older keys that its links lead to. Links that can't be decrypted are ignored.
     pub(super) fn linked_from(&self, key: KeyId) -> BTreeSet<KeyId> {
         let mut out = BTreeSet::new();
         let mut to_visit = vec![key];
@@ -236,12 +243,15 @@ impl KeyDistribution {
     /// Returns the next key that this device, `me`, should complain about. A sender of many broken copies must not make it
     /// write without end.
     fn next_complaint(&self, me: DeviceId) -> Option<KeyId> {
-        let is_done = |key: &KeyId| self.complaints.contains(&(*key, me));
-        let has_few = |by: &DeviceId| {
-            let done = self.broken.iter().filter(|(key, all)| all.contains(by) && is_done(key));
+        let has_complained = |key: &KeyId| self.complaints.contains(&(*key, me));
+        let is_below_limit = |by: &DeviceId| {
+            let done =
+                self.broken.iter().filter(|(key, all)| all.contains(by) && has_complained(key));
             done.count() < MAX_COMPLAINTS
         };
-        let next = self.unopened_keys().find(|(key, by)| !is_done(key) && by.iter().any(has_few));
+        let next = self
+            .unopened_keys()
+            .find(|(key, by)| !has_complained(key) && by.iter().any(is_below_limit));
         next.map(|(key, _)| key)
     }
 
@@ -258,9 +268,10 @@ impl KeyDistribution {
 }
 
 impl Replica {
-    /// Writes the operations that other members are waiting for: keys of this device's lanes for members who may read
-    /// them by now, control keys, and confirmations for the logs of removed devices. Returns whether anything was
-    /// written.
+    /// Writes the *due* operations: those that a device writes by itself, because other members need them.
+    ///
+    /// These are keys of this device's lanes for members who may read them by now, control keys, and confirmations for
+    /// the logs of removed devices. Returns whether anything was written.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         // First, because keys are sent only to members whose admission counts.
         let mut wrote = self.confirm_received_history(now)?;
@@ -287,7 +298,7 @@ impl Replica {
         Ok(true)
     }
 
-    /// Returns the operations that announce lane keys and submit answers, as far as this device has to write them now.
+    /// Returns the lane key announcements and the submissions that this device has to write now.
     pub(super) fn due_announcements(&self) -> Vec<ControlOp> {
         let control = self.control();
         let Some(me) = self.me() else { return Vec::new() };
@@ -318,8 +329,8 @@ impl Replica {
         keys.filter_map(move |it| self.state.keys.keyring.get(it))
     }
 
-    /// Announces keys again that this device announced while its member was not allowed to answer. Once the member is, the
-    /// answers count, and others need the key.
+    /// Announces keys again that this device announced while its member was not allowed to answer. Those announcements
+    /// were void. Once the member may answer, the answers count, and others need the keys.
     fn announcements_to_repeat(&self, me: MemberId) -> Vec<ControlOp> {
         let control = self.control();
         let device = self.identity.device_id();
@@ -342,8 +353,11 @@ impl Replica {
         out
     }
 
-    /// Passes on, as a facilitator, keys of other members' lanes without waiting for their own devices: to all members after
-    /// the reveal, and before it to later devices of the same member and to later facilitators.
+    /// Returns the announcements by which a facilitator passes on keys of other members' lanes, so that their authors
+    /// needn't be online.
+    ///
+    /// After the reveal the keys go to all members. Before it, they go to the author's new devices and to new
+    /// facilitators.
     fn announcements_for_others(&self, me: MemberId) -> Vec<ControlOp> {
         let control = self.control();
         let mut out = Vec::new();
@@ -451,15 +465,16 @@ impl Replica {
     }
 }
 
-/// Returns the devices that may read `me`'s lane before the reveal.
+/// Returns the devices that may read `author`'s lane before the reveal.
 pub(super) fn lane_readers(
     control: &ControlState,
-    me: MemberId,
+    author: MemberId,
     secrecy: Secrecy,
 ) -> Vec<&DeviceCard> {
     let may_read_early = |role: Role| secrecy != Secrecy::Strict && role >= Role::Facilitator;
-    let all =
-        control.device_cards().filter(|(member, _)| member.id == me || may_read_early(member.role));
+    let all = control
+        .device_cards()
+        .filter(|(member, _)| member.id == author || may_read_early(member.role));
     all.map(|(_, card)| card).collect()
 }
 

@@ -27,17 +27,17 @@ impl Replica {
             return refuse_edit(EditRefusal::NoAssessment);
         };
         let (title, scope) = (assessment.title.clone(), assessment.scope.clone());
-        let Some(before) = workspace.frameworks.get(&assessment.framework) else {
+        let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
             return refuse_edit(EditRefusal::PackNotHere);
         };
-        let after = Framework::parse(pack, "pack.json").ok();
-        let after = after.filter(|it| is_version_of(before, it));
-        let Some(after) = after else {
+        let new_framework = Framework::parse(pack, "pack.json").ok();
+        let new_framework = new_framework.filter(|it| is_version_of(old_framework, it));
+        let Some(new_framework) = new_framework else {
             return refuse_edit(EditRefusal::OtherFramework);
         };
         let settings = workspace.settings.get(&from).cloned().unwrap_or_default();
         let plan = workspace.plans.get(&from).map(AsRef::as_ref);
-        let carried = carry_over(before, &after, &settings, plan);
+        let carried = carry_over(old_framework, &new_framework, &settings, plan);
 
         let mut ids = self.write_assessment(pack, title, scope, now)?;
         let Some(assessment) = ids.last().copied().map(AssessmentId::of_op) else { return Ok(ids) };

@@ -1,4 +1,5 @@
-//! Names of items: their correction, and refusal of those that are unusable or taken.
+//! Renaming of workspaces, members, devices, assessments and reviews, and the checks that a name is valid and not
+//! taken.
 
 use muster_model::{
     control::op::{ControlOp, RenameTarget},
@@ -12,7 +13,7 @@ use super::{
 };
 use crate::refusal::{EditRefusal, LONGEST_NAME, NamedItem};
 
-/// Names that no member can have, because they mean the user in commands.
+/// Reserved names: in commands they refer to the user, so no member can have them.
 const OWN_NAMES: [&str; 2] = ["me", "myself"];
 
 /// Returns `name` without spaces around it, or refuses it.

@@ -28,7 +28,7 @@ impl Replica {
         former.iter().find(|(_, it)| it.card.endpoint == *endpoint).map(|(device, _)| *device)
     }
 
-    /// Returns invitations that can still be used, those that last longest first.
+    /// Returns invitations that can still be used, the latest expiry first.
     pub fn open_invites(&self, now: Timestamp) -> Vec<InviteId> {
         let all = self.control().invites.values();
         let usable = all.filter(|it| check_usable(it, now).is_ok());

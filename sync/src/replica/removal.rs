@@ -1,8 +1,11 @@
 //! Removal, revocation and recovery: new keys, and the ends of former members' logs.
 //!
-//! A removed device's log counts as far as the remover had received it, or an owner, a facilitator or another device of the
-//! same member before they learned of the removal. Their devices confirm that once. A thief who reaches one of them before
-//! the revocation does can therefore still add answers, reviews and members, but not afterwards.
+//! A removal names a *cutoff* for each removed device: the end of its log as the remover had received it. Later
+//! envelopes don't count, unless an owner, a facilitator or another device of the same member had received them before
+//! learning of the removal. Such a device writes one *confirmation* that says so.
+//!
+//! The thief of a device can therefore still add answers, reviews and members by syncing with one of these devices, but
+//! only until the revocation reaches it.
 
 use std::collections::BTreeSet;
 
@@ -31,16 +34,18 @@ use crate::{
     ticket::{self, ProofPurpose},
 };
 
-/// Record of what had arrived when due operations were last written. After a removal, it tells what had arrived before.
+/// History and logs that had arrived at the last call of `write_due_operations`. When a removal arrives, this is what
+/// the device can confirm.
 #[derive(Default)]
 pub(super) struct ReceivedState {
     history: ReceivedHistory,
-    /// The current key at that moment. Members can read an operation only if it follows from the one that named its key.
+    /// Control key at that moment. The confirmation is sealed with it, because an operation may only use a key that one
+    /// of its ancestors introduced.
     key: Option<KeyId>,
 }
 
 impl Replica {
-    /// Returns whether this device was revoked, or removed with its owner.
+    /// Returns whether this device was revoked, or removed with its member.
     pub fn is_device_removed(&self) -> bool {
         self.control().former.contains_key(&self.identity.device_id())
     }
@@ -108,7 +113,7 @@ impl Replica {
 
     pub(super) fn set_role(&mut self, member: MemberId, role: Role, now: Timestamp) -> WriteResult {
         if role < Role::Owner {
-            self.check_not_last_owner(|it| it.0 == member)?;
+            self.check_not_last_owner(|owner, _| owner == member)?;
         }
         let is_guest = self.control().members.get(&member).is_some_and(|it| it.guest);
         if is_guest && role > Role::Respondent {
@@ -116,7 +121,7 @@ impl Replica {
         }
         let mut cutoffs = self.log_cutoffs(member);
         let own_devices = devices_of(&cutoffs);
-        // What was written on a lost device counts under the earlier role, too.
+        // The member's revoked devices get cutoffs too, so that what they wrote is judged by the earlier role.
         let former = self.control().former.iter().filter(|(_, it)| it.member == member);
         cutoffs.extend(former.map(|(device, _)| self.log_cutoff(*device)));
         let mut ids = vec![self.write_op(ControlOp::SetRole { member, role, cutoffs }, now)?];
@@ -127,7 +132,7 @@ impl Replica {
     }
 
     pub(super) fn write_removal(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
-        self.check_not_last_owner(|it| it.0 == member)?;
+        self.check_not_last_owner(|owner, _| owner == member)?;
         let cutoffs = self.log_cutoffs(member);
         let mut ids = self.revoke_guests_of(&devices_of(&cutoffs), now)?;
         ids.push(self.write_op(ControlOp::Remove { member, cutoffs }, now)?);
@@ -136,7 +141,7 @@ impl Replica {
     }
 
     pub(super) fn revoke_device(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
-        self.check_not_last_owner(|it| it.1 == device)?;
+        self.check_not_last_owner(|_, it| it == device)?;
         let mut ids = self.revoke_guests_of(&[device], now)?;
         let cutoff = self.log_cutoff(device);
         ids.push(self.write_op(ControlOp::Revoke { cutoff }, now)?);
@@ -144,14 +149,15 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Refuses changes that leave no owner: only the recovery code would help then.
+    /// Refuses changes that leave no owner: only the recovery code would help then. `is_leaving` tells whether the
+    /// change takes the owner's rights from a member's device.
     fn check_not_last_owner(
         &self,
-        is_leaving: impl Fn((MemberId, DeviceId)) -> bool,
+        is_leaving: impl Fn(MemberId, DeviceId) -> bool,
     ) -> Result<(), WriteError> {
         let cards = self.control().device_cards();
         let mut owners = cards.filter(|(it, _)| it.role == Role::Owner);
-        if owners.any(|(member, card)| !is_leaving((member.id, card.device))) {
+        if owners.any(|(member, card)| !is_leaving(member.id, card.device)) {
             Ok(())
         } else {
             refuse_edit(EditRefusal::LastOwner)
@@ -181,7 +187,7 @@ impl Replica {
     /// the remover knew less of it. Returns whether anything was written.
     pub(super) fn confirm_received_history(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let mut confirmed = BTreeSet::new();
-        // A confirmation may bring back the admission of further devices, whose logs are then due.
+        // A confirmation can make the admission of further devices valid again. Their logs then need confirming too.
         loop {
             let mut logs = self.state.views.logs_to_confirm(&self.received.history);
             logs.retain(|it| !confirmed.contains(&it.device));
@@ -256,8 +262,8 @@ impl Replica {
     }
 
     pub(super) fn write_keys(&mut self, keys: &KeysPayload) -> Result<EnvelopeId, WriteError> {
-        let under = keys_stream_key(self.workspace).id();
-        self.write_envelope(EnvelopeKind::Keys, KEYS_STREAM, under, &keys.encode())
+        let stream_key = keys_stream_key(self.workspace).id();
+        self.write_envelope(EnvelopeKind::Keys, KEYS_STREAM, stream_key, &keys.encode())
     }
 
     /// Creates a new key if one is due, sends the current one to members' devices that lack it, and links older keys to
@@ -271,14 +277,14 @@ impl Replica {
         let Some(role) = control.role_of(&me) else { return Ok(renews) };
         let Ok(current) = self.current_key() else { return Ok(renews) };
         let Some(key) = self.state.keys.keyring.get(&current) else { return Ok(renews) };
-        // Made at the same time as the current key, or named without effect.
+        // Keys that no link leads to: made concurrently with the current key, or introduced by a void operation.
         let mut older = self.unlinked_keys(Some(current));
         let mut lacking: Vec<&DeviceCard> = control.cards_for_keys().collect();
         if role >= Role::Facilitator {
             lacking.retain(|it| self.state.keys.should_send(current, it.device, me));
         } else {
-            // Envelopes that were written with a key that was named without effect are part of the history, and members
-            // who never received it have to read them. Any member links it, because those who manage keys may lack it.
+            // Other roles only link keys that a void operation introduced. Valid envelopes may be sealed with such a
+            // key, so all members need it, and facilitators and owners may never have received it.
             older.retain(|it| control.unauthorised_keys.contains(&it.id()));
             lacking.clear();
         }

@@ -18,7 +18,7 @@ use crate::{
 };
 
 impl Replica {
-    /// Signs the current state of `review`, if the signer was shown the same.
+    /// Signs the current state of `review`, if its fingerprint is still the one that the signer was shown.
     pub(super) fn sign_off(
         &mut self,
         review: ReviewId,
@@ -26,26 +26,26 @@ impl Replica {
         note: &str,
         now: Timestamp,
     ) -> WriteResult {
-        let shown = self.snapshot();
-        let Some(record) = shown.reviews.get(&review) else {
+        let snapshot = self.snapshot();
+        let Some(review_view) = snapshot.reviews.get(&review) else {
             return refuse_edit(EditRefusal::NoReview);
         };
-        if record.secrecy != Secrecy::Open && record.revealed.is_none() {
+        if review_view.secrecy != Secrecy::Open && review_view.revealed.is_none() {
             return refuse_edit(EditRefusal::NotRevealed);
         }
-        if record.sealed {
+        if review_view.sealed {
             return refuse_edit(EditRefusal::SealedToSign);
         }
-        let Some(state) = self.state.views.state_to_sign(record) else {
+        let Some(state) = self.state.views.state_to_sign(review_view) else {
             return refuse_edit(EditRefusal::NothingToSign);
         };
-        if record.fingerprint != fingerprint {
+        if review_view.fingerprint != fingerprint {
             return refuse_edit(EditRefusal::ResultMoved {
-                fingerprint: record.fingerprint.clone(),
+                fingerprint: review_view.fingerprint.clone(),
             });
         }
         LimitedText::SignOffNote.check_length(note, MAX_NOTE)?;
-        // Every device keeps only what can be printed, and checks the proof with that.
+        // Receivers remove unprintable characters from the note before they verify, so the cleaned note is signed.
         let note = printable_lines(note, MAX_NOTE);
         let statement = SignatureClaim::new(self.workspace, review, &state, &note).signed_bytes();
         let proof = SignedStatement::sign(self.identity.signer(), &statement).signature.to_vec();

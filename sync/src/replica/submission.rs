@@ -1,4 +1,5 @@
-//! Submissions: operations by which a member submits the answers of a lane. Devices also write some by themselves.
+//! Submissions: operations by which a member hands in the answers of a lane. A device renews a submission automatically
+//! if the answers change afterwards.
 //!
 //! **Invariant:** an answer that was submitted in time counts until its own member gives another one to that question.
 //!
@@ -13,7 +14,7 @@
 //! | *old*, which syncs before the reveal | everything |
 //! | *old*, which syncs after the reveal or the closing | everything from then on; until then the review is incomplete |
 //! | *old*, which never syncs again | the new answers; the review stays incomplete until *old* is revoked |
-//! | none, because *old* is revoked | the new answers; the member is asked for the others, and the loss is named |
+//! | none, because *old* is revoked | the new answers; the member is asked for the others, and the loss is reported |
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,8 +53,8 @@ impl Replica {
         me: MemberId,
         now: Timestamp,
     ) -> WriteResult {
-        let record = self.control().review(review);
-        let open = record.filter(|it| it.state == ReviewState::Open);
+        let review_record = self.control().review(review);
+        let open = review_record.filter(|it| it.state == ReviewState::Open);
         let lane = open.and_then(|it| it.lanes.get(&me));
         if lane.is_some_and(|it| it.last_submission().is_some()) {
             self.write_submission(review, now)
@@ -62,8 +63,10 @@ impl Replica {
         }
     }
 
-    /// Returns submissions of answers that a device of `me` wrote before it learned that another one had submitted, or
-    /// that replace all those that can't be read any more.
+    /// Returns the submissions that this device has to renew automatically.
+    ///
+    /// One is due if the lane has answers that no submission covers (another device of `me` submitted concurrently), or
+    /// if all submitted answers that became unreadable were given again.
     pub(super) fn due_submissions(&self, me: MemberId) -> Vec<Op> {
         let control = self.control();
         if control.members.get(&me).is_none_or(|it| it.role < Role::Respondent) {
@@ -73,17 +76,17 @@ impl Replica {
         due.map(|it| self.submission(it.id, me)).collect()
     }
 
-    fn is_submission_due(&self, record: &ReviewRecord, me: MemberId) -> bool {
-        let Some(lane) = record.lanes.get(&me) else { return false };
-        let is_open = record.state == ReviewState::Open && record.removed.is_none();
-        if !is_open || !record.has_lane(me) || lane.last_submission().is_none() {
+    fn is_submission_due(&self, review: &ReviewRecord, me: MemberId) -> bool {
+        let Some(lane) = review.lanes.get(&me) else { return false };
+        let is_open = review.state == ReviewState::Open && review.removed.is_none();
+        if !is_open || !review.has_lane(me) || lane.last_submission().is_none() {
             return false;
         }
         let is_submitted =
             |head: &EditId| lane.submissions.iter().any(|it| it.heads.contains(head));
-        let has_new_answers = !self.state.views.lane_heads(record.id, me).iter().all(is_submitted);
+        let has_new_answers = !self.state.views.lane_heads(review.id, me).iter().all(is_submitted);
         let replaces_lost_answers =
-            !lane.unreadable.is_empty() && !self.keeps_earlier(record.id, me);
+            !lane.unreadable.is_empty() && !self.keeps_earlier(review.id, me);
         has_new_answers || replaces_lost_answers
     }
 
@@ -98,22 +101,24 @@ impl Replica {
         !self.missing_submissions(review, me).is_empty()
     }
 
-    /// Returns the edits that other devices of `me` submitted and that this device can't decrypt, or doesn't have yet. Those that
-    /// no device can read are included until everything is answered again.
+    /// Returns the edits that other devices of `me` submitted and that this device can't decrypt, or doesn't have yet.
+    ///
+    /// Edits that no device can read any more are included until every question is answered again.
     pub(super) fn missing_submissions(&self, review: ReviewId, me: MemberId) -> Vec<EditId> {
         let views = &self.state.views;
-        let record = self.control().reviews.get(&review).and_then(|it| it.lanes.get(&me));
-        let Some(record) = record else { return Vec::new() };
-        let mut submitted = record.last_submission().map(|it| it.1).unwrap_or_default();
-        if !record.unreadable.is_empty() && views.has_answered_all(review, me) {
-            submitted.retain(|it| !record.unreadable.contains(it));
+        let lane_record = self.control().reviews.get(&review).and_then(|it| it.lanes.get(&me));
+        let Some(lane_record) = lane_record else { return Vec::new() };
+        let mut submitted = lane_record.last_submission().map(|it| it.1).unwrap_or_default();
+        if !lane_record.unreadable.is_empty() && views.has_answered_all(review, me) {
+            submitted.retain(|it| !lane_record.unreadable.contains(it));
         }
         let lane = views.lane(review, me);
         submitted.retain(|it| !lane.is_some_and(|lane| lane.0.has_edits(&[*it])));
         submitted
     }
 
-    /// Returns the members with earlier answers that only one of their devices can open, by open review.
+    /// Returns, for each open review, the members with submitted answers whose key is only on one of their own devices
+    /// (*old* in the table above).
     pub(super) fn absent_answers(&self) -> BTreeMap<ReviewId, BTreeSet<MemberId>> {
         let control = self.control();
         let mut found: BTreeMap<ReviewId, BTreeSet<MemberId>> = BTreeMap::new();

@@ -141,8 +141,10 @@ fn open_review(replica: &mut Replica, secrecy: Secrecy, people: &[MemberId]) -> 
     let assessment = create_assessment(replica);
     let shipped = framework::shipped_frameworks();
     let dimensions = shipped.first().unwrap().dimensions();
-    let assignments =
-        people.iter().flat_map(|who| dimensions.iter().map(|it| (*who, it.id.clone()))).collect();
+    let assignments = people
+        .iter()
+        .flat_map(|member| dimensions.iter().map(|it| (*member, it.id.clone())))
+        .collect();
     let title = "2026 H2".to_owned();
     let edit = Edit::OpenReview { assessment, title, secrecy, due: None, assignments };
     replica.commit_edit(edit, NOW).unwrap();
@@ -261,9 +263,9 @@ fn a_ticket_admits_one_device_to_its_workspace() {
         "it was already used"
     );
     let late = invite(&mut ana, JoinAs::NewMember, 10);
-    let then = NOW.plus_millis(2_000_000);
+    let after_expiry = NOW.plus_millis(2_000_000);
     assert!(
-        refused(ana.answer_join_request(&join_request(&late, &eve, "Eve"), then))
+        refused(ana.answer_join_request(&join_request(&late, &eve, "Eve"), after_expiry))
             .starts_with("it expired on")
     );
     let mut stolen = join_request(&late, &eve, "Eve");
@@ -295,8 +297,8 @@ fn a_rejected_edit_stores_nothing() {
 fn changes_after_submitting_count_at_the_reveal() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let who = ben.snapshot().me.unwrap();
-    let id = open_review(&mut ana, Secrecy::Blind, &[who]);
+    let member = ben.snapshot().me.unwrap();
+    let id = open_review(&mut ana, Secrecy::Blind, &[member]);
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 1);
     ben.commit_edit(Edit::Submit(id), NOW).unwrap();
@@ -314,7 +316,7 @@ fn changes_after_submitting_count_at_the_reveal() {
     sync(&mut ana, &mut ben);
     for it in [&mut ana, &mut ben] {
         let shown = it.snapshot();
-        let lane = &only_review(&shown).lanes[&who];
+        let lane = &only_review(&shown).lanes[&member];
         assert!(!lane.counted.is_empty() && lane.counted == lane.answers);
         assert!(lane.late.is_empty() && lane.alarm.is_none(), "{:?}", lane.alarm);
         let submitted = |it: &&HistoryLine| matches!(it.what.kind, EventKind::Submitted(_));
@@ -324,9 +326,12 @@ fn changes_after_submitting_count_at_the_reveal() {
             "the history shows one submission"
         );
     }
-    let then = only_review(&ben.snapshot()).lanes[&who].submitted.clone();
+    let submitted_at_reveal = only_review(&ben.snapshot()).lanes[&member].submitted.clone();
     answer_all(&mut ben, id, 0);
     let shown = ben.snapshot();
-    let lane = &only_review(&shown).lanes[&who];
-    assert!(lane.submitted == then && !lane.late.is_empty(), "after the reveal it is too late");
+    let lane = &only_review(&shown).lanes[&member];
+    assert!(
+        lane.submitted == submitted_at_reveal && !lane.late.is_empty(),
+        "after the reveal it is too late"
+    );
 }

@@ -18,14 +18,15 @@ impl Replica {
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);
-        // Warnings may differ: a running program doesn't search again for keys of removed members.
+        // Warnings aren't compared: after a removal, the running and the rebuilt state can hold different keys of the
+        // removed member, and so warn about different envelopes.
         let without_warnings =
             |it: &Workspace| Workspace { warnings: Vec::new(), expired: Vec::new(), ..it.clone() };
         if without_warnings(&shown) != without_warnings(&rebuilt) {
             let sentence = "what was shown differed from what the log says; it was built again";
             report.problems.push(sentence.to_owned());
         }
-        // Damaged records were named already, by their rows.
+        // `verify_log` has already reported damaged records.
         let losses = rebuilt.warnings.iter().filter(|it| it.is_loss());
         let missing = losses.filter(|it| !matches!(it, Warning::InvalidRecord { .. }));
         report.losses = missing.cloned().collect();
@@ -70,8 +71,8 @@ impl Replica {
                     SignatureStatus::Unchecked(_) => {
                         report.signatures_unchecked = report.signatures_unchecked.saturating_add(1);
                     }
-                    SignatureStatus::Broken(place) => {
-                        let part = place.describe_part(&name_of);
+                    SignatureStatus::Broken(mismatch) => {
+                        let part = mismatch.describe_part(&name_of);
                         report.problems.push(format!(
                             "the signature of {signer} under “{title}”: {part} came out otherwise than signed"
                         ));

@@ -38,7 +38,7 @@ use crate::{
 /// Reason why nothing was written.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
-    /// It can't be done.
+    /// The edit is invalid or not allowed.
     #[error(transparent)]
     Refused(#[from] EditRefusal),
     /// The log could not be written.
@@ -52,12 +52,12 @@ pub enum WriteError {
 /// Ids of the envelopes that were written, in order, or the reason why there are none.
 pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
-/// Refuses for a reason.
+/// Returns a refusal as an error.
 pub(super) fn refuse_edit<T>(why: impl Into<EditRefusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }
 
-/// Refuses names and notes that would be cut.
+/// Refuses team names and invitation notes that are too long.
 fn check_names(edit: &Edit) -> Result<(), EditRefusal> {
     if let Edit::SetTeam { team, .. } = edit {
         LimitedText::Team.check_length(team, LONGEST_NAME)?;
@@ -169,7 +169,7 @@ impl Replica {
         }
     }
 
-    /// Refuses names that can't be kept, a member who was removed, and a device that was taken out.
+    /// Refuses texts that are too long, and every edit by a removed member or a revoked device.
     fn check_edit(&self, edit: &Edit) -> Result<(), WriteError> {
         check_names(edit)?;
         let (control, device) = (self.control(), self.identity.device_id());
@@ -217,7 +217,8 @@ impl Replica {
         self.write_op_after(self.control().next_parents(), key, op, now)
     }
 
-    /// Writes an operation like [`Self::write_op_under`], which follows from `parents` only.
+    /// Writes an operation like [`Self::write_op_under`], with `parents` as its parents instead of the current heads of
+    /// the history.
     pub(super) fn write_op_after(
         &mut self,
         parents: Vec<EnvelopeId>,
@@ -291,7 +292,7 @@ impl Replica {
             return refuse_edit(EditRefusal::NotAdmitted);
         };
         let framework = self.framework_of(review)?;
-        // The user's own day may be one ahead of this one.
+        // `now` is in UTC, and the user's local date may be one day ahead.
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         for (question, answer) in answers {
             if let Some(answer) = answer {
@@ -305,6 +306,8 @@ impl Replica {
         let key = self.lane_key(review, me, now, &mut ids)?;
         let empty = SharedDocument::new(DocumentKind::Lane);
         let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
+        // If another device of this member wrote answers that can't be read here, a new answer replaces the one that
+        // was submitted for its question.
         let payload = if self.sealed_own_answers().contains_key(&review) {
             lane.prepare_replacement(now, answers, &self.missing_submissions(review, me))
         } else {
@@ -325,28 +328,29 @@ impl Replica {
         ids: &mut Vec<EnvelopeId>,
     ) -> Result<KeyId, WriteError> {
         let control = self.control();
-        let Some(record) = control.review(review) else {
+        let Some(review_record) = control.review(review) else {
             return refuse_edit(EditRefusal::NoReview);
         };
-        if record.state == ReviewState::Closed {
+        if review_record.state == ReviewState::Closed {
             return refuse_edit(EditRefusal::ReviewClosed);
         }
         if control.members.get(&me).is_some_and(|it| it.role == Role::Observer) {
             return refuse_edit(EditRefusal::Observer);
         }
-        let secrecy = record.secrecy;
-        let sealed = secrecy != Secrecy::Open && record.reveal.is_none();
+        let secrecy = review_record.secrecy;
+        let is_secret = secrecy != Secrecy::Open && review_record.reveal.is_none();
         for op in self.announcements_of_other_devices(review, me) {
             ids.push(self.write_op(op, now)?);
         }
         let control = self.control();
         let current = self.current_key()?;
-        let readers: Vec<&DeviceCard> = if sealed {
+        let readers: Vec<&DeviceCard> = if is_secret {
             lane_readers(control, me, secrecy)
         } else {
             control.device_cards().map(|(_, card)| card).collect()
         };
-        // A key that former members or others know can't be used for new answers.
+        // Reuses the latest key that only current readers know. A key that a former member or device may know can't
+        // seal new answers.
         if let Some(lane) = control.reviews.get(&review).and_then(|it| it.lanes.get(&me)) {
             let devices: BTreeSet<DeviceId> = readers.iter().map(|it| it.device).collect();
             let is_usable = |key: &&KeyId| {
@@ -361,9 +365,9 @@ impl Replica {
         }
         let bytes = self.crypto.random_bytes()?;
         let key = ContentKey::from_bytes(bytes);
-        let open = (!sealed).then_some(bytes);
+        let open = (!is_secret).then_some(bytes);
         let wraps =
-            if sealed { wrap_key_for_devices(&*self.crypto, &key, readers) } else { Vec::new() };
+            if is_secret { wrap_key_for_devices(&*self.crypto, &key, readers) } else { Vec::new() };
         let id = self.state.keys.keyring.insert(key);
         ids.push(self.write_op(Op::LaneKey { review, member: me, key: id, open, wraps }, now)?);
         Ok(id)
@@ -434,15 +438,17 @@ impl Replica {
 
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
-        let Some(record) = control.reviews.get(&review) else {
+        let Some(review_record) = control.reviews.get(&review) else {
             return refuse_edit(EditRefusal::NoReview);
         };
-        let is_strict = record.secrecy == Secrecy::Strict;
+        let is_strict = review_record.secrecy == Secrecy::Strict;
         let mut lanes = Vec::new();
-        // Members who submitted nothing, and whose answers can't be read here, don't take part in the review.
-        let pins = self.state.views.heads_to_pin(review);
-        for (member, heads) in pins.into_iter().filter(|(_, heads)| !heads.is_empty()) {
-            let keys = record.lanes.get(&member).map(|it| it.keys.as_slice()).unwrap_or_default();
+        // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
+        // member submitted nothing and its answers can't be read here.
+        let pinned_heads = self.state.views.heads_to_pin(review);
+        for (member, heads) in pinned_heads.into_iter().filter(|(_, heads)| !heads.is_empty()) {
+            let keys =
+                review_record.lanes.get(&member).map(|it| it.keys.as_slice()).unwrap_or_default();
             let known = keys
                 .iter()
                 .filter_map(|it| self.state.keys.keyring.get(it))
@@ -467,7 +473,7 @@ impl Replica {
 
     fn framework_of(&self, review: ReviewId) -> Result<std::sync::Arc<Framework>, WriteError> {
         match self.control().review(review) {
-            Some(record) => self.assessment_framework(record.assessment),
+            Some(review_record) => self.assessment_framework(review_record.assessment),
             None => refuse_edit(EditRefusal::NoReview),
         }
     }

@@ -54,7 +54,7 @@ pub(crate) fn remove_if_exists(path: &Path) -> io::Result<()> {
     fs::remove_file(path).or_else(ignore_missing)
 }
 
-/// Accepts that a file isn't there.
+/// Treats a “not found” error as success.
 pub(crate) fn ignore_missing(err: io::Error) -> io::Result<()> {
     if err.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(err) }
 }
@@ -94,7 +94,7 @@ pub(crate) fn restrict_permissions(path: &Path, file: &File) -> io::Result<()> {
     Ok(())
 }
 
-/// Gives the finished file `new` its name `path`, unless something has that name already. Durable on return.
+/// Renames the finished file `new` to `path`; fails if `path` exists. Durable on return.
 pub(crate) fn rename_finished(new: &Path, path: &Path) -> io::Result<()> {
     match fs::hard_link(new, path) {
         Ok(()) => fs::remove_file(new)?,
@@ -102,7 +102,7 @@ pub(crate) fn rename_finished(new: &Path, path: &Path) -> io::Result<()> {
             fs::remove_file(new)?;
             return Err(err);
         }
-        // Some file systems know no hard links.
+        // Some file systems don't support hard links.
         Err(_) if !path.exists() => fs::rename(new, path)?,
         Err(err) => return Err(err),
     }
@@ -111,7 +111,7 @@ pub(crate) fn rename_finished(new: &Path, path: &Path) -> io::Result<()> {
     path.parent().map_or(Ok(()), sync_folder)
 }
 
-/// Makes names in the folder of `path` durable.
+/// Syncs the folder that contains `path`, so that its entries survive a power cut.
 pub(crate) fn sync_folder(path: &Path) -> io::Result<()> {
     #[cfg(unix)]
     {

@@ -1,4 +1,4 @@
-//! Locks between processes, by which one learns that another runs the network or shows the window.
+//! File locks, which ensure that only one process runs a workspace's network or shows the window.
 
 use std::{
     fs::{File, TryLockError},
@@ -7,7 +7,7 @@ use std::{
 
 use super::{StoreError, folder};
 
-/// A lock that this process holds until it drops it or ends, however it ends.
+/// A lock that is released when it is dropped or the process ends, even by a crash.
 #[derive(Debug)]
 pub struct FileLock {
     _file: File,

@@ -58,7 +58,7 @@ impl SqliteStore {
         Self::new(db)
     }
 
-    /// Opens the log at `path` as [`Self::open`] does, but where there is no file, that is damage too.
+    /// Opens the log at `path` as [`Self::open`] does, but reports a missing file as damage.
     pub fn open_existing(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
             return Err(StoreError::Damaged { what: "its file is gone".to_owned() });
@@ -74,7 +74,7 @@ impl SqliteStore {
         Self::check_format(file::open_read_only(path)?)
     }
 
-    /// Marks records appended from now on as checked, with `key`.
+    /// Sets the key for marks: records appended from now on get a keyed hash, which spares later signature checks.
     #[must_use]
     pub fn with_local_key(mut self, key: LocalKey) -> Self {
         self.key = Some(key);
@@ -90,7 +90,7 @@ impl SqliteStore {
         envelopes: &[VerifiedEnvelope],
         local_values: &[(String, Vec<u8>)],
     ) -> Result<PathBuf, StoreError> {
-        let _alone = file::lock_exclusive(path)?;
+        let _exclusive_lock = file::lock_exclusive(path)?;
         let new = file::fill_log(path, |store| {
             store.append_envelopes(envelopes)?;
             local_values.iter().try_for_each(|(key, value)| store.set_local_value(key, value))
@@ -122,7 +122,7 @@ impl SqliteStore {
         Self::new(db)
     }
 
-    /// Compares every record with its check: about a second for a gigabyte.
+    /// Verifies the checksum of every record: about a second for a gigabyte.
     fn check_records(&self) -> Result<(), StoreError> {
         let sql = "SELECT row, record FROM envelope ORDER BY row";
         let mut query = self.db.prepare(sql)?;
@@ -173,7 +173,8 @@ impl SqliteStore {
         envelopes.iter().map(insert_one).collect()
     }
 
-    /// Runs `work` in the current transaction, or in one of its own. `operation` describes it in errors.
+    /// Runs `work` in the current transaction, or in one of its own. `operation` is the error text if the transaction
+    /// has already failed.
     fn in_transaction<T>(
         &mut self,
         operation: &'static str,
@@ -278,13 +279,13 @@ impl EnvelopeStore for SqliteStore {
             self.db.prepare_cached("SELECT row, record, mark FROM envelope WHERE id = ?1")?;
         let mut rows = query.query([id.as_bytes()])?;
         let found = rows.next()?.map(read_row).transpose()?;
-        let whole = found.filter(|it| is_intact(&it.record));
-        Ok(whole.map(|it| it.record))
+        let intact = found.filter(|it| is_intact(&it.record));
+        Ok(intact.map(|it| it.record))
     }
 
     fn has_changed(&mut self) -> Result<bool, StoreError> {
-        let now = data_version(&self.db)?;
-        Ok(std::mem::replace(&mut self.last_version, now) != now)
+        let version = data_version(&self.db)?;
+        Ok(std::mem::replace(&mut self.last_version, version) != version)
     }
 
     fn read_local_value(&mut self, key: &str) -> Result<Option<Vec<u8>>, StoreError> {

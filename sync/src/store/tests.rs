@@ -125,7 +125,7 @@ fn settings_are_remembered() {
     });
 }
 
-/// Returns a record whose signature is wrong, with a check that fits, as a forger would write it.
+/// Returns a record whose signature is wrong, with a valid checksum, as a forger would write it.
 fn forged_record(honest: &VerifiedEnvelope) -> Vec<u8> {
     let mut signed = honest.record()[12..].to_vec();
     *signed.last_mut().unwrap() ^= 1;
@@ -165,7 +165,7 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
 }
 
 #[test]
-fn a_lock_is_held_by_one_until_it_is_dropped() {
+fn a_lock_is_exclusive_until_it_is_dropped() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("network.lock");
     let held = FileLock::try_take(&path).unwrap();

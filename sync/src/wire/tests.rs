@@ -164,8 +164,8 @@ fn the_numbers_of_disconnect_reasons_are_stable() {
 fn excessive_lengths_are_rejected() {
     // Lists of 4 billion ids and of 4 billion records, and a frame without end.
     for tag in [4, 5] {
-        let lie = [tag, 0xff, 0xff, 0xff, 0xff, 0x0f, 1, 2, 3];
-        assert_eq!(SyncMessage::decode(&lie), Err(WireError::Malformed));
+        let oversized = [tag, 0xff, 0xff, 0xff, 0xff, 0x0f, 1, 2, 3];
+        assert_eq!(SyncMessage::decode(&oversized), Err(WireError::Malformed));
     }
     assert_eq!(SyncMessage::decode(&vec![0; MAX_FRAME + 1]), Err(WireError::Long));
     assert_eq!(frame_length([0xff; 4]), Err(WireError::Long));
@@ -206,7 +206,7 @@ fn memory_size(message: &SyncMessage) -> usize {
         SyncMessage::Data { records: it, .. } | SyncMessage::Push { records: it, .. } => {
             records(it)
         }
-        SyncMessage::Gossip(word) => word.len(),
+        SyncMessage::Gossip(gossip) => gossip.len(),
         SyncMessage::File(FileMessage::Available(ids)) => ids.len() * 32,
         SyncMessage::File(FileMessage::Hashes { hashes, .. }) => hashes.len() * 32,
         SyncMessage::File(FileMessage::Piece { bytes, .. }) => bytes.len(),

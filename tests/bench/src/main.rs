@@ -50,8 +50,8 @@ fn main() {
     }
 }
 
-/// Runs this program with `args` and returns what it measured.
-fn run_alone<T: std::str::FromStr>(args: &[&str]) -> T {
+/// Runs this program with `args` in a new process and returns what it measured.
+fn run_in_child_process<T: std::str::FromStr>(args: &[&str]) -> T {
     let output = Command::new(std::env::current_exe().unwrap()).args(args).output().unwrap();
     let text = String::from_utf8(output.stdout).unwrap();
     text.trim().parse().unwrap_or_else(|_err| {
@@ -71,28 +71,31 @@ fn print_muster(size: Size) {
     let workspace = make_workspace(size);
     let folder = tempfile::tempdir().unwrap();
     let path = |run: usize| folder.path().join(run.to_string()).to_str().unwrap().to_owned();
-    let start = |run| run_alone::<StartMeasurement>(&["start", &path(run)]);
+    let start = |run| run_in_child_process::<StartMeasurement>(&["start", &path(run)]);
     // The first start has only the log. The next one also has the snapshot that the program keeps beside it.
-    let rebuilt: Vec<StartMeasurement> = (0..START_RUNS)
+    let cold_starts: Vec<StartMeasurement> = (0..START_RUNS)
         .map(|run| {
             workspace.install(Path::new(&path(run)));
             start(run)
         })
         .collect();
-    let started: Vec<StartMeasurement> = (0..START_RUNS).map(start).collect();
+    let cached_starts: Vec<StartMeasurement> = (0..START_RUNS).map(start).collect();
 
     println!("\n## {size}\n\n| | median (least–most) |\n|---|---|");
     let print_row = |what: &str, sample: Sample| println!("| {what} | {sample} |");
     let of_starts = |all: &[StartMeasurement], value: fn(&StartMeasurement) -> f64| {
         all.iter().map(value).collect()
     };
-    print_row("start to the result, ms", of_starts(&started, |it| it.shown));
-    print_row("start until an answer can be saved, ms", of_starts(&started, |it| it.open));
-    print_row("start without the snapshot: log to result, ms", of_starts(&rebuilt, |it| it.shown));
-    print_row("memory with the result shown, MB", of_starts(&started, |it| it.memory_shown));
-    print_row("memory with the log read, MB", of_starts(&started, |it| it.memory_open));
+    print_row("start to the result, ms", of_starts(&cached_starts, |it| it.shown));
+    print_row("start until an answer can be saved, ms", of_starts(&cached_starts, |it| it.open));
+    print_row(
+        "start without the snapshot: log to result, ms",
+        of_starts(&cold_starts, |it| it.shown),
+    );
+    print_row("memory with the result shown, MB", of_starts(&cached_starts, |it| it.memory_shown));
+    print_row("memory with the log read, MB", of_starts(&cached_starts, |it| it.memory_open));
     let pairs: Vec<PairMeasurement> =
-        (0..PAIR_RUNS).map(|run| run_alone(&["pair", &path(run)])).collect();
+        (0..PAIR_RUNS).map(|run| run_in_child_process(&["pair", &path(run)])).collect();
     let of_pairs = |value: fn(&PairMeasurement) -> f64| pairs.iter().map(value).collect();
     print_row("an answer until it is on disk, median, ms", of_pairs(|it| it.saved.median));
     print_row("an answer until it is on disk, p99, ms", of_pairs(|it| it.saved.p99));

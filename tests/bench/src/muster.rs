@@ -69,7 +69,7 @@ pub struct PairMeasurement {
     pub saved: Distribution,
     /// From an answer until the other device shows it.
     pub seen: Distribution,
-    /// From going online until both devices know that they have the same.
+    /// From going online until both devices know that they have the same envelopes.
     pub reconnected: f64,
 }
 measurement!(PairMeasurement);

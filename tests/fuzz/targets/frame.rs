@@ -16,7 +16,7 @@ use muster_sync::{
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let mut session = SyncSession::new(&DeviceId::from_bytes([1; 32]), 1, Duration::ZERO);
     let index = EnvelopeIndex::default();
-    // Frames with a length of two bytes each.
+    // The input is split into frames, each preceded by its length in two bytes.
     let mut rest = bytes;
     while let Some((head, tail)) = rest.split_first_chunk::<2>() {
         let length = usize::from(u16::from_be_bytes(*head)).min(tail.len());

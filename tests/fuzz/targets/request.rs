@@ -1,4 +1,4 @@
-//! Fuzz target: a file that asks to join: as it is, and after the first bytes of such a file.
+//! Fuzz target: a request file, which asks to join. The input is parsed as it is, and with a valid header before it.
 
 #![no_main]
 

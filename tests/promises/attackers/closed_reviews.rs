@@ -91,10 +91,10 @@ async fn a_facilitator_with_a_modified_program_changes_nothing_in_a_closed_revie
 
     let assessment = snapshot.reviews[&review].assessment;
     let heads = vec![EditId::from_bytes([7; 32])];
-    let nothing = CountedHeads { lanes: vec![(ben_id, heads.clone())], board: Vec::new() };
+    let forged_heads = CountedHeads { lanes: vec![(ben_id, heads.clone())], board: Vec::new() };
     let ops = [
         ControlOp::Reveal { review, lanes: Vec::new() },
-        ControlOp::CloseReview { review, counted: nothing },
+        ControlOp::CloseReview { review, counted: forged_heads },
         ControlOp::CloseReview { review, counted: CountedHeads::default() },
         ControlOp::Assign {
             review,

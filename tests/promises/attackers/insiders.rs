@@ -211,8 +211,8 @@ async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replac
     mallory.sync(&ana_address).await;
     let snapshot = mallory.replica.snapshot();
     assert!(!format!("{snapshot:?}").contains("sealed by"), "no sealed answer is readable");
-    let theirs = &snapshot.reviews[review].lanes[&member(&snapshot, "Ben")];
-    assert_eq!(theirs.access, LaneAccess::Sealed);
+    let bens_lane = &snapshot.reviews[review].lanes[&member(&snapshot, "Ben")];
+    assert_eq!(bens_lane.access, LaneAccess::Sealed);
 
     // A reveal that leaves Ben out and names other answers of Ana's.
     let me = mallory.identity.clone();
@@ -230,8 +230,8 @@ async fn a_facilitator_can_neither_read_a_strict_review_early_nor_omit_or_replac
         ana.sync_with(ben).await;
     }
     for node in [ana, ben] {
-        for (name, said) in [("Ben", "sealed by Ben"), ("Ana", "sealed by Ana")] {
-            assert_eq!(counted_notes(node, *review, name), [said]);
+        for (name, note) in [("Ben", "sealed by Ben"), ("Ana", "sealed by Ana")] {
+            assert_eq!(counted_notes(node, *review, name), [note]);
             let alarm = lane(node, *review, name).alarm;
             assert!(alarm.is_some(), "{name} is told what the reveal tried");
         }
@@ -270,7 +270,7 @@ async fn of_two_owners_who_remove_each_other_the_senior_stays_on_all_devices() {
         let rejected = snapshot.events.iter().filter(|it| it.reject_reason.is_some()).count();
         assert!(rejected > 0, "the removal without effect is reported");
     }
-    // Ben's device had disconnected Ana's while it accepted her removal.
+    // Ben's device had disconnected from Ana's while Mallory's removal of Ana seemed valid, so it connects again.
     scene.ben.sync_with(&scene.ana).await;
     scene.check_unharmed().await;
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-/// A text in a source, outside of its tests.
+/// A string literal in a source file, outside of its tests.
 pub(super) struct Literal {
     pub(super) line: usize,
     pub(super) text: String,
@@ -21,7 +21,7 @@ pub(super) struct TrCall {
 enum Token {
     Word(String),
     Text(String),
-    Mark(char),
+    Punct(char),
 }
 
 /// Tokens of a source file, in which messages and string literals can be found.
@@ -57,9 +57,9 @@ impl Source {
         let mut found = Vec::new();
         for (index, (line, token)) in self.tokens.iter().enumerate() {
             match token {
-                Token::Mark('{') => enclosing_calls.push(String::new()),
-                Token::Mark('(' | '[') => enclosing_calls.push(self.name_before(index)),
-                Token::Mark(')' | ']' | '}') => drop(enclosing_calls.pop()),
+                Token::Punct('{') => enclosing_calls.push(String::new()),
+                Token::Punct('(' | '[') => enclosing_calls.push(self.name_before(index)),
+                Token::Punct(')' | ']' | '}') => drop(enclosing_calls.pop()),
                 Token::Text(text) if !self.is_key(index) && !self.exempt_lines.contains(line) => {
                     found.push(Literal {
                         line: *line,
@@ -67,7 +67,7 @@ impl Source {
                         enclosing_calls: enclosing_calls.clone(),
                     });
                 }
-                Token::Text(_) | Token::Word(_) | Token::Mark(_) => {}
+                Token::Text(_) | Token::Word(_) | Token::Punct(_) => {}
             }
         }
         found
@@ -87,8 +87,8 @@ impl Source {
         self.tokens.get(index).map(|it| &it.1)
     }
 
-    fn is_mark(&self, index: usize, mark: char) -> bool {
-        self.token(index) == Some(&Token::Mark(mark))
+    fn is_punct(&self, index: usize, mark: char) -> bool {
+        self.token(index) == Some(&Token::Punct(mark))
     }
 
     /// Returns whether the token is the first argument of `tr!`, the key of a message.
@@ -97,24 +97,25 @@ impl Source {
         let is_macro = |name: &str| name.rsplit(':').next() == Some("tr!");
         is_text
             && index > 0
-            && self.is_mark(index - 1, '(')
+            && self.is_punct(index - 1, '(')
             && is_macro(&self.name_before(index - 1))
     }
 
-    /// Returns the names before `=` on the level of the key at `key`.
+    /// Returns the names of the arguments (`name = value`) of the `tr!` call whose message key is the token at index
+    /// `key`.
     fn args_after(&self, key: usize) -> BTreeSet<String> {
         let mut depth = 0_usize;
         let mut names = BTreeSet::new();
         for index in key + 1..self.tokens.len() {
             match self.token(index) {
-                Some(Token::Mark('(' | '[' | '{')) => depth += 1,
-                Some(Token::Mark(')' | ']' | '}')) if depth == 0 => break,
-                Some(Token::Mark(')' | ']' | '}')) => depth -= 1,
+                Some(Token::Punct('(' | '[' | '{')) => depth += 1,
+                Some(Token::Punct(')' | ']' | '}')) if depth == 0 => break,
+                Some(Token::Punct(')' | ']' | '}')) => depth -= 1,
                 Some(Token::Word(name))
                     if depth == 0
-                        && self.is_mark(index - 1, ',')
-                        && self.is_mark(index + 1, '=')
-                        && !self.is_mark(index + 2, '=') =>
+                        && self.is_punct(index - 1, ',')
+                        && self.is_punct(index + 1, '=')
+                        && !self.is_punct(index + 2, '=') =>
                 {
                     names.insert(name.clone());
                 }
@@ -130,10 +131,10 @@ impl Source {
         let mut index = bracket;
         while let Some(before) = index.checked_sub(1) {
             match self.token(before) {
-                Some(Token::Mark('!')) if index == bracket => name.insert(0, '!'),
-                Some(Token::Mark('#')) if index == bracket => return "#".to_owned(),
-                Some(Token::Mark(':')) if !name.is_empty() && name != "!" => name.insert(0, ':'),
-                Some(Token::Mark('.')) if !name.is_empty() && name != "!" => {
+                Some(Token::Punct('!')) if index == bracket => name.insert(0, '!'),
+                Some(Token::Punct('#')) if index == bracket => return "#".to_owned(),
+                Some(Token::Punct(':')) if !name.is_empty() && name != "!" => name.insert(0, ':'),
+                Some(Token::Punct('.')) if !name.is_empty() && name != "!" => {
                     name.insert(0, '.');
                     break;
                 }
@@ -154,13 +155,13 @@ impl Source {
 fn leave_out_tests(tokens: &mut Vec<(usize, Token)>) {
     let word = |it: &str| Token::Word(it.to_owned());
     let begin = [
-        Token::Mark('#'),
-        Token::Mark('['),
+        Token::Punct('#'),
+        Token::Punct('['),
         word("cfg"),
-        Token::Mark('('),
+        Token::Punct('('),
         word("test"),
-        Token::Mark(')'),
-        Token::Mark(']'),
+        Token::Punct(')'),
+        Token::Punct(']'),
         word("mod"),
     ];
     let is_begin = |it: &[(usize, Token)]| it.iter().map(|it| &it.1).eq(begin.iter());
@@ -168,11 +169,11 @@ fn leave_out_tests(tokens: &mut Vec<(usize, Token)>) {
         let mut depth = 0_usize;
         let end = (index + begin.len()..tokens.len()).find(|it| {
             match tokens[*it].1 {
-                Token::Mark('{') => depth += 1,
-                Token::Mark('}') => depth -= 1,
-                Token::Mark(_) | Token::Word(_) | Token::Text(_) => {}
+                Token::Punct('{') => depth += 1,
+                Token::Punct('}') => depth -= 1,
+                Token::Punct(_) | Token::Word(_) | Token::Text(_) => {}
             }
-            depth == 0 && matches!(tokens[*it].1, Token::Mark('}' | ';'))
+            depth == 0 && matches!(tokens[*it].1, Token::Punct('}' | ';'))
         });
         tokens.drain(index..=end.expect("a module ends"));
     }
@@ -206,14 +207,14 @@ fn tokenize(code: &str) -> Vec<(usize, Token)> {
             ('\'', Some(_)) if characters.get(index + 2) == Some(&'\'') => index += 3,
             (it, _) if is_word(it) => {
                 index = end_of(&characters, index, |it| !is_word(it[0]));
-                // The `b` of bytes is no word before a text.
+                // A prefix of a string literal, such as the `b` of `b"…"`, isn't a token.
                 if characters.get(index) != Some(&'"') {
                     token = Some(Token::Word(characters[from..index].iter().collect()));
                 }
             }
             (it, _) => {
                 index += 1;
-                token = (!it.is_whitespace()).then_some(Token::Mark(it));
+                token = (!it.is_whitespace()).then_some(Token::Punct(it));
             }
         }
         tokens.extend(token.map(|it| (line, it)));

@@ -22,13 +22,13 @@ fn every_format_can_hold_a_text_of_any_length() {
     let mut sample = full_review();
     let mut snapshot = sample.snapshot(FOUNDER);
     let review = Arc::make_mut(snapshot.reviews.get_mut(&sample.review).unwrap());
-    // Commands refuse such a text now, but earlier versions accepted it.
+    // Commands refuse a text this long, so it is put into the snapshot directly.
     let long = format!("{} the end", "ä".repeat(40_000));
     review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
     for format in ReportFormat::ALL {
         let report_file = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
         let text = readable_text(&report_file, format);
-        let is_whole = match format {
+        let is_handled = match format {
             ReportFormat::Xlsx => text.contains("cut here: the text has 40008 characters"),
             ReportFormat::Pdf => report_file.counts.pages > Some(10),
             ReportFormat::Html
@@ -38,7 +38,7 @@ fn every_format_can_hold_a_text_of_any_length() {
             // These formats have no comments.
             ReportFormat::Csv | ReportFormat::Pptx => true,
         };
-        assert!(is_whole, "{}", format.name());
+        assert!(is_handled, "{}", format.name());
     }
 }
 

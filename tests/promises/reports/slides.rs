@@ -1,4 +1,4 @@
-//! Reports as slides for the board: their content, notes and charts. Workbooks have the same charts.
+//! Reports as slides for the board of directors: their content, notes and charts. Workbooks have the same charts.
 
 use std::{collections::BTreeMap, fs};
 

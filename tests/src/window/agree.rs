@@ -1,4 +1,6 @@
 //! Tests of the page Agree: agreed answers with kind, reason and dissent.
+//!
+//! Keys on this page: digits choose a level, Ctrl+Enter records, `F` switches the full screen, F4 opens the details.
 
 use egui::Key;
 use egui_kittest::{Harness, kittest::Queryable as _};
@@ -93,7 +95,7 @@ fn a_majority_is_recorded_with_reason_and_dissent() {
     window.key_press(MAJORITY);
     window.run();
     press_anywhere(&mut window, "Priya Raman disagrees");
-    type_into(&mut window, "In the words of Priya Raman", "We test it every month");
+    type_into(&mut window, "In the text of Priya Raman", "We test it every month");
     type_into(&mut window, "Reason", "Nobody else has seen a test.");
     press_anywhere(&mut window, "Record");
     let requested = fake_node.requested();
@@ -164,12 +166,12 @@ fn undisputed_answers_are_recorded_together_after_a_confirmation() {
 #[test]
 fn an_agreed_answer_is_shown_with_reason_and_dissent() {
     let (window, _) = open_page(with_agreement(disagreement()));
-    for words in [
+    for text in [
         " · majority with dissent",
         "The board has not met since spring.",
         "Dissent of Priya Raman: We did meet in May",
     ] {
-        assert!(shows_text(&window, words), "{words}");
+        assert!(shows_text(&window, text), "{text}");
     }
     assert!(shows(&window, "Take the agreed answer back"));
 }
@@ -180,9 +182,9 @@ fn answers_that_changed_after_the_agreement_are_named() {
     let jonas = person(&test_review.workspace, JONAS);
     let lane = test_review.review.lanes.get_mut(&jonas).unwrap();
     let answers = std::sync::Arc::make_mut(&mut lane.answers);
-    let now = &mut answers.get_mut(&node_id(QUESTION)).unwrap().now;
-    now.change = EditId::from_bytes([77; 32]); // an edit that the agreement doesn't know
-    now.answer = Some(Answer::new(AnswerValue::DontKnow).into());
+    let current = &mut answers.get_mut(&node_id(QUESTION)).unwrap().now;
+    current.change = EditId::from_bytes([77; 32]); // an edit that the agreement doesn't know
+    current.answer = Some(Answer::new(AnswerValue::DontKnow).into());
     let (window, _) = open_page(test_review);
     let changed = "Answered otherwise since: Jonas Weber";
     assert!(shows_text(&window, changed));
@@ -257,13 +259,13 @@ fn bottom_edges(window: &Harness<'_, App>, name: &str) -> (f32, f32) {
 }
 
 #[test]
-fn the_full_screen_shows_what_the_keys_choose() {
+fn the_chosen_level_and_kind_are_visible_in_full_screen() {
     let (mut window, fake_node) = open_page(disagreement());
     press_key(&mut window, Key::F);
     press_key(&mut window, Key::Num3);
-    for words in ["3 Defined", "Choose how it came about", "Record"] {
-        let (bottom, edge) = bottom_edges(&window, words);
-        assert!(bottom <= edge, "{words} is below the edge");
+    for text in ["3 Defined", "Choose how it came about", "Record"] {
+        let (bottom, edge) = bottom_edges(&window, text);
+        assert!(bottom <= edge, "{text} is below the edge");
     }
     press_key(&mut window, AGREED);
     let (bottom, edge) = bottom_edges(&window, "3 Defined · Agreed");

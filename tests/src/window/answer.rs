@@ -1,4 +1,7 @@
 //! Tests of the page Answer: from the first question to submitting.
+//!
+//! Keys on this page: digits choose a level, Enter goes to the next question, `N` is “not applicable”, `C` focuses the
+//! comment, F4 opens the details.
 
 use egui::{Event, Key, Modifiers, accesskit::Role};
 use egui_kittest::{
@@ -171,7 +174,7 @@ fn a_conflict_between_own_devices_is_shown_and_resolved() {
 }
 
 #[test]
-fn submitting_shows_the_number_of_open_questions_and_is_still_possible() {
+fn submitting_shows_the_number_of_unanswered_questions_and_is_still_possible() {
     let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
         MARA,
         "leadership.ownership",
@@ -201,12 +204,13 @@ fn submitting_is_offered_only_while_there_is_something_to_submit() {
     };
     let offered =
         |window: &Harness<'_, App>| shows(window, "Submit again") || shows(window, "Submit");
-    // The answer is one minute old.
+    // The answer and the submission are both one minute old: nothing has changed since submitting.
     let window = open_page(ReviewState::Open, 1, &[]);
     assert!(shows(&window, "Submitted") && !offered(&window));
-    // It was written after the submission, on a device that didn't know of it.
+    // The submission is two minutes old, so the answer was written after it.
     let window = open_page(ReviewState::Open, 2, &[]);
     assert!(shows(&window, "Submitted · 1 changed since") && shows(&window, "Submit again"));
+    // After the reveal, only answers that the lane lists as late are reported as changed.
     for state in [ReviewState::Revealed, ReviewState::Closed] {
         let window = open_page(state, 2, &[]);
         assert!(shows(&window, "Submitted") && !offered(&window), "changed back: {state:?}");

@@ -79,15 +79,15 @@ fn an_attached_file_can_be_saved_or_removed_without_losing_typed_evidence() {
 
 #[test]
 fn a_missing_file_shows_its_status_and_the_members_who_have_it() {
-    for (status, words) in [
+    for (status, text) in [
         (FileStatus::Missing, "not here yet;"),
         (FileStatus::Damaged, "damaged on this device;"),
         (FileStatus::Coming(3, 12), "it is coming: 25 %"),
         (FileStatus::OverQuota, "not fetched:"),
     ] {
         let (window, _) = open_answer_page(status);
-        let found = window.query_all_by_label_contains(words).count();
-        assert_eq!(found, 1, "{words}");
+        let found = window.query_all_by_label_contains(text).count();
+        assert_eq!(found, 1, "{text}");
         assert!(!shows(&window, &format!("Save a copy of {FILE_LABEL}")));
     }
     let (window, _) = open_answer_page(FileStatus::Missing);

@@ -1,4 +1,6 @@
 //! Tests of bundles: packing, passphrases, and the preview before an import.
+//!
+//! A *need file* lists the changes that a device already has, so that a bundle for it can leave them out.
 
 use std::{fs, path::PathBuf};
 

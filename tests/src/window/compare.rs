@@ -1,4 +1,6 @@
 //! Tests of the page Compare: disagreements, filters by role, and the comparison of two roles.
+//!
+//! The key `H` hides or shows the names of respondents. In labels, `n` is the number of answers.
 
 use egui::Key;
 use egui_kittest::{
@@ -62,7 +64,7 @@ fn a_filter_by_role_counts_only_answers_of_that_role_and_needs_names() {
     assert!(shows_text(&window, ": n 4, median 2.5"));
     press(&mut window, "Whose voices are shown");
     press(&mut window, "Respondent: 3 people");
-    assert!(shows_text(&window, ": n 3, median 2"), "only theirs");
+    assert!(shows_text(&window, ": n 3, median 2"), "only respondents are counted");
     assert!(!shows_text(&window, "Mara Okafor: level 4"));
     press(&mut window, "Whose voices are shown");
     press(&mut window, "Owner: 1 person");

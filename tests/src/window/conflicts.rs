@@ -1,4 +1,4 @@
-//! Tests of the page Conflicts: all values of a record that was edited in two places at once.
+//! Tests of the page Conflicts: all values of a record that was edited concurrently in two places.
 
 use std::sync::Arc;
 
@@ -27,13 +27,13 @@ use super::{
 
 const QUESTION: &str = "leadership.ownership";
 
-/// Returns a review in which two devices of the user gave different answers at the same time.
+/// Returns a review in which two devices of the user gave different answers concurrently.
 fn with_conflict() -> TestReview {
     let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open);
     test_review.answer(MARA, QUESTION, level(4)).conflicting_answer(QUESTION, level(2))
 }
 
-/// Two facilitators recorded different agreed answers to one question at the same time. The user has `role`.
+/// Two facilitators recorded different agreed answers to one question concurrently. The user has `role`.
 fn conflicting_agreements(role: Role) -> NodeState {
     let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     set_own_role(&mut test_review.workspace, role);
@@ -72,7 +72,7 @@ fn the_sidebar_shows_conflicts_only_while_there_are_any() {
     fake_node.set_node_state(with_conflict().node_state());
     window.run_steps(3);
     assert!(shows(&window, "Conflicts"));
-    // The reveal fixes the answers: there is nothing left to choose.
+    // The reveal freezes the answers: there is nothing left to choose.
     let mut test_review = with_conflict();
     test_review.review.state = ReviewState::Revealed;
     fake_node.set_node_state(test_review.node_state());

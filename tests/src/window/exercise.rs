@@ -1,4 +1,4 @@
-//! Tests of the page Exercises over a real node.
+//! Tests of the page Exercises over a real node. Answers that hold up in a tabletop exercise are marked as tested.
 
 use egui_kittest::Harness;
 use muster::{
@@ -20,7 +20,7 @@ use super::{
     type_into, wait_for, wait_until,
 };
 
-/// Question that the exercise “Ransomware” tries.
+/// A question whose answer the exercise “Ransomware” puts to the test.
 const TESTED_QUESTION: &str = "processes.exercises";
 
 fn workspace(window: &Harness<'_, App>) -> Workspace {
@@ -56,7 +56,7 @@ fn open_answered_review(window: &mut Harness<'_, App>) {
 }
 
 /// Returns the part of the answer's label that is the same for every member.
-fn tested_answer() -> String {
+fn tested_answer_label() -> String {
     let framework = framework();
     let question = framework.node(&node_id(TESTED_QUESTION)).unwrap();
     format!("{} (level 4", framework.localized(&question.text))
@@ -94,7 +94,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
     }
     press_anywhere(&mut window, "To the end");
     assert!(shows(&window, "Print the phone list"));
-    press_anywhere(&mut window, &tested_answer());
+    press_anywhere(&mut window, &tested_answer_label());
     press_anywhere(&mut window, "Finish the exercise");
     wait_until(&mut window, |it| {
         let review = review(it);
@@ -114,7 +114,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
 }
 
 #[test]
-fn the_answer_of_a_guest_is_confirmed_too() {
+fn an_exercise_also_marks_the_answer_of_a_guest_as_tested() {
     let folder = tempfile::tempdir().unwrap();
     let mut window = open_new_workspace(folder.path());
     open_answered_review(&mut window);
@@ -143,7 +143,7 @@ fn the_answer_of_a_guest_is_confirmed_too() {
         press_anywhere(&mut window, "Next step");
     }
     press_anywhere(&mut window, "To the end");
-    press_anywhere(&mut window, &format!("Ben: P7 {}", tested_answer()));
+    press_anywhere(&mut window, &format!("Ben: P7 {}", tested_answer_label()));
     press_anywhere(&mut window, "Finish the exercise");
     wait_until(&mut window, |it| {
         let state = review(it).lanes[&guest].answers[&node_id(TESTED_QUESTION)].clone();

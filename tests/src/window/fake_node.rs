@@ -53,7 +53,7 @@ pub(super) struct FakeNodeState {
     pub(super) events: Vec<NodeEvent>,
     /// Unsaved text of each workspace, as the window last stored it.
     pub(super) drafts: BTreeMap<WorkspaceId, Vec<u8>>,
-    /// Whether the node has stopped by itself.
+    /// Whether the node has crashed, so that `is_alive` returns `false`.
     pub(super) broken: bool,
     /// Changes that were requested, in order.
     pub(super) edits: Vec<(Edit, RequestPurpose)>,
@@ -150,7 +150,8 @@ impl NodeBridge for FakeNode {
         Arc::clone(&self.0.borrow().node_state)
     }
 
-    /// Answers requests that change nothing immediately. Lists all others in `requested`, for the test to answer.
+    /// Replies immediately to `AnswerOpener`, `Sign` and `GuestHistory`. Lists all other requests in `requested`, for
+    /// the test to answer.
     fn send(&mut self, command: NodeCommand, purpose: RequestPurpose) {
         let mut node = self.0.borrow_mut();
         if let NodeCommand::AnswerOpener { workspace } = command {
@@ -359,7 +360,7 @@ pub(super) fn open_review(
 }
 
 /// Returns a sync status in which two changes exist only on the user's device. The second member has all changes and is
-/// online, the third was seen an hour ago, and further ones were never met.
+/// online, the third was seen an hour ago, and further ones were never connected.
 pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
     let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
     for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {

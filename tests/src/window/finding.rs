@@ -22,16 +22,16 @@ fn open_page(test_review: TestReview, screen: Screen) -> Harness<'static, App> {
     window
 }
 
-/// Searches for `words` in the command palette, and opens the first result.
-fn open_first_result(window: &mut Harness<'_, App>, words: &str) {
+/// Searches for `query` in the command palette, and opens the first result.
+fn open_first_result(window: &mut Harness<'_, App>, query: &str) {
     press_shortcut(window, Modifiers::COMMAND, Key::K);
-    window.get_by_label("Search").type_text(words);
+    window.get_by_label("Search").type_text(query);
     window.run();
     press_key(window, Key::Enter);
 }
 
 #[test]
-fn the_palette_finds_pages_by_other_words_and_questions_people_and_reviews() {
+fn the_palette_finds_pages_by_synonym_and_also_questions_people_and_reviews() {
     let mut window = open_page(TestReview::with_disagreements(), Screen::Overview);
     open_first_result(&mut window, "pdf");
     assert_eq!(window.state().state().screen, Screen::Report);
@@ -162,7 +162,7 @@ fn without_a_file_dialog_the_window_asks_for_the_path_and_offers_to_open_the_sav
 }
 
 #[test]
-fn the_path_of_a_ticket_is_asked_for_too() {
+fn without_a_file_dialog_the_window_asks_for_the_path_of_a_ticket() {
     let (mut window, _) = open(fake_node::several_workspaces());
     window.state_mut().state_mut().go(Screen::Join);
     files::ask_in_window(&window.ctx);

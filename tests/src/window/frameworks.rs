@@ -1,4 +1,6 @@
 //! Tests of the page Frameworks: shipped frameworks, their questions, and imports.
+//!
+//! A *crosswalk* is a file that relates the questions of one framework to those of another.
 
 use std::{fs, path::Path, sync::Arc};
 
@@ -118,15 +120,15 @@ fn the_questions_of_a_framework_can_be_read_with_their_levels() {
     let framework = shipped_frameworks().remove(0);
     press(&mut window, &format!("Look at the questions of {}", title(&framework)));
     let first = framework.questions()[0];
-    let words = muster::text::labels::question_title(&framework, first);
-    assert!(shows(&window, &words), "the first dimension is unfolded");
+    let question_title = muster::text::labels::question_title(&framework, first);
+    assert!(shows(&window, &question_title), "the first dimension is unfolded");
     let (option, anchor) = first.anchors.first_key_value().unwrap();
     let label =
         framework.localized(&framework.scale_of(first).unwrap().option(option).unwrap().label);
     let level = format!("{label}: {}", framework.localized(anchor));
     assert!(!shows(&window, &level));
     let row = window
-        .get_all_by_label(&words)
+        .get_all_by_label(&question_title)
         .find(|it| it.accesskit_node().role() == egui::accesskit::Role::Button)
         .unwrap();
     row.click();
@@ -152,7 +154,7 @@ fn using_a_framework_opens_the_page_new_review_with_it() {
     window.get_by_label_contains("Open: Everybody sees").click();
     window.run();
     press(&mut window, "Next");
-    assert!(shows(&window, &title(&framework)), "the check names it");
+    assert!(shows(&window, &title(&framework)), "the last step names the framework");
 }
 
 #[test]
@@ -177,7 +179,7 @@ fn a_dropped_list_is_previewed_before_it_is_saved() {
     assert!(shows(&window, "What each column is for: 3 rows"));
     assert!(shows(&window, "What Control is for"));
     assert!(shows_text(&window, "Administrators use a second"));
-    assert!(imported_frameworks(data_folder.path()).is_empty(), "nothing is stored by looking");
+    assert!(imported_frameworks(data_folder.path()).is_empty(), "the preview stores nothing");
     press(&mut window, "Keep on this device");
     wait_for(&mut window, "Imported on this device");
     let imported = imported_frameworks(data_folder.path());
@@ -196,7 +198,7 @@ fn a_dropped_crosswalk_is_saved_on_this_device() {
     let own = muster_sync::node::workspace_folder(data_folder.path(), fake_node::workspace_id(1));
     let places = [data_folder.path().to_owned(), own];
     wait_until(&mut window, |_| library::read_library(&places).crosswalks.len() == 1);
-    assert!(imported_frameworks(data_folder.path()).is_empty(), "it is no framework");
+    assert!(imported_frameworks(data_folder.path()).is_empty(), "a crosswalk is not a framework");
 }
 
 #[test]
@@ -303,7 +305,7 @@ fn a_read_only_window_saves_no_framework() {
     window.run();
     assert!(window.get_by_label("Import file").accesskit_node().is_disabled());
     drop_file(&mut window, data_folder.path());
-    assert!(shows(&window, "Import file"), "a drop is not taken up either");
+    assert!(shows(&window, "Import file"), "a dropped folder is ignored too");
 }
 
 #[test]

@@ -11,8 +11,8 @@ use muster::{
     },
     theme::{self, icon},
     window::widgets::{
-        Button, chart, feedback, field, layout, level, people, picker, progress, qr, strip as row,
-        text, tier,
+        Button, chart, feedback, field, layout, level, people, picker, progress, qr, strip, text,
+        tier,
     },
 };
 
@@ -86,12 +86,12 @@ fn draw_result_widgets(ui: &mut egui::Ui) {
         .collect();
     people::stack(ui, &all, 4);
     let levels_chosen = [0, 2, 2, 2, 4];
-    let dots: Vec<row::StripDot<'_>> = all
+    let dots: Vec<strip::StripDot<'_>> = all
         .iter()
         .zip(levels_chosen)
-        .map(|(person, level)| row::StripDot { person: *person, level })
+        .map(|(person, level)| strip::StripDot { person: *person, level })
         .collect();
-    row::row(ui, "Five people on backups", &dots, 5);
+    strip::row(ui, "Five people on backups", &dots, 5);
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 2.0;
         for at in 0..5 {
@@ -112,7 +112,7 @@ fn draw_charts(ui: &mut egui::Ui) {
         title: (*title).to_owned(),
         share: Some(share),
         possible: Some((share - 0.1, share + 0.15)),
-        words: format!("{:.1} of 5", share * 5.0),
+        value_label: format!("{:.1} of 5", share * 5.0),
     };
     chart::show(
         ui,
@@ -121,7 +121,7 @@ fn draw_charts(ui: &mut egui::Ui) {
     let radar_axis = |(title, share): (&&str, f32)| RadarAxis {
         title: (*title).to_owned(),
         share: Some(share),
-        words: format!("{:.1}", share * 5.0),
+        value_label: format!("{:.1}", share * 5.0),
     };
     let axes: Vec<RadarAxis> = titles_and_shares().map(radar_axis).collect();
     if let Some(scene) = draw_radar("Where we stand", &axes, 220.0) {
@@ -130,7 +130,7 @@ fn draw_charts(ui: &mut egui::Ui) {
     let review = |(title, share): (&&str, f32)| TrendReview {
         title: (*title).to_owned(),
         share: Some(share),
-        words: format!("{:.1}", share * 5.0),
+        value_label: format!("{:.1}", share * 5.0),
     };
     chart::show(
         ui,
@@ -151,9 +151,9 @@ fn draw_charts(ui: &mut egui::Ui) {
     chart::show(ui, &draw_heatmap("Who said what", &names, &rows, 5));
     let gap = |(title, share): (&&str, f32)| ChartGap {
         title: (*title).to_owned(),
-        now: Some(share),
+        current: Some(share),
         target: Some((share + 0.25).min(1.0)),
-        words: format!("{:.1}, aimed at {:.1}", share * 5.0, (share + 0.25).min(1.0) * 5.0),
+        value_label: format!("{:.1}, aimed at {:.1}", share * 5.0, (share + 0.25).min(1.0) * 5.0),
     };
     chart::show(ui, &draw_gaps("Gaps", &titles_and_shares().map(gap).collect::<Vec<_>>(), 480.0));
 }

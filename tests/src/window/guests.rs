@@ -25,6 +25,7 @@ pub(super) fn with_guest(secrecy: Secrecy) -> TestReview {
     let (recorder, jonas) = (test_review.workspace.device, person(&test_review.workspace, JONAS));
     let guest = test_review.workspace.members.get_mut(&jonas).unwrap();
     guest.guest = true;
+    // The guest's device is a stand-in, which the device `recorder` holds.
     guest.devices[0].recorder = Some(recorder);
     test_review
 }
@@ -96,7 +97,7 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     drop_file(&mut window, &reply);
     wait_for(&mut window, "1 answer by Jonas Weber, 1 line not understood, for “2026 H2”");
     assert!(shows(&window, "S2 2 or 3 (unclear)"));
-    assert_eq!(fake_node.requested().len(), 0, "nothing is recorded by looking");
+    assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
     press(&mut window, "Take over 1 answer");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:#?}");
@@ -130,7 +131,7 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_ticks_it() {
 }
 
 #[test]
-fn replies_without_a_review_are_read_once_the_user_chooses_one() {
+fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     let folder = tempfile::tempdir().unwrap();
     let reply = folder.path().join("Jonas Weber.txt");
     fs::write(&reply, "S1 3\n\nIt was a pleasure to meet you.\n").unwrap();

@@ -39,7 +39,8 @@ fn workspace_at_level(level: u32) -> Workspace {
     Workspace::clone(&node_state.workspaces.values().next().unwrap().workspace)
 }
 
-/// Returns a workspace with reviews of these titles, oldest first. All answers of a review have its level.
+/// Returns a workspace with reviews of these titles, oldest first. All answers of a review have the level
+/// that is given with its title.
 fn node_state_with(levels: &[(&str, u32)]) -> NodeState {
     let mut workspace = workspace_at_level(levels[0].1);
     workspace.reviews.clear();

@@ -36,7 +36,7 @@ fn the_only_workspace_is_opened_once_its_log_is_read() {
     let reading = NodeState { reading: 1, ..NodeState::default() };
     let (mut window, fake_node) = open(reading);
     assert!(shows(&window, "Reading a workspace…"));
-    assert_eq!(window.state().state().screen, Screen::Home, "nobody is welcomed as if new");
+    assert_eq!(window.state().state().screen, Screen::Home, "Welcome is not shown while loading");
     let only = fake_node::workspace(1, "Northwind Hospitals", &["Mara Okafor"]);
     fake_node.set_node_state(fake_node::node_state(vec![(only, NetworkMode::Off)]));
     window.run();
@@ -58,7 +58,7 @@ fn no_workspace_is_opened_automatically_while_another_is_loading() {
 }
 
 #[test]
-fn a_device_whose_only_log_can_t_be_read_says_so_after_reading() {
+fn a_damaged_sole_workspace_is_reported_after_loading() {
     let (mut window, fake_node) = open(NodeState { reading: 1, ..NodeState::default() });
     let unopened = fake_node::several_workspaces().unopened;
     fake_node.set_node_state(NodeState { unopened, ..NodeState::default() });

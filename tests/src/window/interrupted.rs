@@ -1,5 +1,7 @@
 //! Tests of interrupted work: others reveal or close the review meanwhile, an answer still lacks its reason, a dialog is
 //! opened again, the order of questions changes while a group agrees.
+//!
+//! [`keys`] explains which letters are commands on the pages Answer and Agree.
 
 use egui::{Key, Modifiers};
 use egui_kittest::{
@@ -28,7 +30,7 @@ fn escape() -> Vec<egui::Event> {
     chord(Modifiers::NONE, Key::Escape)
 }
 
-/// Returns whether the question L1 is listed with `mark`.
+/// Returns whether [`QUESTION`], whose reference is L1, is listed with `mark`.
 fn is_listed_as(window: &Harness<'_, App>, mark: &str) -> bool {
     window.query_all_by_label_contains(mark).any(|it| {
         let name = it.accesskit_node().label().unwrap_or_default();
@@ -57,7 +59,7 @@ fn a_comment_stays_in_its_field_when_others_reveal_or_close_the_review() {
 }
 
 #[test]
-fn a_missing_reason_is_asked_for_and_shown_wherever_the_answer_is() {
+fn not_applicable_without_a_reason_is_marked_as_unsaved_and_can_be_withdrawn() {
     let test_review = blind_review().answer(MARA, QUESTION, level(4));
     let (mut window, fake_node) = open(test_review.node_state());
     open_question_on(&mut window, Screen::Answer, Some(QUESTION));
@@ -67,15 +69,16 @@ fn a_missing_reason_is_asked_for_and_shown_wherever_the_answer_is() {
     send_in_one_frame(&mut window, [keys("no ships"), escape()].concat());
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     let reason = "Why it does not apply (required)";
-    let has_keyboard = |it: &Harness<'_, App>| {
+    let has_focus = |it: &Harness<'_, App>| {
         it.query_all_by_label(reason).any(|it| it.accesskit_node().is_focused())
     };
-    assert!(has_keyboard(&window));
+    assert!(has_focus(&window));
     assert!(is_listed_as(&window, "not saved yet"));
     press(&mut window, "Submit");
     assert!(shows(&window, "1 answer isn't saved yet"));
     press(&mut window, "Cancel");
 
+    // This button withdraws “not applicable”. The first undo restores that choice; the second removes it again.
     press(&mut window, "It applies after all");
     assert_eq!(field_value(&window, "Comment"), "no ships");
     send_in_one_frame(&mut window, chord(Modifiers::CTRL | Modifiers::COMMAND, Key::Z));
@@ -91,7 +94,7 @@ fn a_missing_reason_is_asked_for_and_shown_wherever_the_answer_is() {
 }
 
 #[test]
-fn each_opening_of_a_dialog_gives_its_first_field_the_keyboard() {
+fn each_opening_of_a_dialog_gives_its_first_field_the_focus() {
     let test_review =
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let (mut window, _) = open(test_review.node_state());
@@ -146,5 +149,5 @@ fn questions_keep_their_order_while_a_group_agrees_on_them() {
     window.run();
     send_in_one_frame(&mut window, chord(Modifiers::NONE, Key::ArrowDown));
     // By their new ranges, “budget” would come before “plan”.
-    assert_eq!(question(&window), Some(node_id("leadership.budget")), "it still follows");
+    assert_eq!(question(&window), Some(node_id("leadership.budget")), "the order is unchanged");
 }

@@ -163,7 +163,7 @@ fn a_ticket_of_another_workspace_is_not_shown_here() {
 }
 
 #[test]
-fn with_the_network_off_a_ticket_works_by_file_and_it_says_so() {
+fn with_the_network_off_the_page_says_that_a_ticket_works_by_file() {
     let node_state = fake_node::node_state(vec![(workspace(), NetworkMode::Off)]);
     let (mut window, fake_node) = open_invite_page(node_state);
     assert!(shows(&window, "The network is off, so no other device can reach this one."));
@@ -203,7 +203,7 @@ fn a_respondent_can_invite_only_their_own_devices() {
     set_own_role(&mut workspace, Role::Respondent);
     let (window, _) = open_invite_page(online(workspace));
     assert!(window.get_by_label(RESPONDENT).accesskit_node().is_disabled());
-    assert!(shows(&window, "Make ticket"), "only the own device can be chosen, and is");
+    assert!(shows(&window, "Make ticket"), "the only choice, an own device, is preselected");
 }
 
 #[test]

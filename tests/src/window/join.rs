@@ -134,7 +134,7 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
 }
 
 #[test]
-fn a_device_that_waits_for_admission_shows_whom_it_waits_for_and_can_ask_again() {
+fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
     let (mut window, fake_node) =
         open_preview(InvitePreview { auto_admit: false, ..invite_preview() });
     assert!(shows(&window, "An owner has to let you in first."));

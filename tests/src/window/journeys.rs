@@ -131,9 +131,9 @@ fn ten_questions_are_answered_by_keyboard_and_submitted() {
     };
     block_on(async {
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
-        let now = synced_workspace(&laptop);
+        let snapshot = synced_workspace(&laptop);
         let all: Vec<NodeId> = ["staffing", "leadership"].map(|it| it.parse().unwrap()).into();
-        let member = member_named(&now, "Jonas").id;
+        let member = member_named(&snapshot, "Jonas").id;
         edit(
             &laptop,
             devices.workspace,
@@ -225,10 +225,11 @@ fn two_facilitators() -> TwoDevices {
     devices.sync();
     block_on(async {
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
-        let now = synced_workspace(&laptop);
-        let (member, role) = (member_named(&now, "Jonas").id, Role::Facilitator);
+        let snapshot = synced_workspace(&laptop);
+        let (member, role) = (member_named(&snapshot, "Jonas").id, Role::Facilitator);
         edit(&laptop, devices.workspace, Edit::SetRole { member, role }).await;
-        edit(&laptop, devices.workspace, Edit::Reveal(*now.reviews.keys().next().unwrap())).await;
+        edit(&laptop, devices.workspace, Edit::Reveal(*snapshot.reviews.keys().next().unwrap()))
+            .await;
         laptop.stop().await;
     });
     devices.sync();
@@ -339,7 +340,11 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
         let lane = &workspace.current_review().unwrap().lanes[&member_named(workspace, "Jonas").id];
         lane.answers.len()
     };
-    assert_eq!(answers_of_jonas(&shown_workspace(&window, &devices)), 0, "looking changes nothing");
+    assert_eq!(
+        answers_of_jonas(&shown_workspace(&window, &devices)),
+        0,
+        "the preview changes nothing"
+    );
     press(&mut window, "Take it in");
     wait_for(&mut window, "The bundle is taken in");
     drop(window);
@@ -362,7 +367,11 @@ fn changes_in_one_workspace_do_not_affect_another() {
         let app = window.state();
         app.state().workspace(app.node_state()).map(|it| it.name.clone())
     };
-    assert_eq!(open_workspace(&window).as_deref(), Some("Harbour"), "the name was typed anew");
+    assert_eq!(
+        open_workspace(&window).as_deref(),
+        Some("Harbour"),
+        "the form was cleared in between"
+    );
     press_shortcut(&mut window, egui::Modifiers::ALT, egui::Key::Num1);
     press_anywhere(&mut window, "Open Northwind");
     assert_eq!(open_workspace(&window).as_deref(), Some("Northwind"));

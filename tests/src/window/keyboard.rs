@@ -1,4 +1,6 @@
-//! Tests of the keyboard: the widget with the focus is in sight, and keys go where a user expects them.
+//! Tests of the keyboard: the focused widget is visible, and keys go where a user expects them.
+//!
+//! [`keys`] explains which letters are commands on the pages Answer and Agree.
 
 use egui::{Key, Modifiers, Rect};
 use egui_kittest::{
@@ -28,10 +30,10 @@ fn revealed() -> TestReview {
 
 fn focused_rect(window: &Harness<'_, App>) -> Rect {
     let mut all = window.query_all(By::new().predicate(|_| true));
-    all.find(|it| it.accesskit_node().is_focused()).expect("a widget has the keyboard").rect()
+    all.find(|it| it.accesskit_node().is_focused()).expect("a widget has the focus").rect()
 }
 
-/// Panics if the widget that has the keyboard is scrolled out of sight.
+/// Panics if the widget that has the focus is scrolled out of sight.
 fn assert_focus_in_sight(window: &Harness<'_, App>) {
     let (focused, visible) = (focused_rect(window), window.ctx.content_rect());
     assert!(visible.contains_rect(focused), "{focused:?} in {visible:?}");
@@ -62,7 +64,7 @@ fn the_page_scrolls_to_the_focused_widget() {
 }
 
 #[test]
-fn a_baseline_is_chosen_in_sight_and_says_what_it_changes() {
+fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
     let (mut window, fake_node) = open(revealed().answer_all(2).node_state());
     open_question_on(&mut window, Screen::Targets, None);
     let short = "Short form: the essentials (22 questions)";
@@ -82,7 +84,7 @@ fn a_baseline_is_chosen_in_sight_and_says_what_it_changes() {
 }
 
 #[test]
-fn an_open_list_scrolls_with_the_keyboard() {
+fn an_open_drop_down_scrolls_with_the_keyboard() {
     let (mut window, _) = open(revealed().answer_all(2).priya_disagrees(4).node_state());
     open_question_on(&mut window, Screen::Plan, None);
     press(&mut window, "Add an action");
@@ -203,7 +205,7 @@ fn a_required_reason_gets_the_focus_and_a_typed_comment_is_sent_with_the_agreeme
 }
 
 #[test]
-fn an_open_list_closes_when_enter_chooses() {
+fn an_open_drop_down_closes_when_enter_chooses() {
     let test_review =
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
     let (mut window, _) = open(test_review.node_state());
@@ -215,5 +217,5 @@ fn an_open_list_closes_when_enter_chooses() {
     press_key(&mut window, Key::Enter);
     assert!(!shows(&window, "Li Na"), "the list is closed");
     let chosen = window.query_all_by_label("Owner").any(|it| it.accesskit_node().is_focused());
-    assert!(chosen, "the keyboard is back on the list");
+    assert!(chosen, "the focus is back on the drop-down");
 }

@@ -38,7 +38,7 @@ use super::{
 };
 
 #[test]
-fn the_language_is_switched_at_once_and_saved() {
+fn the_language_is_switched_immediately_and_saved() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("window.json");
     let fake_node = FakeNode::new(fake_node::several_workspaces());
@@ -58,7 +58,7 @@ fn the_language_is_switched_at_once_and_saved() {
 }
 
 #[test]
-fn frameworks_and_results_are_in_the_language_of_the_window_at_once() {
+fn frameworks_and_results_follow_the_language_of_the_window() {
     let test_review =
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).priya_disagrees(5);
     let english = Arc::clone(&test_review.framework);
@@ -99,7 +99,7 @@ fn frameworks_and_results_are_in_the_language_of_the_window_at_once() {
 
 #[test]
 fn keys_are_written_as_on_the_keyboard_of_the_language() {
-    let keys = || WindowCommand::Undo.label().keys.unwrap().words();
+    let keys = || WindowCommand::Undo.label().keys.unwrap().text();
     assert_eq!(keys(), "Ctrl+Z");
     assert_eq!(i18n::with_locale(Locale::German, keys), "Strg+Z");
 }
@@ -155,7 +155,7 @@ const PAGES: &[Screen] = &[
 ];
 
 #[test]
-fn longer_words_fit_a_small_window_on_every_page() {
+fn longer_translations_fit_a_small_window_on_every_page() {
     for size in SMALL_SIZES {
         for locale in [Locale::German, Locale::Pseudo] {
             for screen in PAGES {
@@ -219,9 +219,9 @@ fn no_page_in_german_shows_a_sentence_of_the_model_in_english() {
         .iter()
         .map(|it| String::from_utf8(it.canonical_bytes()).unwrap())
         .collect();
-    let model: Vec<&str> =
+    let phrases: Vec<&str> =
         MODEL_PHRASES.iter().copied().filter(|it| !framework_texts.contains(it)).collect();
-    assert!(model.len() > 16, "{model:?}");
+    assert!(phrases.len() > 16, "{phrases:?}");
     let mut checked = 0;
     for state in [ReviewState::Open, ReviewState::Revealed, ReviewState::Closed] {
         let mut test_review = TestReview::begin(Secrecy::Open, state)
@@ -257,11 +257,11 @@ fn no_page_in_german_shows_a_sentence_of_the_model_in_english() {
             window.key_press(egui::Key::F4);
             window.run_steps(4);
             for it in window.query_all(By::new().predicate(|_| true)) {
-                let said = it.accesskit_node().label().or_else(|| it.accesskit_node().value());
-                let said = said.unwrap_or_default();
+                let text = it.accesskit_node().label().or_else(|| it.accesskit_node().value());
+                let text = text.unwrap_or_default();
                 checked += 1;
-                let found = model.iter().find(|it| said.contains(**it));
-                assert_eq!(found, None, "{screen:?}: {said}");
+                let found = phrases.iter().find(|it| text.contains(**it));
+                assert_eq!(found, None, "{screen:?}: {text}");
             }
         }
     }

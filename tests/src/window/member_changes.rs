@@ -28,7 +28,7 @@ fn answers_of_a_removed_member_count_only_if_given_before_the_removal() {
     press(&mut window, "Remove now");
     wait_until(&mut window, |it| shows(it, "Not in any more"));
     drop(window);
-    // The pad of Jonas doesn't know of the removal yet.
+    // Jonas's device, `PAD`, doesn't know of the removal yet.
     answer_offline(&devices, PAD, "level4");
     let [mara, _] = devices.sync();
     assert!(member_named(&mara, "Jonas").removed.is_some());
@@ -49,8 +49,8 @@ fn after_joining_both_devices_know_that_they_have_everything() {
             let mut node_state = node.watch_state();
             let all_peers_have_everything = async {
                 loop {
-                    let now = node_state.borrow_and_update().clone();
-                    let sync = &now.workspaces[&workspace].sync;
+                    let current = node_state.borrow_and_update().clone();
+                    let sync = &current.workspaces[&workspace].sync;
                     if !sync.peers.is_empty() && sync.peers.values().all(|it| it.has_everything) {
                         return;
                     }
@@ -145,9 +145,9 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
         let mode = BundleImportMode::Apply;
         laptop.call(NodeCommand::ImportBundle { bytes, passphrase: None, mode }).await.unwrap();
-        let now = synced_workspace(&laptop);
-        assert_eq!(now.expired.len(), 1, "{:?}", now.warnings);
-        assert!(now.expired[0].questions.contains(&question()));
+        let snapshot = synced_workspace(&laptop);
+        assert_eq!(snapshot.expired.len(), 1, "{:?}", snapshot.warnings);
+        assert!(snapshot.expired[0].questions.contains(&question()));
         laptop.stop().await;
     });
     let mut window = devices.open_window();

@@ -44,7 +44,7 @@ fn choosing_an_own_relay_asks_for_its_address_and_token() {
 }
 
 #[test]
-fn a_known_relay_is_used_without_a_question() {
+fn a_saved_relay_is_used_without_a_dialog() {
     let mut node_state = fake_node::several_workspaces();
     let id = fake_node::workspace_id(2);
     if let Some(shown) = node_state.workspaces.get_mut(&id) {

@@ -319,7 +319,7 @@ fn same_as_last_time_keeps_the_assignments_and_asks_for_a_title() {
 }
 
 #[test]
-fn same_as_last_time_keeps_assignments_of_single_parts() {
+fn same_as_last_time_keeps_assignments_smaller_than_a_dimension() {
     let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Closed);
     let jonas = person(&test_review.workspace, JONAS);
     let part = framework().node(&node_id("processes")).unwrap().children[0].id.clone();
@@ -367,17 +367,17 @@ fn moving_an_assessment_to_another_version_shows_the_consequences_first() {
     press(&mut window, "Next");
     press_containing(&mut window, "by version 0 so far, goes on by this one");
     assert!(shows(&window, "Version 0 to 1"));
-    assert!(shows(&window, "1 of 1 answers to look at again"), "the question has other words");
+    assert!(shows(&window, "1 of 1 answers to look at again"), "the question has another text");
     assert!(shows(&window, "1 answer stays where it is"), "the question is gone");
     assert!(shows_text(&window, "the question is gone"));
-    assert_eq!(fake_node.requested(), NO_REQUESTS, "looking changes nothing");
+    assert_eq!(fake_node.requested(), NO_REQUESTS, "the preview changes nothing");
     type_into(&mut window, "Title", "2027 H1");
     press(&mut window, "Next");
     press_containing(&mut window, "Open: Everybody sees");
     press(&mut window, "Next");
-    assert!(shows(&window, "Version 0 to 1"), "the check says so");
+    assert!(shows(&window, "Version 0 to 1"), "the last step names the move");
     let people = window.query_all_by_label_contains("Jonas Weber (").next();
-    assert!(people.is_some(), "and its people answer again");
+    assert!(people.is_some(), "the assignments are kept");
     press(&mut window, "Open review");
     let requested = fake_node.requested();
     let from = format!("Migrate {{ from: {assessment:?}");

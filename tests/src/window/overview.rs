@@ -1,4 +1,4 @@
-//! Tests of the page Overview: the next step for each role, and open tasks.
+//! Tests of the page Overview: the next step for each role, and open tasks. F4 opens the details panel.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -70,14 +70,14 @@ fn answer_everything(test_review: TestReview) -> TestReview {
         .fold(test_review, |test_review, it| test_review.answer(MARA, it.id.as_str(), level(3)))
 }
 
-fn shows_open_questions(window: &Harness<'_, App>) -> bool {
+fn shows_unanswered_questions(window: &Harness<'_, App>) -> bool {
     shows_text(window, "open questions for you")
 }
 
 #[test]
 fn the_first_next_step_is_answering_ones_own_questions() {
     let (mut window, _) = open_page(blind().node_state());
-    assert!(shows_open_questions(&window));
+    assert!(shows_unanswered_questions(&window));
     press(&mut window, "Start answering");
     assert_eq!(window.state().state().screen, Screen::Answer);
 }
@@ -135,8 +135,10 @@ fn the_reveal_names_who_gave_two_answers_without_showing_them() {
     .answer(JONAS, "leadership.ownership", level(5));
     let jonas = person(&test_review.workspace, JONAS);
     let lane = test_review.review.lanes.get_mut(&jonas).unwrap();
-    let stated = Arc::make_mut(&mut lane.answers).values_mut().next().unwrap();
-    stated.conflicting_values.push(AnswerVersion { answer: None, ..stated.now.clone() });
+    let answer_state = Arc::make_mut(&mut lane.answers).values_mut().next().unwrap();
+    answer_state
+        .conflicting_values
+        .push(AnswerVersion { answer: None, ..answer_state.now.clone() });
     let (mut window, _) = open_page(test_review.node_state());
     press(&mut window, "Reveal");
     assert!(shows(&window, "Two answers to the same question: Jonas Weber"));
@@ -259,10 +261,10 @@ fn an_earlier_review_can_be_selected() {
     let mut node_state = blind().node_state();
     for synced_workspace in node_state.workspaces.values_mut() {
         let workspace = Arc::make_mut(&mut Arc::make_mut(synced_workspace).workspace);
-        let now = workspace.reviews.values().next().unwrap();
+        let current = workspace.reviews.values().next().unwrap();
         let id = muster_model::ids::ReviewId::from_bytes([4; 16]);
         let title = "2027 H1".to_owned();
-        let later = Review { id, title, ordinal: 1, ..Review::clone(now) };
+        let later = Review { id, title, ordinal: 1, ..Review::clone(current) };
         workspace.reviews.insert(id, Arc::new(later));
     }
     let (mut window, _) = open_page(node_state);
@@ -281,7 +283,7 @@ fn in_a_read_only_workspace_the_page_stays_and_decisions_are_disabled() {
     let (window, _) = open_page(node_state);
     assert!(window.get_by_label("Reveal").accesskit_node().is_disabled());
     assert!(window.get_by_label("Close review").accesskit_node().is_disabled());
-    assert!(shows_open_questions(&window));
+    assert!(shows_unanswered_questions(&window));
 }
 
 #[test]
@@ -341,7 +343,7 @@ fn answers_that_differ_from_the_submitted_ones_raise_an_alarm() {
 }
 
 #[test]
-fn harmless_findings_are_notes_and_a_verified_entry_is_mentioned() {
+fn concurrent_verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
     let (window, _) =
         open_page(revealed_with_lane(|it| it.alarm = Some(ReviewAlarm::Concurrent)).node_state());
     assert!(!shows_text(&window, "Alarm about"));
@@ -408,10 +410,10 @@ fn a_scope_that_equals_the_title_is_shown_once() {
 }
 
 #[test]
-fn members_who_submitted_have_no_open_questions() {
+fn members_who_submitted_are_not_reminded_of_unanswered_questions() {
     let test_review = blind().answer(MARA, "leadership.ownership", level(3));
     let (window, _) = open_page(with_submissions(test_review, &[MARA]).node_state());
-    assert!(!shows_open_questions(&window));
+    assert!(!shows_unanswered_questions(&window));
     assert!(shows(&window, "The others are answering"));
 }
 
@@ -424,7 +426,7 @@ fn the_confirmation_of_closing_names_unfinished_tasks() {
 }
 
 #[test]
-fn everyone_learns_of_the_reveal_at_once_and_finds_it_under_messages() {
+fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     let before = TestReview::begin(Secrecy::Blind, ReviewState::Open).node_state();
     let mut after = TestReview::begin(Secrecy::Blind, ReviewState::Revealed);
     let (who, kind) =
@@ -442,7 +444,7 @@ fn everyone_learns_of_the_reveal_at_once_and_finds_it_under_messages() {
     fake_node.set_node_state(after.node_state());
     window.run();
     let revealed = "Jonas Weber revealed “2026 H2”";
-    assert!(shows(&window, revealed), "a message comes at once");
+    assert!(shows(&window, revealed), "a message appears immediately");
     window.state_mut().push_intent(Intent::Run(WindowCommand::Messages));
     window.run();
     assert!(window.query_all_by_label(revealed).count() > 1, "and it is listed");

@@ -106,7 +106,7 @@ fn a_removed_device_shows_a_notice_on_every_page() {
 
 #[test]
 fn each_member_is_listed_with_the_sync_status_of_their_devices() {
-    // Jonas is online, Li Na was seen an hour ago, and Priya was never met.
+    // Jonas is online, Li Na was seen an hour ago, and Priya was never connected.
     let node_state = node_state(workspace(), NetworkMode::Lan, |sync| {
         for peer in sync.peers.values_mut().filter(|it| it.online) {
             peer.transport = Some(Transport::SameNetwork);
@@ -159,7 +159,7 @@ fn the_network_mode_is_changed_only_if_another_one_is_pressed() {
     );
     window.get_by_label("Off: nothing leaves this device").click_accesskit();
     window.run();
-    assert_eq!(fake_node.requested().len(), 1, "the present mode isn't requested");
+    assert_eq!(fake_node.requested().len(), 1, "the current mode isn't requested");
 }
 
 #[test]
@@ -343,8 +343,8 @@ fn no_new_role_is_preselected() {
     press_anywhere(&mut window, "Change role: Jonas Weber");
     assert!(window.get_by_label("Give this role").accesskit_node().is_disabled());
     assert!(shows(&window, "An owner can remove anybody, you too."));
-    let present_role = window.get_by_label_contains("Respondent: ");
-    assert!(present_role.accesskit_node().is_disabled(), "the present role can't be chosen");
+    let current_role = window.get_by_label_contains("Respondent: ");
+    assert!(current_role.accesskit_node().is_disabled(), "the current role can't be chosen");
     press_anywhere(&mut window, "Observer: ");
     press(&mut window, "Give this role");
     let requested = fake_node.requested();

@@ -120,7 +120,7 @@ fn an_empty_plan_suggests_one_next_step() {
 }
 
 #[test]
-fn actions_are_filtered_to_mine_late_and_closed() {
+fn actions_are_filtered_to_mine_overdue_and_closed() {
     let (mut window, _) = open_page(test_review().node_state());
     assert!(shows(&window, "2 actions to do, 1 overdue, 1 closed."));
     assert!(
@@ -149,7 +149,7 @@ fn actions_are_sorted_by_a_click_on_a_heading() {
         let all = ["Name an owner: Open", "Rehearse the alarm: In progress"];
         all.iter().all(|it| top(name) <= top(it))
     };
-    // Mara owns the first action, the port the second, which has no due date.
+    // Mara owns the first action. “The port”, a third party, owns the second, which has no due date.
     press(&mut window, "Sort by “Owner”");
     assert!(is_first(&window, "Name an owner: Open"));
     press(&mut window, "Sort by “Owner”");
@@ -164,7 +164,7 @@ fn actions_are_sorted_by_a_click_on_a_heading() {
 fn an_action_is_written_with_the_keyboard_alone() {
     let (mut window, fake_node) = open_page(test_review().node_state());
     press_key(&mut window, egui::Key::N);
-    // The title has the keyboard at once.
+    // `N` opens the dialog for a new action, with the focus in its title.
     let field = By::new().label("What to do").predicate(|it| it.role() == Role::TextInput);
     window.get(field).type_text("Test the backups");
     window.run();
@@ -226,7 +226,7 @@ fn a_card_is_dragged_to_another_column() {
 }
 
 #[test]
-fn values_set_at_the_same_time_are_shown_with_both_authors() {
+fn concurrently_set_values_are_shown_with_both_authors() {
     let mut test_review = test_review();
     add_action(
         &mut test_review,
@@ -265,7 +265,7 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     assert!(!shows(&window, "New action"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 
-    // The status of their own action is theirs to set.
+    // A respondent can set the status of an action that they own.
     press_anywhere(&mut window, "Name an owner: Open");
     assert!(shows(&window, "Your action: you set its status"));
     assert!(!shows(&window, "Dropped"));
@@ -303,7 +303,7 @@ fn every_member_can_comment_on_an_action() {
         assert_eq!(requested.len(), 1, "{requested:?}");
         assert!(requested[0].contains("CommentAction {"), "{requested:?}");
         assert!(requested[0].contains("the port does"), "{requested:?}");
-        // The action stays open to read on.
+        // The dialog of the action stays open.
         assert!(shows(&window, "History"));
     }
 }
@@ -380,8 +380,8 @@ fn stored_plan(window: &Harness<'_, App>) -> ActionPlan {
 }
 
 /// Opens a window over a real node, in a review with one answer below its target.
-fn open_review_with_gap(place: &tempfile::TempDir) -> Harness<'static, App> {
-    let mut window = open_new_workspace(&place.path().join("data"));
+fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
+    let mut window = open_new_workspace(&folder.path().join("data"));
     let pack = shipped_frameworks().remove(0).canonical_bytes();
     let create =
         Edit::CreateAssessment { pack, title: "Security".to_owned(), scope: String::new() };
@@ -462,6 +462,7 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     press(&mut window, "Done");
     press(&mut window, "Save");
     wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
+    // Declines the prompt “Does this change the answer?”.
     press(&mut window, "It does not");
     window.state_mut().push_intent(Intent::Run(WindowCommand::Undo));
     wait_until(&mut window, |it| {
@@ -484,7 +485,7 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
         |it: &Harness<'_, App>| stored_review(it).settings.targets().contains_key(&question);
     wait_until(&mut window, has_target);
     wait_until(&mut window, |it| it.state().state().undo.undo_subject().is_some());
-    // Undo follows at once, before the change is saved.
+    // Undo follows immediately, before the change is saved.
     let answers = vec![(question.clone(), Some(level(4)))];
     let review = stored_review(&window).id;
     window.state_mut().push_intent(Intent::Edit(Edit::Answer { review, answers }));

@@ -27,7 +27,8 @@ fn open_page(node_state: NodeState) -> Harness<'static, App> {
     window
 }
 
-/// Presses the first question of the list “due again”, whose answer lacks the date of a test.
+/// Presses the first question in the list “due again”. It lists practices that have to be repeated regularly, and
+/// whose answers lack the date of the last test.
 fn open_due_question(window: &mut Harness<'_, App>) {
     let row = window
         .query_all_by_label_contains("When was this last ")
@@ -113,7 +114,7 @@ fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
     wait_for(&mut window, "What lifts it");
     wait_until(&mut window, |it| !shows(it, "The way to the next tier is being looked for"));
     let proof = window.query_all_by_label_contains(", with evidence and a test").count();
-    assert!(proof > 0, "words alone do not lead to the highest tier");
+    assert!(proof > 0, "the highest tier needs evidence and tests");
 }
 
 #[test]

@@ -176,7 +176,7 @@ fn first_label(window: &Harness<'_, App>, name: &str) -> Option<String> {
     window.query_all_by_label_contains(name).next().and_then(|it| it.accesskit_node().label())
 }
 
-/// Keys that answer the first six questions with level 3. The others stay open, because a few answers suffice here.
+/// Keys that answer the first six questions with level 3. The others stay unanswered: a few answers suffice.
 const ALL_LEVEL_3: [Key; 6] = [Key::Num3; 6];
 
 fn open_first_review(team: &Team) {
@@ -185,7 +185,8 @@ fn open_first_review(team: &Team) {
     assert_eq!(current_review(&window).secrecy, Secrecy::Blind);
 }
 
-/// Mara records an agreed answer with Jonas's dissent to the disputed question, and all others as they are.
+/// Mara records an agreed answer to the disputed question, with Jonas's dissent. Then she records all undisputed
+/// answers as agreed.
 fn agree_on_answers(team: &Team) {
     let mut window = team.open_window("Mara");
     go_to(&mut window, Screen::Overview);
@@ -265,7 +266,7 @@ fn open_next_review(team: &Team) {
     team.sync();
 }
 
-/// Mara confirms her answers of the first review. Until then, they don't count in the second one.
+/// Mara confirms her answers of the first review. Without this, they don't count in the second one.
 fn confirm_answers(team: &Team) {
     let mut window = team.open_window("Mara");
     press(&mut window, "Start answering");
@@ -280,7 +281,7 @@ fn confirm_answers(team: &Team) {
 }
 
 /// Checks that all three devices store the same signed results, and that the reports contain them.
-fn check_stored_result(team: &Team, before: &Path, after: &Path) {
+fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path) {
     let all = MEMBERS.map(|it| stored_workspaces(&team.dir(it)).pop().unwrap());
     for index in 0..2 {
         let fingerprint = |it: &Workspace| {
@@ -308,10 +309,10 @@ fn check_stored_result(team: &Team, before: &Path, after: &Path) {
     let actions = mara.plans.values().flat_map(|it| it.actions.values());
     let action_title: String = actions.flat_map(|it| it.title.chars().take(20)).collect();
     for text in ["Nobody asked the night shift", "with my dissent", action_title.as_str()] {
-        assert!(markdown_report(before).contains(text), "{text}");
+        assert!(markdown_report(first_reports).contains(text), "{text}");
     }
-    assert!(markdown_report(after).contains("2026 H2"), "it names the previous review");
-    assert_ne!(markdown_report(before), markdown_report(after));
+    assert!(markdown_report(second_reports).contains("2026 H2"), "it names the previous review");
+    assert_ne!(markdown_report(first_reports), markdown_report(second_reports));
 }
 
 #[test]
@@ -328,8 +329,8 @@ fn three_members_complete_two_reviews_in_their_windows() {
     agree_on_answers(&team);
     plan_action(&team);
     team.sign_off([("Mara", "read with all three"), ("Jonas", "with my dissent")]);
-    let before = team.data_folders.path().join("before");
-    team.save_reports(&before, &FORMATS);
+    let first_reports = team.data_folders.path().join("before");
+    team.save_reports(&first_reports, &FORMATS);
 
     open_next_review(&team);
     confirm_answers(&team);
@@ -342,7 +343,7 @@ fn three_members_complete_two_reviews_in_their_windows() {
     wait_until(&mut window, |it| first_label(it, "Improved: ").is_some());
     drop(window);
     team.sign_off([("Mara", "better"), ("Jonas", "agreed")]);
-    let after = team.data_folders.path().join("after");
-    team.save_reports(&after, &["JSON", "Markdown"]);
-    check_stored_result(&team, &before, &after);
+    let second_reports = team.data_folders.path().join("after");
+    team.save_reports(&second_reports, &["JSON", "Markdown"]);
+    check_stored_result(&team, &first_reports, &second_reports);
 }

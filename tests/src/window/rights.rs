@@ -71,7 +71,7 @@ fn open_page(node_state: NodeState, screen: Screen) -> (Harness<'static, App>, F
     (window, fake_node)
 }
 
-/// Returns the text with which `screen` explains missing rights, if there are any.
+/// Returns the text with which `screen` tells `viewer` about missing rights; `None` if no rights are missing.
 fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
     use Role::{Facilitator, Observer, Owner, Respondent};
     use Viewer::{Member, Removed};
@@ -240,7 +240,7 @@ fn press_all_buttons(
 }
 
 #[test]
-fn no_enabled_button_is_refused_by_a_revealed_or_closed_review() {
+fn no_enabled_button_sends_an_edit_that_a_revealed_or_closed_review_would_refuse() {
     let owner = Viewer::Member(Role::Owner);
     for (state, refused) in [
         (ReviewState::Revealed, &["edit: Submit(", "edit: Reveal("][..]),
@@ -261,6 +261,7 @@ fn no_enabled_button_is_refused_by_a_revealed_or_closed_review() {
         let (mut window, fake_node) =
             open_page(node_state(Secrecy::Open, state, owner), Screen::Settings);
         files::ask_in_window(&window.ctx);
+        // Collected on Settings: these include the buttons of the sidebar and the status line, which every page has.
         let common_buttons = enabled_buttons(&window);
         for screen in [
             Screen::Overview,

@@ -70,9 +70,9 @@ fn phones_get_the_questions_until_the_meeting_ends() {
 }
 
 #[test]
-fn a_refused_key_ends_the_start_of_the_room() {
+fn starting_the_room_is_aborted_if_the_request_for_the_decryption_keys_fails() {
     let mut state = online(Secrecy::Blind);
-    // Without an address, the room would wait for ever.
+    // Without an address the room never finishes starting, so the error below arrives while it still waits.
     let shown = state.workspaces.get_mut(&fake_node::workspace_id(1)).unwrap();
     Arc::make_mut(shown).sync.address = None;
     let (mut window, fake_node) = open_room_page(state);

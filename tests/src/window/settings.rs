@@ -33,7 +33,7 @@ fn read_settings(file: &Path) -> WindowSettings {
 }
 
 #[test]
-fn settings_are_saved_at_once_and_apply_after_a_restart() {
+fn settings_are_saved_immediately_and_apply_after_a_restart() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("window.json");
     let mut window = open_with_settings(fake_node::several_workspaces(), &file);

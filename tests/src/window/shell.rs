@@ -128,7 +128,7 @@ fn text_grows_and_shrinks_with_the_keyboard() {
 }
 
 #[test]
-fn equal_refusals_are_shown_once_until_closed() {
+fn identical_refusals_show_one_message_which_stays_until_closed() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(EditRefusal::ReviewClosed)));
@@ -240,7 +240,7 @@ fn every_page_can_be_drawn_in_a_small_window_with_large_text() {
 }
 
 #[test]
-fn the_sidebar_scrolls_to_the_present_page_with_large_text() {
+fn the_sidebar_scrolls_to_the_current_page_with_large_text() {
     let (mut window, _) = open(fake_node::several_workspaces());
     open_workspace_on(&mut window, Screen::Results);
     // Only the size of the text changes, not the page.
@@ -250,7 +250,7 @@ fn the_sidebar_scrolls_to_the_present_page_with_large_text() {
         let item = window.get_by_role_and_label(egui::accesskit::Role::Tab, "Results").rect();
         let below =
             window.get_by_role_and_label(egui::accesskit::Role::Tab, "People & sync").rect();
-        // Between them is the mark for further items, 14 points high.
+        // The scroll arrow, 14 points high, lies between them.
         assert!(item.bottom() + 14.0 <= below.top(), "{percent} %: {item:?} above {below:?}");
     }
 }

@@ -1,4 +1,6 @@
 //! Tests of typing while the display and the disk are slow. Each key must count for the question that the user saw.
+//!
+//! [`keys`] explains which letters are commands on the pages Answer and Agree.
 
 use std::collections::BTreeMap;
 
@@ -35,14 +37,14 @@ impl SlowWindow {
         Self { window, fake_node, input: RawInput::default() }
     }
 
-    /// Lets the app take over the node's replies, and hold back events that belong to a later frame.
+    /// Lets the app hold back the events that belong to a later frame.
     fn receive(&mut self) {
         let ctx = self.window.ctx.clone();
         self.window.state_mut().receive(&ctx, &mut self.input);
     }
 
-    /// Draws a frame the way eframe and the closing window do: the harness nests the window deeper, and a field would
-    /// lose the keyboard between the two.
+    /// Draws a frame directly, as eframe and [`App::close`] do. The harness would wrap the app in a further `Ui`, which
+    /// changes the ids of widgets, so a field would lose the focus when the window closes.
     fn draw_frame(&mut self) {
         self.receive();
         let input = std::mem::take(&mut self.input);

@@ -30,7 +30,7 @@ fn open_page() -> Harness<'static, App> {
     window
 }
 
-/// Returns `names` in the order in which they stand on the page, from top to bottom.
+/// Returns `names` in the order in which they appear on the page, from top to bottom.
 fn from_top<'a>(window: &Harness<'_, App>, names: &[&'a str]) -> Vec<&'a str> {
     let top = |name: &str| window.get_by_label_contains(name).rect().top();
     let mut sorted = names.to_vec();
@@ -65,7 +65,7 @@ fn a_click_sorts_the_next_one_reverses_and_the_third_restores_the_order_of_the_p
 }
 
 #[test]
-fn the_keyboard_sorts_and_another_filter_keeps_the_order() {
+fn enter_on_a_heading_sorts_and_changing_the_filter_keeps_the_order() {
     let mut window = open_page();
     window.get_by_label("Sort by “n”").focus();
     window.run();

@@ -47,7 +47,7 @@ fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
     open_page_sized(node_state, DEFAULT_SIZE)
 }
 
-/// Opens the list called `list` and chooses `level`.
+/// Opens the drop-down list called `list` and chooses `level`.
 fn choose_level(window: &mut Harness<'_, App>, list: &str, level: &str) {
     window.get_by_label(list).click_accesskit();
     window.run();
@@ -101,7 +101,7 @@ fn gaps_show_the_next_level_and_link_to_the_question() {
 }
 
 #[test]
-fn targets_set_at_the_same_time_are_shown_with_both_authors() {
+fn concurrently_set_targets_are_shown_with_both_authors() {
     let (window, _) = open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
     assert!(shows(&window, "Set differently at the same time"));
     let both = "4 Managed by Mara Okafor, 3 Defined by Jonas Weber";

@@ -113,7 +113,7 @@ impl TestReview {
         self
     }
 
-    /// Adds a conflicting answer that the user's other device wrote at the same time.
+    /// Adds a conflicting answer that the user's other device wrote concurrently.
     pub(super) fn conflicting_answer(mut self, question: &str, answer: Answer) -> Self {
         let member = person(&self.workspace, MARA);
         let lane = self.review.lanes.get_mut(&member).unwrap();
@@ -122,7 +122,7 @@ impl TestReview {
         self
     }
 
-    /// Gives every question with levels the answer `common_level` of each member.
+    /// Lets every member answer every question that has levels with `common_level`.
     pub(super) fn answer_all(mut self, common_level: u32) -> Self {
         for position in 0..PEOPLE.len() {
             for question in self.framework.clone().questions() {
@@ -139,7 +139,8 @@ impl TestReview {
         self.answer(PRIYA, "leadership.ownership", level(her_level))
     }
 
-    /// Sets the target of a dimension or question. `others` are members and the levels that they set at the same time.
+    /// Sets the target of a dimension or question. `others` are conflicting targets, each with the position of its
+    /// author in [`PEOPLE`] and its level.
     pub(super) fn target(mut self, node: &str, level: u32, others: &[(usize, u32)]) -> Self {
         let authored_setting = |position: usize, level: u32| AuthoredSetting {
             value: Some(TargetLevel::Option(format!("level{level}").parse().unwrap())),

@@ -29,7 +29,7 @@ const SYNC_TIMEOUT_MS: u64 = 20_000;
 
 /// Data folder of Mara's laptop.
 pub(super) const LAPTOP: &str = "laptop";
-/// Data folder of the second device. It belongs to Jonas, or in [`TwoDevices::of_one_member`] to Mara.
+/// Data folder of the second device, a tablet. It belongs to Jonas, or in [`TwoDevices::of_one_member`] to Mara.
 pub(super) const PAD: &str = "pad";
 
 /// Laptop and pad in one workspace, which Mara owns. Both are offline until a test starts them.
@@ -122,13 +122,13 @@ impl TwoDevices {
 
 async fn open_shared_review(folder: &Path, joining: JoiningPerson) -> WorkspaceId {
     let (laptop, pad, workspace) = create_and_join(folder, joining).await;
-    let now = synced_workspace(&laptop);
+    let snapshot = synced_workspace(&laptop);
     let open = Edit::OpenReview {
-        assessment: *now.assessments.keys().next().unwrap(),
+        assessment: *snapshot.assessments.keys().next().unwrap(),
         title: "2026 H2".to_owned(),
         secrecy: Secrecy::Open,
         due: None,
-        assignments: now.members.keys().map(|it| (*it, "staffing".parse().unwrap())).collect(),
+        assignments: snapshot.members.keys().map(|it| (*it, "staffing".parse().unwrap())).collect(),
     };
     edit(&laptop, workspace, open).await;
     sync(&pad, &laptop, workspace).await;

@@ -55,8 +55,13 @@ fn key_of(letter: char) -> Key {
     }
 }
 
-/// Returns the events of typing `text`, as a keyboard sends them. On the page Answer, digits choose levels, `\n` leads to
-/// the next question, and letters are commands: `c` opens the comment, `n` is “not applicable”, `e` the evidence.
+/// Returns the events of typing `text`, as a keyboard sends them.
+///
+/// Outside text fields, digits choose levels and letters are commands:
+/// - Answer: `\n` goes to the next question, `c` focuses the comment, `v` the evidence, `n` is “not applicable”, `e`
+///   marks the answer as tested, `m` flags the question.
+/// - Agree: `a` is “agreed”, `d` “decided for others”, `h` hides names, `f` switches the full screen.
+/// - Plan: `n` adds an action.
 pub(super) fn keys(text: &str) -> Vec<Event> {
     let key_events = |letter: char| {
         let press = |pressed| Event::Key {
@@ -219,7 +224,7 @@ fn alt_with_a_digit_changes_the_page_and_writes_nothing() {
 #[test]
 fn the_question_mark_opens_help_even_if_shift_is_released_first() {
     let (mut window, _) = open_question("leadership.ownership");
-    // Shift is released before the key, so its release is the one of a slash.
+    // Shift is released before the key, so the key is reported as a slash when it is released.
     let slash_key = |key, pressed| Event::Key {
         key,
         physical_key: Some(Key::Slash),
@@ -318,7 +323,7 @@ fn a_dialog_asks_before_it_discards_typed_text() {
     assert_eq!(
         field_value(&window, "What to do"),
         "test the backups now",
-        "the field has the keyboard"
+        "the field has the focus"
     );
     send_in_one_frame(&mut window, escape());
     press(&mut window, "Discard");
@@ -373,7 +378,7 @@ fn the_first_field_of_a_form_has_the_focus_and_enter_submits() {
 }
 
 #[test]
-fn comments_typed_on_two_devices_are_joined() {
+fn comments_typed_on_two_devices_are_concatenated() {
     let (mut window, fake_node) = open_question("leadership.ownership");
     send_in_one_frame(&mut window, keys("c"));
     send_in_one_frame(&mut window, keys("mine"));
@@ -386,8 +391,8 @@ fn comments_typed_on_two_devices_are_joined() {
     assert!(requested.last().unwrap().contains(r#"note: "from my laptop\nmine""#), "{requested:?}");
 }
 
-/// Checks that an open list gets all keys. `open_list` opens the list of members, and the keys `choice` select Jonas, a
-/// guest, who then gets the answer.
+/// Checks that an open drop-down list gets all keys. `open_list` opens the list of members, and the keys `choice`
+/// select Jonas, a guest. The next answer must be recorded for him.
 fn check_keys_in_open_list(choice: &[Event], open_list: impl FnOnce(&mut Harness<'static, App>)) {
     let (mut window, fake_node) = open(guests::with_guest(Secrecy::Blind).node_state());
     open_question_on(&mut window, Screen::Answer, Some("leadership.ownership"));

@@ -179,13 +179,13 @@ impl FaultTest {
     }
 
     /// Checks that Ana's device shows what its log contains, and that nothing reported as saved is lost.
-    fn check(&mut self, when: &str) {
+    fn check(&mut self, context: &str) {
         let ana = self.world.device("ana");
         let trigger = ana.trigger.clone();
         let verified = trigger.without_faults(|| ana.replica.verify()).unwrap();
-        assert_eq!(verified.problems, Vec::<String>::new(), "{when}");
+        assert_eq!(verified.problems, Vec::<String>::new(), "{context}");
         let lost = self.saved.iter().find(|it| !ana.replica.index().contains(it));
-        assert_eq!(lost, None, "reported as saved and lost: {when}");
+        assert_eq!(lost, None, "reported as saved and lost: {context}");
     }
 
     /// Runs all steps, with a failure at one call, and returns the number of calls.
@@ -197,11 +197,11 @@ impl FaultTest {
         }
         let mut failed = false;
         for (number, step) in STEPS.iter().enumerate() {
-            let when = format!("step {number}, {failure:?}");
+            let context = format!("step {number}, {failure:?}");
             match step(&mut self) {
                 Ok(ids) => self.saved.extend(ids),
                 Err(why) => {
-                    assert!(trigger.has_fired() && !failed, "{why:?}: {when}");
+                    assert!(trigger.has_fired() && !failed, "{why:?}: {context}");
                     failed = true;
                     if failure.is_some_and(|it| it.restarts || it.fault == Fault::PowerLost) {
                         self.world.reopen("ana");
@@ -209,12 +209,12 @@ impl FaultTest {
                         trigger.disarm();
                         self.world.device("ana").replica.refresh().unwrap();
                     }
-                    self.check(&when);
-                    // The user tries again. If the step was done after all, it is refused.
+                    self.check(&context);
+                    // The user tries again. If the step took effect despite the error, the retry may be refused.
                     match step(&mut self) {
                         Ok(ids) => self.saved.extend(ids),
                         Err(StepError::Refused(_)) => {}
-                        Err(StepError::Disk(why)) => panic!("{why}: {when}"),
+                        Err(StepError::Disk(why)) => panic!("{why}: {context}"),
                     }
                 }
             }
@@ -247,7 +247,7 @@ fn check_every_call(disk: Disk, stride: u64) {
     let stride = if all { 1 } else { stride };
     let mut failures: Vec<PlannedFailure> = Vec::new();
     for (kind, fault) in (0..).zip(Fault::ALL) {
-        // Each kind of failure is tested at other calls.
+        // The offset makes each kind of failure hit different calls.
         let calls = (0..calls).filter(|call| (call + kind * 2) % stride == 0);
         // Runs alternate between continuing and restarting.
         for call in calls {

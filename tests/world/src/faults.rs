@@ -22,7 +22,7 @@ use muster_sync::{
 pub enum Fault {
     /// The call does nothing. The next one works again.
     NotDone,
-    /// The call is done, or half of it within a transaction, and reports an error.
+    /// The call takes effect, but reports an error. Within a transaction, only half of its envelopes are written.
     HalfDone,
     /// This call and all later ones do nothing, as after a power cut.
     PowerLost,
@@ -121,7 +121,7 @@ impl fmt::Debug for FaultyStore {
 }
 
 impl FaultyStore {
-    /// Puts `trigger` before `inner`.
+    /// Wraps `inner`, so that `trigger` decides which of its calls fail.
     pub fn new(inner: Box<dyn EnvelopeStore>, trigger: FaultTrigger) -> Self {
         Self { inner, trigger, is_in_transaction: false }
     }

@@ -1,7 +1,7 @@
 //! Forged operations of a malicious member: correctly encrypted and signed, but without the right to write them.
 //!
-//! **Invariant:** no member may see any of it. Every text in it contains [`FORGED`], except two comments with the same
-//! sequence number: devices show both.
+//! **Invariant:** no device may show forged content. So that checks can find it, every forged text contains [`FORGED`].
+//! The exception is [`Attack::Equivocate`]: its two comments are allowed, and devices show both.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -44,7 +44,7 @@ pub enum Attack {
     InviteOwner,
     /// Changes the assignments of another member.
     Assign,
-    /// Publishes an own key for another member's lane.
+    /// Announces a key of the attacker for another member's lane.
     ForeignKey,
     /// Writes into another member's lane.
     ForeignLane,
@@ -183,7 +183,8 @@ impl Insider {
         insider
     }
 
-    /// Takes the keys for this device from an envelope, and the number of its own envelopes.
+    /// Takes the keys for this device from an envelope. If this device wrote the envelope, also updates the end of its
+    /// log.
     fn collect_keys(&mut self, envelope: &VerifiedEnvelope) {
         let header = envelope.header();
         if header.author == self.identity.device_id() && header.seq > self.seq {

@@ -4,6 +4,9 @@
 //! backups, and some members attack. A [`Scenario`] is a list of steps that can be repeated, and shortened after a
 //! failure. Devices use the real sync sessions, and every message has a random delay. Keys, nonces and ids come from
 //! the seed too, so a seed always gives the same bytes, except for the encryption of bundles.
+//!
+//! Ana founds the workspace and owns it; her first device is number 0, called `ana`. Other devices are `p1`, `p2` and
+//! so on.
 
 mod board;
 mod check;
@@ -109,9 +112,9 @@ pub fn run_seeds(seeds: Range<u64>, devices: usize, steps: usize) -> RunSummary 
             let scenario = Scenario::generate(seed, devices, steps);
             match run_scenario(&scenario) {
                 Ok(summary) => sum.add(&summary),
-                Err(what) => {
+                Err(error) => {
                     next.store(seeds.end, SeqCst);
-                    report_failure(&scenario, &what);
+                    report_failure(&scenario, &error);
                 }
             }
         }
@@ -125,10 +128,10 @@ pub fn run_seeds(seeds: Range<u64>, devices: usize, steps: usize) -> RunSummary 
 }
 
 #[expect(clippy::panic, reason = "a broken simulation is a failed test")]
-fn report_failure(scenario: &Scenario, what: &str) {
-    let (shortest, why) = shrink(scenario, what);
+fn report_failure(scenario: &Scenario, error: &str) {
+    let (shortest, shortest_error) = shrink(scenario, error);
     panic!(
-        "{what}\nMUSTER_SEED={} fails. Of its {} steps, these are enough: {why}\n{shortest}",
+        "{error}\nMUSTER_SEED={} fails. Of its {} steps, these are enough: {shortest_error}\n{shortest}",
         scenario.seed,
         scenario.steps.len()
     );

@@ -1,7 +1,7 @@
 //! Members' devices, each a replica in memory, which exchange records with the real sync sessions.
 //!
 //! The clock is simulated. Keys and nonces are random, unless a world is created from a seed: then its bytes are always
-//! the same.
+//! the same. *Due operations* are those that a replica writes by itself, such as keys for new members.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -53,7 +53,7 @@ pub struct Device {
     /// Name in scripts and test failures.
     pub name: String,
     pub replica: Replica,
-    /// Lets its store fail.
+    /// Makes a chosen call of its store fail.
     pub trigger: FaultTrigger,
     /// Milliseconds by which its clock is ahead.
     ahead: u64,

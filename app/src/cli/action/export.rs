@@ -86,7 +86,7 @@ pub(super) fn export_actions(
     let n = words::count(written.actions, "action", "actions");
     out.line(format!("{} is in {}: {n}", format.name(), target.path.display()))?;
     out.json(json!({
-        "file": target.path.display().to_string(), "form": format.extension(), "actions": written.actions,
+        "file": target.path.display().to_string(), "extension": format.extension(), "actions": written.actions,
         "bytes": written.bytes.len(),
     }))
 }

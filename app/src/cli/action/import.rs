@@ -24,7 +24,7 @@ use crate::{
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PlanImport {
     pub(super) mode: SheetImportMode,
-    /// Whether removed actions come back, and values that an action had before.
+    /// Consent (`--yes`) to restore removed actions, and to reset fields to values that they had earlier.
     pub(super) consent: UserConsent,
 }
 
@@ -50,9 +50,9 @@ impl PlanSession<'_> {
         action.owner.as_ref().is_some_and(|it| name(it) == name(owner))
     }
 
-    /// Returns whether a row without an id is about an existing action: one with the same title, place and origin.
-    /// Other fields may have changed since.
-    fn is_planned(&self, row: &ActionRow) -> bool {
+    /// Returns whether a row without an id duplicates an existing action, one with the same title, framework node and
+    /// origin. Other fields may have changed since.
+    fn duplicates_existing_action(&self, row: &ActionRow) -> bool {
         let matches_entry = |action: &Action, entry: &ActionEntry| match entry {
             ActionEntry::Title(title) => action.title.trim() == title.trim(),
             ActionEntry::Node(node) => action.node == *node,
@@ -71,7 +71,7 @@ impl PlanSession<'_> {
             && actions.any(|action| row.entries.iter().all(|it| matches_entry(action, it)))
     }
 
-    /// Removes and lists the rows of actions that the plan doesn't have any more, unless the user wants them back.
+    /// Filters out and prints the rows of actions that were removed from the plan. With `consent`, all rows are kept.
     fn without_removed(
         &self,
         rows: Vec<ActionRow>,
@@ -105,8 +105,8 @@ impl PlanSession<'_> {
         Ok(())
     }
 
-    /// Returns the values that a row changes, and prints those of an existing action. Without consent, the action
-    /// doesn't get back a value that it had before: the sheet may be older than the present one.
+    /// Returns the values that a row changes, and prints each change to an existing action. Without consent, no field
+    /// is reset to an earlier value, because the sheet may be outdated.
     fn row_changes(
         &self,
         row: &ActionRow,
@@ -187,8 +187,8 @@ impl PlanSession<'_> {
         for note in &sheet.notes {
             out.note(format!("Note: {note}"))?;
         }
-        let (planned, rows): (Vec<ActionRow>, Vec<ActionRow>) =
-            sheet.rows.into_iter().partition(|it| self.is_planned(it));
+        let (duplicates, rows): (Vec<ActionRow>, Vec<ActionRow>) =
+            sheet.rows.into_iter().partition(|it| self.duplicates_existing_action(it));
         let rows = self.without_removed(rows, consent, out)?;
         let PlanChanges { entries, new, changed } = self.collect_changes(&rows, consent, out)?;
         let non_members = unknown_owners(&entries);
@@ -200,14 +200,14 @@ impl PlanSession<'_> {
             saved = self.session.edit(workspace, Edit::Plan { assessment, entries }).await?;
         }
         let prefix = if mode == SheetImportMode::Preview { "It would bring " } else { "" };
-        let already_there = match planned.len() {
+        let already_there = match duplicates.len() {
             0 => String::new(),
             n => format!(", {n} already there"),
         };
         out.line(format!("{prefix}{new} new, {changed} changed, {same} the same{already_there}"))?;
         self.note_similar_members(&non_members, out)?;
         out.json(json!({
-            "new": new, "changed": changed, "same": same, "already_there": planned.len(), "saved": saved,
+            "new": new, "changed": changed, "same": same, "already_there": duplicates.len(), "saved": saved,
         }))
     }
 }

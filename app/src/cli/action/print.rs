@@ -124,29 +124,30 @@ pub(super) fn list_actions(
 
 fn action_row(
     planning: &PlanningContext,
-    it: &Action,
+    action: &Action,
     today: Date,
     outlook: &ActionOutlook,
 ) -> Vec<String> {
     let grade = |it: Option<Grade>| it.map_or("-", Grade::grade_name).to_owned();
     let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
-    let overdue_mark = if it.is_overdue(today) { " late" } else { "" };
-    let conflicts = if it.conflicts.is_empty() { "" } else { " (set twice)" };
+    let overdue_mark = if action.is_overdue(today) { " late" } else { "" };
+    let conflicts = if action.conflicts.is_empty() { "" } else { " (set twice)" };
     vec![
-        it.id.short(),
-        format!("{}{conflicts}", it.title),
-        it.owner
+        action.id.short(),
+        format!("{}{conflicts}", action.title),
+        action
+            .owner
             .as_ref()
             .map_or_else(|| "-".to_owned(), |it| labels::action_owner(planning.workspace(), it)),
-        or_dash(it.due.map(|it| format!("{it}{overdue_mark}")).unwrap_or_default()),
-        grade(it.impact),
-        grade(it.effort),
-        it.status.status_name().to_owned(),
-        or_dash(outlook.tiers_helped(planning, it).join(", ")),
+        or_dash(action.due.map(|it| format!("{it}{overdue_mark}")).unwrap_or_default()),
+        grade(action.impact),
+        grade(action.effort),
+        action.status.status_name().to_owned(),
+        or_dash(outlook.tiers_helped(planning, action).join(", ")),
     ]
 }
 
-/// Prints fields that were changed on two devices at once, and the command that resolves them.
+/// Prints fields that were changed concurrently on two devices, and the command that resolves them.
 fn print_conflicts(
     planning: &PlanningContext,
     shown: &[&Action],
@@ -168,77 +169,80 @@ fn print_conflicts(
     Ok(())
 }
 
-fn describe_value(planning: &PlanningContext, it: &AuthoredEntry) -> String {
-    let by = words::author(planning.workspace(), it.by);
-    let value = one_line_value(planning, &it.entry);
-    format!("{value} by {by}, {}", local_time::format_minute(it.at))
+fn describe_value(planning: &PlanningContext, authored: &AuthoredEntry) -> String {
+    let by = words::author(planning.workspace(), authored.by);
+    let value = one_line_value(planning, &authored.entry);
+    format!("{value} by {by}, {}", local_time::format_minute(authored.at))
 }
 
 /// Shows one action.
 pub(super) fn show_action(
     planning: &PlanningContext,
-    it: &Action,
+    action: &Action,
     today: Date,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let outlook = ActionOutlook::new(planning);
-    out.line(&it.title)?;
+    out.line(&action.title)?;
     out.line("")?;
-    let mut rows = vec![vec!["id".to_owned(), it.id.to_string()]];
+    let mut rows = vec![vec!["id".to_owned(), action.id.to_string()]];
     for field in ActionField::ALL.into_iter().filter(|it| *it != ActionField::Title) {
-        let value = one_line_value(planning, &it.current_entry(field));
+        let value = one_line_value(planning, &action.current_entry(field));
         let overdue_mark =
-            if field == ActionField::Due && it.is_overdue(today) { " (overdue)" } else { "" };
+            if field == ActionField::Due && action.is_overdue(today) { " (overdue)" } else { "" };
         // Fields without a value are left out.
         if value != tr!("words-nothing") {
             rows.push(vec![field_name(field).to_owned(), format!("{value}{overdue_mark}")]);
         }
     }
-    let tiers_helped = outlook.tiers_helped(planning, it).join(", ");
+    let tiers_helped = outlook.tiers_helped(planning, action).join(", ");
     if !tiers_helped.is_empty() {
         rows.push(vec!["leads to".to_owned(), tiers_helped]);
     }
     out.table(&rows)?;
-    print_conflicts(planning, &[it], out)?;
-    if it.has_newer_content {
+    print_conflicts(planning, &[action], out)?;
+    if action.has_newer_content {
         out.line("A newer version of Muster wrote something here that this one can't show.")?;
     }
     out.line("\nHistory")?;
-    let rows: Vec<Vec<String>> = it.history.iter().map(|it| history_row(planning, it)).collect();
+    let rows: Vec<Vec<String>> =
+        action.history.iter().map(|it| history_row(planning, it)).collect();
     out.table(&rows)?;
-    if !it.comments.is_empty() {
+    if !action.comments.is_empty() {
         out.line("\nComments")?;
     }
-    for it in &it.comments {
-        let by = it.by.map_or_else(String::new, |it| words::member(planning.workspace(), it));
-        out.line(format!("{} {by}: {}", local_time::format_minute(it.at), it.text))?;
+    for comment in &action.comments {
+        let by = comment.by.map_or_else(String::new, |it| words::member(planning.workspace(), it));
+        out.line(format!("{} {by}: {}", local_time::format_minute(comment.at), comment.text))?;
     }
-    out.json(action_json_with(planning, it, today, &outlook))
+    out.json(action_json_with(planning, action, today, &outlook))
 }
 
 fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
     let AuthoredEntry { entry, by, at } = &step.written;
-    let before: Vec<String> = step.before.iter().map(|it| one_line_value(planning, it)).collect();
-    let before =
-        if before.is_empty() { String::new() } else { format!("before: {}", before.join("; ")) };
+    let replaced: Vec<String> = step.before.iter().map(|it| one_line_value(planning, it)).collect();
+    let replaced = if replaced.is_empty() {
+        String::new()
+    } else {
+        format!("before: {}", replaced.join("; "))
+    };
     vec![
         local_time::format_minute(*at),
         by.map_or_else(String::new, |it| words::member(planning.workspace(), it)),
         field_name(entry.field()).to_owned(),
         one_line_value(planning, entry),
-        before,
+        replaced,
     ]
 }
 
-/// Returns an action as JSON. Some keys are older than the words in the code: `torn` are the conflicts, `beyond` is
-/// content of a newer version.
-pub(super) fn action_json(planning: &PlanningContext, it: &Action, today: Date) -> Value {
-    action_json_with(planning, it, today, &ActionOutlook::new(planning))
+/// Returns an action as JSON. The help text of [`ListActions`] documents the keys.
+pub(super) fn action_json(planning: &PlanningContext, action: &Action, today: Date) -> Value {
+    action_json_with(planning, action, today, &ActionOutlook::new(planning))
 }
 
 fn action_json_with(
     planning: &PlanningContext,
-    it: &Action,
+    action: &Action,
     today: Date,
     outlook: &ActionOutlook,
 ) -> Value {
@@ -246,30 +250,33 @@ fn action_json_with(
         |it: &ActionEntry| labels::describe_entry(planning.workspace(), &planning.framework, it);
     let entry_json =
         |it: &AuthoredEntry| json!({ "value": value(&it.entry), "by": it.by, "at": it.at });
-    let conflicts = it.conflicts.iter().map(|(field, all)| {
+    let conflicts = action.conflicts.iter().map(|(field, all)| {
         let all: Vec<Value> = all.iter().map(entry_json).collect();
         (field.name().to_owned(), all.into())
     });
-    let history: Vec<Value> = it
+    let history: Vec<Value> = action
         .history
         .iter()
         .map(|it| {
             json!({
                 "field": it.written.entry.field(), "value": value(&it.written.entry), "by": it.written.by,
-                "at": it.written.at, "before": it.before.iter().map(value).collect::<Vec<_>>(),
-                "stands": it.is_current,
+                "at": it.written.at, "replaced": it.before.iter().map(value).collect::<Vec<_>>(),
+                "is_current": it.is_current,
             })
         })
         .collect();
-    let comments: Vec<Value> =
-        it.comments.iter().map(|it| json!({ "text": it.text, "by": it.by, "at": it.at })).collect();
+    let comments: Vec<Value> = action
+        .comments
+        .iter()
+        .map(|it| json!({ "text": it.text, "by": it.by, "at": it.at }))
+        .collect();
     json!({
-        "id": it.id, "title": it.title, "description": it.description, "origin": it.origin,
-        "review": it.review, "node": it.node, "owner": it.owner,
-        "owner_name": it.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
-        "due": it.due, "effort": it.effort, "impact": it.impact, "status": labels::status_key(it.status),
-        "closed": it.status.closed_on(), "overdue": it.is_overdue(today),
-        "leads_to": outlook.tiers_helped(planning, it), "torn": conflicts.collect::<serde_json::Map<_, _>>(),
-        "history": history, "comments": comments, "beyond": it.has_newer_content,
+        "id": action.id, "title": action.title, "description": action.description, "origin": action.origin,
+        "review": action.review, "node": action.node, "owner": action.owner,
+        "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
+        "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
+        "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
+        "helps_reach_tiers": outlook.tiers_helped(planning, action), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
+        "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
     })
 }

@@ -23,8 +23,8 @@ use crate::{
     review::questions_below,
 };
 
-/// Confirms the answers that the respondent gave in the previous review to the questions in `places` which aren't
-/// answered yet. `places` are dimensions or questions, or `all`.
+/// Copies the respondent's answers from the previous review to the unanswered questions in `places`, which name
+/// dimensions or questions, or are `all`.
 pub(super) async fn confirm_answers(
     session: &CliSession,
     context: &ReviewContext,
@@ -37,14 +37,14 @@ pub(super) async fn confirm_answers(
         selected.contains(&it.id) && answered.is_none_or(|answers| !answers.contains_key(&it.id))
     };
     let mut answers: Vec<(NodeId, Option<Answer>)> = Vec::new();
-    let (mut changed, mut unknown): (Vec<&Node>, Vec<&Node>) = (Vec::new(), Vec::new());
+    let (mut changed, mut never_answered): (Vec<&Node>, Vec<&Node>) = (Vec::new(), Vec::new());
     for question in sheet::own_questions(context).into_iter().filter(is_unanswered) {
         match previous_answer(context, question) {
             Some(PreviousAnswer { answer, change: QuestionChange::Same }) => {
                 answers.push((question.id.clone(), Some(Answer { recording: None, ..answer })));
             }
             Some(_) => changed.push(question),
-            None => unknown.push(question),
+            None => never_answered.push(question),
         }
     }
     let n = answers.len();
@@ -64,19 +64,19 @@ pub(super) async fn confirm_answers(
         let names: Vec<String> = changed.iter().map(|it| words::name(it)).collect();
         out.line(format!("The question changed, so please answer it again: {}", names.join(", ")))?;
     }
-    if !unknown.is_empty() {
-        let questions = words::count(unknown.len(), "question has", "questions have");
+    if !never_answered.is_empty() {
+        let questions = words::count(never_answered.len(), "question has", "questions have");
         out.line(format!("{questions} no counted answer from last time"))?;
     }
-    // From the previous review back to the first. The series ends with the present one.
+    // Goes from the previous review back to the first; `skip(1)` leaves out the current review.
     for review in context.workspace().review_series(&context.review).into_iter().rev().skip(1) {
-        if let Some(advice) = describe_late_answers(context, review, &unknown) {
+        if let Some(advice) = describe_late_answers(context, review, &never_answered) {
             out.line(advice)?;
         }
     }
     let changed: Vec<&NodeId> = changed.iter().map(|it| &it.id).collect();
     out.json(
-        json!({ "confirmed": n, "changed": changed, "without_answer": unknown.len(), "saved": saved }),
+        json!({ "confirmed": n, "changed": changed, "without_answer": never_answered.len(), "saved": saved }),
     )
 }
 

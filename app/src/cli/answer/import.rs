@@ -53,7 +53,7 @@ pub(super) struct AnswerSource<'a> {
     pub(super) file: &'a Path,
     /// Respondent, if the file has answers of several people.
     pub(super) respondent: Option<&'a str>,
-    /// Whether answers of another review or person are wanted, and whether newer ones may be replaced.
+    /// Consent (`--yes`) to import answers of another review or person, and to replace answers that may be newer.
     pub(super) consent: UserConsent,
 }
 
@@ -136,8 +136,8 @@ fn ask_about_origin(
     Some(Failure::decision(headline, remedy))
 }
 
-/// Returns a context for the guest whose name is in the sheet; `None` if it has no guest's name, or if the command
-/// names one.
+/// Returns a context for the guest whose name is in the sheet; `None` if the sheet names no guest, or if `--for` has
+/// chosen one already.
 fn find_sheet_guest(
     context: &ReviewContext,
     sheet: &AnswerSheet,
@@ -155,8 +155,10 @@ fn find_sheet_guest(
     }
 }
 
-/// Returns the error that ends the import of a sheet with problems. It names a single problem; several are printed
-/// first.
+/// Returns the error that ends the import of a sheet with problems. A single problem becomes its headline; several are
+/// printed as notes.
+///
+/// `Err` means that printing failed.
 pub(in crate::cli) fn refuse_sheet(
     problems: &[SheetProblem],
     out: &mut CliOutput,
@@ -180,8 +182,8 @@ pub(in crate::cli) fn refuse_sheet(
 /// description.
 fn attached_files(context: &ReviewContext) -> Vec<Evidence> {
     let lanes = context.workspace().reviews.values().flat_map(|it| it.lanes.values());
-    let stated = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
-    let answers = stated.filter_map(|it| it.now.answer.as_deref());
+    let answer_states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
+    let answers = answer_states.filter_map(|it| it.now.answer.as_deref());
     let pieces = answers.flat_map(|it| &it.evidence).filter(|it| it.file_ref().is_some());
     let mut files: Vec<Evidence> = pieces.cloned().collect();
     files.sort();
@@ -203,11 +205,11 @@ struct SheetComparison {
     outdated: Vec<AnswerChange>,
     /// Number of answers that would be replaced and may be newer than the sheet.
     newer: usize,
-    /// Number of rows that are equal to the present answer.
+    /// Number of rows that are equal to the current answer.
     same: usize,
     /// Number of rows without an answer.
     blank: usize,
-    /// Notes about a basis that was given for another answer, and about attached files.
+    /// Notes about a basis that belonged to the replaced level, and about attached files.
     notes: Vec<String>,
 }
 
@@ -325,7 +327,7 @@ impl SheetComparison {
     }
 }
 
-/// Returns notes about a basis that was given for another answer, and about attached files that an import removes or
+/// Returns notes about a basis that belonged to the replaced level, and about attached files that an import removes or
 /// can't attach.
 fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
     let AnswerChange { question, before, after } = change;

@@ -30,7 +30,7 @@ use crate::{
     text::labels,
 };
 
-/// Returns whether `path` is imported as replies of guests: a folder, or a file that is certainly such a reply.
+/// Returns whether `path` is imported as replies of guests: a folder, or a file that [`intake::is_reply`] recognises.
 pub(super) fn is_reply(workspace: &Workspace, path: &Path) -> bool {
     path.is_dir() || intake::is_reply(workspace, path)
 }
@@ -123,8 +123,8 @@ async fn read_replies(
     Ok(read_files(intake_context, paths))
 }
 
-/// Asks before a reply is recorded for `guest` that another person sent, or that answers a request of another
-/// workspace.
+/// Checks that `response` may be recorded for `guest`. Without consent, fails if another person sent it or if it
+/// answers a request of another workspace.
 fn check_respondent(
     workspace: &Workspace,
     guest: &RecordedGuest,
@@ -146,8 +146,8 @@ fn check_respondent(
     Err(Failure::decision(headline, format!("Use --yes to record it as the answers of {name}")))
 }
 
-/// Returns an error if a reply wasn't taken over because its respondent or review is unclear. All others are saved by
-/// then.
+/// Returns an error if a reply wasn't imported because its respondent, workspace or review is unclear. The other
+/// replies have been imported already.
 fn report_undecided(preview: &IntakePreview) -> Result<(), Failure> {
     for it in &preview.responses {
         let source = &it.response.source;
@@ -177,42 +177,42 @@ fn report_undecided(preview: &IntakePreview) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Prints a response, and the lines that a person has to read.
+/// Prints the summary of a reply, the answers that it replaces, and the lines that the user has to check by hand.
 fn print_response(
     workspace: &Workspace,
-    it: &PreviewedResponse,
+    previewed: &PreviewedResponse,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    out.line(describe::summarize(workspace, it))?;
-    for line in describe::replaced_answers(workspace, it) {
+    out.line(describe::summarize(workspace, previewed))?;
+    for line in describe::replaced_answers(workspace, previewed) {
         out.line(format!("  {line}"))?;
     }
-    for line in describe::lines_to_read(workspace, it) {
+    for line in describe::lines_to_read(workspace, previewed) {
         out.line(format!("  ? {line}"))?;
     }
-    if let Some(title) = describe::remarks_title(it) {
+    if let Some(title) = describe::remarks_title(previewed) {
         out.line(format!("  {title}"))?;
     }
-    if let Some(obstacle) = describe::obstacle(workspace, it) {
+    if let Some(obstacle) = describe::obstacle(workspace, previewed) {
         out.line(format!("  Not taken over: {obstacle}"))?;
     }
     Ok(())
 }
 
-fn response_json(it: &PreviewedResponse) -> Value {
-    let response = &it.response;
-    let unread = it.unread.iter().map(|line| {
+fn response_json(previewed: &PreviewedResponse) -> Value {
+    let response = &previewed.response;
+    let unread = previewed.unread.iter().map(|line| {
         json!({ "question": line.question, "text": line.text, "why": describe::reason(line.reason) })
     });
-    let changes = it
+    let changes = previewed
         .changes
         .iter()
         .map(|it| json!({ "question": it.question, "before": it.before, "after": it.after }));
     json!({
         "source": response.source, "respondent": response.respondent, "sender": response.sender,
         "review": response.review, "route": response.route, "on": response.on,
-        "changes": changes.collect::<Vec<Value>>(), "differing": it.differing(), "same": it.same,
-        "outdated": it.outdated.len(), "complete": it.is_complete, "unread": unread.collect::<Vec<Value>>(), "taken": it.obstacle.is_none(),
-        "repeated": it.repeated, "without_answers": response.remarks,
+        "changes": changes.collect::<Vec<Value>>(), "differing": previewed.differing(), "same": previewed.same,
+        "outdated": previewed.outdated.len(), "complete": previewed.is_complete, "unread": unread.collect::<Vec<Value>>(), "imported": previewed.obstacle.is_none(),
+        "repeated": previewed.repeated, "remarks": response.remarks,
     })
 }

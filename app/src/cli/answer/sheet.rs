@@ -33,19 +33,21 @@ use crate::cli::{
 
 #[derive(Debug, Subcommand)]
 pub(in crate::cli) enum AnswersCommand {
-    /// Take your answers from a sheet, or those of guests from their replies: mails, texts, sheets and folders of them
+    /// Import your answers from a sheet, or those of guests from their replies: mails, texts, sheets and folders of
+    /// them
     ///
-    /// Replies of guests are taken over as far as they can be read; every line that can't is shown. The same file twice
+    /// Replies of guests are imported as far as they can be read; every line that can't is shown. The same file twice
     /// changes nothing. `muster ask` writes the mails and sheets that they answer.
     ///
-    /// Your own sheet (CSV or XLSX) is taken as one change, or not at all. Columns: question, level, na, `dont_know`,
-    /// note, basis, date, evidence, text; in `na` stands the reason why it does not apply. A column that is not in
-    /// the sheet changes nothing, but the basis belongs to the level. An empty cell takes away the note, basis or
-    /// evidence, but never the answer itself; a row of empty cells changes nothing. Several pieces of evidence stand
-    /// apart by “ | ”; an attached file stays attached. Every problem is told with its line; then nothing was changed.
+    /// Your own sheet (CSV or XLSX) is imported completely or not at all. Columns: question, level, na, `dont_know`,
+    /// note, basis, date, evidence, text; `na` holds the reason why the question does not apply. A column that is not
+    /// in the sheet changes nothing, except that a changed level resets the basis. An empty cell clears the note, basis
+    /// or evidence, but never the answer itself; a row of empty cells changes nothing. Separate several pieces of
+    /// evidence with “ | ”; an attached file stays attached. If the sheet has problems, each is reported with its line
+    /// number, and nothing is changed.
     ///
-    /// A row that was not edited since the export changes nothing. Before an answer is replaced that may be newer than
-    /// the sheet, --yes is needed; --dry-run lists all that would be replaced.
+    /// A row that was not edited since the export changes nothing. Replacing an answer that may be newer than the sheet
+    /// needs --yes; --dry-run lists all that would be replaced.
     Import {
         /// A sheet, replies of guests, folders of them, or - for a sheet from standard input
         #[arg(value_name = "FILE|FOLDER|-", required = true)]
@@ -62,7 +64,7 @@ pub(in crate::cli) enum AnswersCommand {
         #[command(flatten)]
         guest: ForGuest,
     },
-    /// Say the same as in the review before, for all open questions of a dimension at once, or of all
+    /// Repeat your answers from the previous review, for the unanswered questions of some or all dimensions
     ///
     /// Answers that you gave in this review already stay. A question that changed since has to be answered again.
     Confirm {
@@ -74,12 +76,12 @@ pub(in crate::cli) enum AnswersCommand {
     },
     /// Take back all your answers in a review, for example after trying it out
     ///
-    /// If you submitted, it counts from then on that you said nothing. `muster history` keeps what was said.
+    /// This also withdraws answers that you have submitted. `muster history` keeps the former answers.
     Clear {
         /// Take back the answers of a guest instead
         #[arg(long = "for", value_name = "NAME")]
         guest: Option<String>,
-        /// Do it
+        /// Confirm that the answers are taken back
         #[arg(long)]
         yes: bool,
     },
@@ -91,7 +93,7 @@ pub(in crate::cli) enum AnswersCommand {
         /// All questions of the framework instead of yours
         #[arg(long)]
         all: bool,
-        /// Those of a guest, who doesn't use Muster
+        /// Export the answers of a guest, who doesn't use Muster
         #[arg(long = "for", value_name = "NAME")]
         guest: Option<String>,
         #[command(flatten)]
@@ -263,8 +265,10 @@ enum SheetExtent {
 
 /// Returns the respondent's answers. Those that were taken back are left out.
 pub(super) fn current_answers(context: &ReviewContext) -> BTreeMap<NodeId, Answer> {
-    let stated = own_answers(context).into_iter().flatten();
-    stated.filter_map(|(id, it)| Some((id.clone(), it.now.answer.as_deref()?.clone()))).collect()
+    let answer_states = own_answers(context).into_iter().flatten();
+    answer_states
+        .filter_map(|(id, it)| Some((id.clone(), it.now.answer.as_deref()?.clone())))
+        .collect()
 }
 
 /// Returns the questions that the respondent is asked, answered or not.
@@ -272,8 +276,8 @@ pub(super) fn own_questions(context: &ReviewContext) -> Vec<&Node> {
     sheet_questions(context, SheetExtent::Own)
 }
 
-/// Returns the questions of a sheet. Those of the respondent are the assigned and the answered ones, or all that the
-/// review asks if none is assigned to them.
+/// Returns the questions of a sheet. For [`SheetExtent::Own`] these are the respondent's assigned and answered
+/// questions. A respondent without assignments gets all questions of the review.
 fn sheet_questions(context: &ReviewContext, extent: SheetExtent) -> Vec<&Node> {
     let mut questions = context.framework.questions();
     if extent == SheetExtent::All {

@@ -18,10 +18,10 @@ use crate::{
     text::labels,
 };
 
-/// Destroy what was answered, agreed and planned in an assessment that is over, on every device
+/// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
 /// Only an owner can do this, once each review of the assessment is closed. First a readable report of each review, a
-/// signed JSON report, and all evidence files on this device are written to a folder. Then every device that learns of
+/// signed JSON report, and all evidence files on this device are written to a folder. Then every device that receives
 /// the order wipes answers, agreed answers, comments, targets, actions and evidence from its disk. The history keeps
 /// who did what and when, and who signed which result.
 ///

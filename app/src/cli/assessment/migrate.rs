@@ -1,7 +1,8 @@
 //! `muster assessment migrate`: continues an assessment with another version of its framework.
 //!
-//! That creates a second assessment, which follows the first one in the same series. Targets, the baseline and open
-//! actions are copied to it. The answers of the last review aren't: they are offered to each person in the next review.
+//! Migration creates a second assessment, the successor of the first; such a chain of assessments is a *series*.
+//! Targets, the baseline and open actions are copied to it. The answers of the last review aren't copied: they are
+//! offered to each person in the next review.
 
 use std::sync::Arc;
 
@@ -36,7 +37,7 @@ use crate::cli::{
     words,
 };
 
-/// Move to another version of the framework: see what becomes of questions and answers, then go on by it
+/// Continue an assessment with another version of its framework, and show the effect on questions and answers
 ///
 /// Earlier reviews keep their answers and their version of the framework. The next review offers each person's last
 /// answers, to be confirmed with `muster answer QUESTION --confirm`.
@@ -68,7 +69,9 @@ pub(in crate::cli) struct MigrateCommand {
 struct MigrationPlan<'a> {
     workspace: &'a Workspace,
     assessment: &'a Assessment,
+    /// Framework version that the assessment uses.
     before: &'a Framework,
+    /// Framework version to migrate to.
     after: Arc<Framework>,
     last_review: Option<&'a Review>,
 }
@@ -105,11 +108,11 @@ impl MigrateCommand {
             "counts": diff::counts_json(&diff::count_changes(&question_matches(&answers))),
             "answers": answers.rows.iter().map(|it| it.answers).sum::<usize>(),
             "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
-            "rows": answers.rows, "set_aside": answers.skipped_answers,
+            "rows": answers.rows, "skipped_answers": answers.skipped_answers,
             "rules_changed": changed_rule_names(plan.before, &plan.after),
-            "along": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left": carried_over.left_behind.len() },
-            "assigned": assignments.assigned, "assignments_gone": assignments.gone,
-            "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "made": created,
+            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.left_behind.len() },
+            "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
+            "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
         }))
     }
 

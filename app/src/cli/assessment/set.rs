@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::cli::{failure::Failure, find, out::CliOutput, session::CliSession, words};
 
-/// Narrow it to a baseline, or note what was counted outside the questions
+/// Limit the assessment to a baseline, or record numbers that were counted outside the questions
 ///
 /// The settings apply from the open review on, or from the first one. Later reviews take over the baseline, but not the
 /// counted numbers.
@@ -24,13 +24,13 @@ pub(in crate::cli) struct SetAssessment {
     /// Assessment, by title or id [default: the only one]
     #[arg(long, value_name = "TITLE|ID")]
     assessment: Option<String>,
-    /// Ask only what these baselines of the framework name; answers outside are kept and do not count
+    /// Ask only the questions of these baselines; answers to other questions are kept but do not count
     #[arg(long, value_name = "NAME", num_args = 1.., required_unless_present_any = ["no_baseline", "fact"])]
     baseline: Vec<String>,
     /// Ask the whole framework
     #[arg(long, conflicts_with = "baseline")]
     no_baseline: bool,
-    /// Set a figure counted outside the questions, for this review; omit the number to remove it. Repeat it
+    /// Set a figure counted outside the questions, for this review; omit the number to remove it; can be repeated
     #[arg(long, value_name = "ID=NUMBER")]
     fact: Vec<String>,
 }
@@ -44,8 +44,10 @@ struct AssessmentContext<'a> {
 }
 
 impl<'a> AssessmentContext<'a> {
-    /// Finds the assessment `wanted`, or without one that of the review named with `--review`. Without such a review,
-    /// the settings are those of the latest review that isn't closed, or else of the latest one.
+    /// Finds the assessment and the review whose settings the command uses.
+    ///
+    /// The assessment is `wanted`, else the one of the `--review` argument, else the only one. The review is the
+    /// `--review` argument, else the latest that isn't closed, else the latest.
     fn new(
         workspace: &'a Workspace,
         session: &CliSession,
@@ -73,7 +75,8 @@ impl<'a> AssessmentContext<'a> {
         Ok(Self { workspace, assessment, framework, review: review.map(AsRef::as_ref) })
     }
 
-    /// Returns the settings of the review, or those for the first one.
+    /// Returns the settings of the review. If there is no review yet, returns those that the first review will start
+    /// with.
     fn settings(&self) -> ReviewSettings {
         let first = || self.workspace.settings.get(&self.assessment.id).cloned();
         self.review.map_or_else(|| first().unwrap_or_default(), |it| it.settings.clone())
@@ -240,12 +243,13 @@ fn settings_json(context: &AssessmentContext<'_>) -> Value {
     })
 }
 
-/// Returns a setting as JSON. `since` is the review from which it applies; `rivals` are conflicting values.
+/// Returns a setting as JSON. `since` is the review from which it applies.
 fn value_json<T: serde::Serialize>(setting: &EffectiveSetting<T>) -> Value {
-    let rivals = setting.conflicting_values.iter();
-    let rivals = rivals.map(|it| json!({ "value": it.value, "by": it.by, "at": it.at }));
+    let conflicting_values = setting.conflicting_values.iter();
+    let conflicting_values =
+        conflicting_values.map(|it| json!({ "value": it.value, "by": it.by, "at": it.at }));
     json!({
         "value": setting.now.value, "by": setting.now.by, "at": setting.now.at,
-        "since": setting.since, "rivals": rivals.collect::<Vec<_>>(),
+        "since": setting.since, "conflicting_values": conflicting_values.collect::<Vec<_>>(),
     })
 }

@@ -1,5 +1,6 @@
-//! Objects that a command removes or ends. They are found only by their full name or id: a repeated command must not
-//! affect another object with a longer name.
+//! Lookups for commands that remove or end something. They accept only a full name or id.
+//!
+//! Otherwise `members remove Gus`, run a second time, would remove “Gus Meyer”.
 
 use std::sync::Arc;
 
@@ -32,7 +33,8 @@ fn is_full_name(wanted: &str, name: &str, short_id: &str) -> bool {
     wanted == name.to_lowercase() || wanted.starts_with(short_id) || is_printed
 }
 
-/// Finds the review for an irreversible step: the given one, or the only one that `is_waiting` for this step.
+/// Finds the review for an irreversible step: the given one, or the only one for which `is_waiting` holds, that is,
+/// which hasn't had this step yet.
 pub(in crate::cli) fn review_for_step(
     workspace: &Workspace,
     wanted: Option<&str>,

@@ -17,8 +17,8 @@ pub(super) enum MatchQuality {
     Ending,
 }
 
-/// Compares `wanted` with a name: equal, equal but for case, or a prefix of it. Spaces around `wanted` don't count, as
-/// in a list with spaces after its commas.
+/// Compares `wanted` with a name: equal, equal but for case, or a prefix of it. Spaces around `wanted` are ignored,
+/// because it may come from a comma-separated list.
 pub(super) fn match_name(name: &str, wanted: &str) -> Option<MatchQuality> {
     let wanted = wanted.trim();
     if name == wanted {
@@ -43,7 +43,7 @@ pub(super) fn match_any_word(name: &str, wanted: &str) -> Option<MatchQuality> {
             return None;
         }
         let is_word_char = |it: char| it.is_alphanumeric();
-        // Text before and after each place where a word of the name begins with `wanted`.
+        // Finds each word of the name that begins with `wanted`. It is a whole word if no letter or digit follows.
         let places = name.match_indices(&wanted).filter_map(|(at, _)| name.split_at_checked(at));
         let at_word_start = places.filter(|(before, _)| !before.ends_with(is_word_char));
         let after = at_word_start.filter_map(|(_, from)| from.strip_prefix(&wanted));

@@ -1,7 +1,8 @@
 //! `muster framework diff`: compares two versions of a framework.
 //!
-//! The model matches their questions: a match has the questions of the earlier version that became those of the later
-//! one. `muster assessment migrate` prints matches in the same way.
+//! The model pairs up their questions. A *match* links one or more questions of the earlier version (`before`) to the
+//! questions that replace them in the later version (`after`). `muster assessment migrate` prints matches in the same
+//! way.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,7 @@ pub(in crate::cli) fn describe_match(
         framework.node(only).map(|it| words::title(framework, it).to_owned())
     };
     let (old, new) = (only_title(before, &found.before), only_title(after, &found.after));
-    // Such a match may be wrong, so both texts are printed for the user to check it.
+    // A match by reference or text may be wrong, so both texts are printed for the user to check it.
     if let Some(by @ (MatchedBy::Reference | MatchedBy::Words | MatchedBy::SimilarWords)) = found.by
         && let (Some(old), Some(new)) = (&old, &new)
     {

@@ -9,8 +9,8 @@ use muster_model::{
     crosswalk::is_framework,
     framework::{Framework, shipped_framework},
     import::{
-        self, ColumnRole, GroupMode, ImportOptions, ImportedCrosswalk, ImportedFramework,
-        ListPreview, WordedFramework,
+        self, ColumnRole, FrameworkWithWording, GroupMode, ImportOptions, ImportedCrosswalk,
+        ImportedFramework, ListPreview,
     },
 };
 use serde_json::json;
@@ -40,7 +40,7 @@ pub(in crate::cli) struct ImportCommand {
     /// Convert the files and print the result, but import nothing
     #[arg(long)]
     dry_run: bool,
-    /// Relation of the implementation groups in a library of CISO Assistant
+    /// Whether each implementation group of a CISO Assistant library includes the groups before it
     #[arg(long, value_enum, default_value = "detect")]
     groups: GroupsArgument,
     /// Only show the columns of a list and the roles they would get; import nothing
@@ -58,7 +58,7 @@ pub(in crate::cli) struct ImportCommand {
     onto: Option<String>,
 }
 
-/// Relation of the implementation groups, as an argument.
+/// Argument of `--groups`: whether each implementation group includes the groups before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum GroupsArgument {
     /// Detect it, and print the result
@@ -74,7 +74,7 @@ impl From<GroupsArgument> for GroupMode {
         match given {
             GroupsArgument::Detect => Self::Detect,
             GroupsArgument::AsWritten => Self::AsWritten,
-            GroupsArgument::AddUp => Self::AddUp,
+            GroupsArgument::AddUp => Self::Cumulative,
         }
     }
 }
@@ -114,8 +114,11 @@ impl ImportCommand {
         if let Some(it) = &with_wording {
             let n = words::count(it.matched, "node", "nodes");
             out.line(format!("Beside {}: words for {n}", title(&it.framework)))?;
-            let rest = words::count(it.without.len(), "question", "questions");
-            out.line(format!("Without words: {rest}; unused in the source: {}", it.unused.len()))?;
+            let rest = words::count(it.questions_without_text.len(), "question", "questions");
+            out.line(format!(
+                "Without words: {rest}; unused in the source: {}",
+                it.unmatched_text_ids.len()
+            ))?;
         }
         let framework: &Framework =
             with_wording.as_ref().map_or(&found.framework, |it| &it.framework);
@@ -130,9 +133,9 @@ impl ImportCommand {
             "read_as": found.format, "nodes": counts.nodes, "assessable": counts.assessable,
             "questions": counts.questions, "choices": counts.choices, "withdrawn": counts.withdrawn,
             "groups": counts.groups, "kinds": counts.kinds, "copyright": found.copyright,
-            "skipped": found.skipped, "framework": framework_json(framework), "kept": saved_path,
+            "skipped": found.skipped, "framework": framework_json(framework), "saved_to": saved_path,
             "onto": with_wording.as_ref().map(|it| json!({
-                "matched": it.matched, "without": it.without, "unused": it.unused,
+                "matched": it.matched, "questions_without_text": it.questions_without_text, "unmatched_text_ids": it.unmatched_text_ids,
             })),
         }))
     }
@@ -172,7 +175,7 @@ impl ImportCommand {
             out.line("Kept on this device")?;
             out.note("`muster result --as FRAMEWORK` uses it.")?;
         }
-        out.json(json!({ "crosswalks": json, "kept": saved_paths }))
+        out.json(json!({ "crosswalks": json, "saved_to": saved_paths }))
     }
 }
 
@@ -221,7 +224,7 @@ fn print_next_steps(
     Ok(())
 }
 
-/// Returns the error that ends a refused import. It names a single problem; several are printed first.
+/// Returns the error that ends a refused import. A single problem becomes its headline; several are printed first.
 fn refuse_import(err: &import::ImportError, out: &mut CliOutput) -> Failure {
     let problems: Vec<String> = err.problems().into_iter().map(ToString::to_string).collect();
     if problems.len() > 1 {
@@ -244,7 +247,7 @@ fn add_wording(
     session: &CliSession,
     id: &str,
     found: &ImportedFramework,
-) -> Result<WordedFramework, Failure> {
+) -> Result<FrameworkWithWording, Failure> {
     // A shipped framework is preferred to an imported one with the same id, which may have texts of an earlier import.
     let framework = shipped_framework(id).map_or_else(|| find_framework(Some(session), id), Ok)?;
     import::attach_wording(&framework, found).map_err(|err| {

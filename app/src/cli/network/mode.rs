@@ -31,7 +31,7 @@ enum ModeArgument {
     Loopback,
 }
 
-/// See or set where packets may go
+/// Show or set the network mode: which networks this workspace may use
 ///
 /// Nothing leaves this machine before you invite, join, sync or switch the network on.
 ///
@@ -48,7 +48,7 @@ pub(in crate::cli) struct NetworkCommand {
     /// Token for the relay, from standard input: `--token -`
     #[arg(long, value_name = "-", requires = "url")]
     token: Option<String>,
-    /// Accept what the public relays learn
+    /// Accept that the public relays learn addresses, times and amounts of data
     #[arg(long)]
     yes: bool,
 }

@@ -1,4 +1,7 @@
 //! `muster members accept`: admission of a device that asked over the network or by file.
+//!
+//! `words` are the verification words, which both devices show. The two people compare them to make sure that the right
+//! device is let in.
 
 use std::path::{Path, PathBuf};
 
@@ -41,7 +44,7 @@ pub(in super::super) struct AcceptCommand {
     /// Replace the file if it is there
     #[arg(long)]
     force: bool,
-    /// Accept a request that an owner has to decide on: you compared the words
+    /// Accept a request that needs an owner's approval, after you compared the verification words
     #[arg(long)]
     yes: bool,
 }
@@ -124,8 +127,10 @@ impl AcceptCommand {
     }
 }
 
-/// Prints the words by which the admitted device is verified, and notes about its member: other devices, former members
-/// and others with the same name, and a review that is over.
+/// Prints the verification words of the admitted device, and warnings about its member.
+///
+/// The warnings cover the member's other devices, former or current members with the same name, and an assignment to a
+/// review that is already over.
 fn print_admission_notes(
     session: &CliSession,
     workspace: WorkspaceId,
@@ -166,7 +171,8 @@ fn list_earlier_devices(workspace: &Workspace, device: &DeviceId) -> Option<Stri
     })
 }
 
-/// Returns a warning if a former member has the name of the one with `device`: both count, as two people.
+/// Returns a warning if a removed member has the same name as the owner of `device`. If they are the same person, their
+/// answers count twice.
 fn warn_of_former_member(workspace: &Workspace, device: &DeviceId) -> Option<String> {
     let mut members = workspace.members.values();
     let admitted = members.find(|it| it.devices.iter().any(|card| card.device == *device))?;

@@ -109,7 +109,8 @@ impl RecoverCommand {
         out.json(json!({ "workspace": workspace, "member": me, "role": Role::Owner }))
     }
 
-    /// Returns the colleague's device that lets this one in, with the name and the network mode of this one.
+    /// Returns the parameters for recovering through a colleague's device: its address `host`, and this device's name
+    /// and network mode.
     fn recovery_host(&self, session: &CliSession, host: &str) -> Result<RecoveryHost, Failure> {
         let host: DeviceAddress =
             host.parse().map_err(|err| Failure::Usage(advice::on_address(&err)))?;
@@ -149,8 +150,10 @@ pub(super) async fn set_role(
     out.json(json!({ "member": member.id, "role": role }))
 }
 
-/// Exchanges with all reachable devices before a removal. Returns a warning if nothing was exchanged: changes by
-/// `author`, such as “Ben” or “it”, stop counting if neither this device nor an owner or facilitator has them.
+/// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or didn't finish.
+///
+/// After the removal, changes of the removed member or device count only if this device, an owner or a facilitator had
+/// received them. `author` is how the warning refers to the removed party: “Ben”, “you”, or “it” for a device.
 async fn sync_before_removal(
     session: &CliSession,
     workspace: &Workspace,
@@ -204,7 +207,7 @@ pub(super) async fn remove_member(
     out.json(json!({ "removed": member.id, "name": member.name }))
 }
 
-/// Asks whether to remove a member, and names the consequences. `warning` says that nothing was exchanged before.
+/// Asks whether to remove a member, and names the consequences. `warning` is from [`sync_before_removal`].
 fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>) -> Failure {
     let (name, title) = (&member.name, &workspace.name);
     let devices = words::count(member.devices.len(), "device", "devices");
@@ -260,8 +263,7 @@ pub(super) async fn revoke_device(
     out.json(json!({ "revoked": card.device, "member": member.id, "name": name }))
 }
 
-/// Asks whether to revoke a device of `member`, and names the consequences. `warning` says that nothing was exchanged
-/// before.
+/// Asks whether to revoke a device of `member`, and names the consequences. `warning` is from [`sync_before_removal`].
 fn ask_to_revoke(
     synced: &SyncedWorkspace,
     member: &Member,
@@ -270,8 +272,8 @@ fn ask_to_revoke(
 ) -> Failure {
     let (name, whose) = (&card.name, owner_phrase(&synced.workspace, member));
     let is_this_device = card.device == synced.workspace.device;
-    let here = if is_this_device { " It is the one in front of you." } else { "" };
-    let last = if member.devices.len() == 1 {
+    let this_device_note = if is_this_device { " It is the one in front of you." } else { "" };
+    let last_device_note = if member.devices.len() == 1 {
         format!(" It is the last of {}: `muster members reinvite` brings them back.", member.name)
     } else {
         String::new()
@@ -281,14 +283,14 @@ fn ask_to_revoke(
     let seen = seen.map(|it| format!(", last seen {},", local_time::format_minute(it)));
     let seen = seen.unwrap_or_default();
     let remedy = format!(
-        "What is on it stays readable to whoever has it.{here}{last} Nothing new can be read there, and what it wrote \
+        "What is on it stays readable to whoever has it.{this_device_note}{last_device_note} Nothing new can be read there, and what it wrote \
          counts only as far as it has arrived here or at an owner's or facilitator's device, and another device can read \
          it.{warning} It can't come back. To go on, use --yes"
     );
     Failure::decision(format!("“{name}” {whose}{seen} would be revoked"), remedy)
 }
 
-/// Returns the owner of a device after its name: “of yours” or “of Ben”.
+/// Returns the phrase that follows the name of a device to say whose it is: “of yours” or “of Ben”.
 fn owner_phrase(workspace: &Workspace, member: &Member) -> String {
     if workspace.me == Some(member.id) {
         "of yours".to_owned()

@@ -130,7 +130,7 @@ fn change_row(title: String, node: &ComparedNode) -> Vec<String> {
     vec![title, figure(&node.before), figure(&node.after), movement_label(node.movement).to_owned()]
 }
 
-/// Prints the number of questions that rose and fell, and lists them.
+/// Prints the number of unchanged questions, then lists the others by kind of change, such as improved or worse.
 fn print_changes(
     comparison: &Comparison,
     out: &mut CliOutput,

@@ -1,7 +1,8 @@
 //! `muster result --as`: the review in the categories of another framework.
 //!
 //! A crosswalk says which questions of one framework are related to which categories of another. Each category is
-//! printed with the answers to its related questions.
+//! printed with the answers to its related questions. This view is called a *reading*. A category is *touched* if a
+//! question relates to it.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -46,9 +47,9 @@ pub(super) fn print_reading(
     let mut known = known_frameworks(Some(session));
     known.extend([own, &other].map(Arc::clone));
     let imported = library::read_library(&session.library_folders()).crosswalks;
-    let set = CrosswalkSet::new(&known, &imported);
-    let reading = CrosswalkReading::new(review, own, &other, &set);
-    let reading = reading.ok_or_else(|| no_crosswalk(own, &other, &known, &set))?;
+    let crosswalks = CrosswalkSet::new(&known, &imported);
+    let reading = CrosswalkReading::new(review, own, &other, &crosswalks);
+    let reading = reading.ok_or_else(|| no_crosswalk(own, &other, &known, &crosswalks))?;
 
     let (name, title) = (words::review(context.workspace(), review), &reading.target.title);
     out.line(format!("{name} read as {title}"))?;
@@ -62,8 +63,8 @@ pub(super) fn print_reading(
     }
     reading.dimensions.iter().try_for_each(|it| print_dimension(it, out))?;
     out.line(format!("\n{}", tr!("results-as-sources")))?;
-    for (place, source) in (1..).zip(&reading.sources) {
-        out.line(format!("  [{place}] {source}"))?;
+    for (number, source) in (1..).zip(&reading.sources) {
+        out.line(format!("  [{number}] {source}"))?;
     }
     out.json(ReadingJson {
         review: ReviewJson::new(review),
@@ -73,9 +74,9 @@ pub(super) fn print_reading(
     })
 }
 
-fn print_dimension(it: &DimensionReading, out: &mut CliOutput) -> Result<(), Failure> {
-    out.line(format!("\n{}", it.title))?;
-    for category in it.touched() {
+fn print_dimension(dimension: &DimensionReading, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("\n{}", dimension.title))?;
+    for category in dimension.touched() {
         out.line(format!("  {}", category.title))?;
         for answer in &category.answers {
             out.line(format!("    {}", answer.title))?;
@@ -86,7 +87,7 @@ fn print_dimension(it: &DimensionReading, out: &mut CliOutput) -> Result<(), Fai
             out.line(format!("    {}: {names}", tr!("results-as-untouched")))?;
         }
     }
-    let untouched = it.untouched();
+    let untouched = dimension.untouched();
     if !untouched.is_empty() {
         out.line(format!("  {}:", tr!("results-as-untouched")))?;
         untouched.iter().try_for_each(|it| out.line(format!("    {it}")))?;

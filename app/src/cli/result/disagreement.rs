@@ -18,17 +18,17 @@ use crate::{
     review::participation,
 };
 
-/// Maximum number of gaps that are printed for each pair of groups.
+/// Maximum number of questions that are printed for each pair of compared groups (roles or teams).
 const MAX_LISTED: usize = 5;
 /// Maximum number of people without an answer whose names are printed.
 const MAX_NAMES: usize = 10;
 
-/// See where people disagree, what to talk about first on top
+/// List the questions on which people disagree, the most important first
 ///
 /// Before the reveal of a blind review it covers only the answers that this device can read.
 #[derive(Debug, clap::Args)]
 pub(in crate::cli) struct DisagreementCommand {
-    /// All questions with two or more voices, also where people agree
+    /// List all questions with two or more answers, also those on which people agree
     #[arg(long)]
     all: bool,
     /// Read other people's answers although this review is blind and you haven't submitted yours yet
@@ -96,9 +96,9 @@ fn is_notable(context: &ReviewContext, row: &Disagreement) -> bool {
 
 /// Outcome of a question that the group talked about.
 enum GroupOutcome {
-    /// The agreed answer, in words.
+    /// The agreed answer, as text.
     Settled(String),
-    /// The group has no answer.
+    /// The group decided to leave the question open.
     LeftOpen,
 }
 
@@ -142,8 +142,8 @@ fn print_disagreement(
     out.line(format!("    {}", figures.join(", ")))?;
     for choice in &row.choices {
         let lane = context.review.lanes.get(&choice.member);
-        let stated = lane.and_then(|it| it.counted.get(&row.question));
-        let answer = stated.and_then(|it| it.now.answer.as_deref());
+        let answer_state = lane.and_then(|it| it.counted.get(&row.question));
+        let answer = answer_state.and_then(|it| it.now.answer.as_deref());
         let note = answer.map_or("", |it| it.note.as_str());
         let value = AnswerValue::Option(choice.option.clone());
         let value = words::value(&context.framework, question, &value);
@@ -195,16 +195,16 @@ fn group_differences(context: &ReviewContext) -> Vec<GroupPerception> {
 
 fn print_group_difference(
     context: &ReviewContext,
-    it: &GroupPerception,
+    perception: &GroupPerception,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let (one, other) = (&it.groups.0, &it.groups.1);
-    let questions = words::count(it.questions.len(), "question", "questions");
+    let (one, other) = (&perception.groups.0, &perception.groups.1);
+    let questions = words::count(perception.questions.len(), "question", "questions");
     out.line(format!(
         "\nPerception gap: {one} (n {}) and {other} (n {}), over {questions}",
-        it.people.0, it.people.1
+        perception.people.0, perception.people.1
     ))?;
-    let percent = (&it.mean * &Exact::count(100)).rounded(0);
+    let percent = (&perception.mean * &Exact::count(100)).rounded(0);
     out.line(match (percent.is_zero(), percent.is_negative()) {
         (true, _) => "    on average, both give the same rating".to_owned(),
         (false, false) => format!("    on average, {one} rates {percent} % higher than {other}"),
@@ -212,7 +212,7 @@ fn print_group_difference(
             format!("    on average, {other} rates {} % higher than {one}", -&percent)
         }
     })?;
-    for row in it.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
+    for row in perception.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
         let name = context.framework.node(&row.question);
         let name = name.map_or_else(|| row.question.to_string(), words::name);
         let (first, second) = (describe_view(&row.sides.0), describe_view(&row.sides.1));
@@ -222,12 +222,12 @@ fn print_group_difference(
 }
 
 /// Describes a median with the number of answers, and with the spread if there are several.
-fn describe_view(it: &GroupView) -> String {
-    let spread = it.range.as_ref().filter(|it| it.0 != it.1);
+fn describe_view(view: &GroupView) -> String {
+    let spread = view.range.as_ref().filter(|it| it.0 != it.1);
     let spread = spread.map_or_else(String::new, |it| {
         format!(", {} to {}", super::round_figure(&it.0), super::round_figure(&it.1))
     });
-    format!("{} (n {}{spread})", super::round_figure(&it.median), it.n)
+    format!("{} (n {}{spread})", super::round_figure(&view.median), view.n)
 }
 
 fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
@@ -238,8 +238,8 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
         .iter()
         .map(|it| {
             let lane = context.review.lanes.get(&it.member);
-            let stated = lane.and_then(|lane| lane.counted.get(&row.question));
-            let recording = stated.and_then(|it| it.now.answer.as_ref()?.recording);
+            let answer_state = lane.and_then(|lane| lane.counted.get(&row.question));
+            let recording = answer_state.and_then(|it| it.now.answer.as_ref()?.recording);
             json!({
                 "member": it.member, "name": words::member(context.workspace(), it.member),
                 "option": it.option, "level": level(&it.option), "value": it.value,
@@ -254,14 +254,14 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
     let mut json = json!({
         "question": row.question, "dimension": row.dimension, "n": row.n, "median": row.median,
         "range": row.range, "iqr": row.iqr, "splits_tier": row.splits_tier, "unsure": row.unsure,
-        "voices": choices, "without_answer": without_answer,
+        "choices": choices, "without_answer": without_answer,
     });
     let without_level: Vec<Value> = answers_without_level(context, row)
         .into_iter()
         .map(|(member, answer)| {
             json!({
                 "member": member, "name": words::member(context.workspace(), member),
-                "said": answer.value, "note": answer.note, "recording": answer.recording,
+                "value": answer.value, "note": answer.note, "recording": answer.recording,
             })
         })
         .collect();

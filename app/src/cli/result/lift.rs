@@ -25,7 +25,7 @@ pub(in crate::cli) struct LiftCommand {
     /// Print only the number of answers
     #[arg(long)]
     count: bool,
-    /// Count on other people's answers although this review is blind and you haven't submitted yours yet
+    /// Use other people's answers although this review is blind and you haven't submitted yours yet
     #[arg(long)]
     early: bool,
 }
@@ -75,7 +75,7 @@ impl LiftCommand {
                 "Too few answers to say which of them would lead to {}.",
                 lift.rung.name
             ))?;
-            return out.json(json!({ "lift": null, "open": unanswered }));
+            return out.json(json!({ "lift": null, "unanswered": unanswered }));
         }
         let count = words::count(lift.steps.len(), "answer", "answers");
         let certainty =
@@ -95,7 +95,7 @@ impl LiftCommand {
             let proof = if step.change.proven { ", with proof" } else { "" };
             out.line(format!("  {title}: {from} → {}{proof}", option(&step.change.to)))?;
         }
-        out.json(json!({ "lift": lift, "open": unanswered }))
+        out.json(json!({ "lift": lift, "unanswered": unanswered }))
     }
 }
 
@@ -110,7 +110,7 @@ fn scored_inputs(context: &ReviewContext) -> Result<&ScoringInputs, Failure> {
     })
 }
 
-/// Computes the result with assumed answers of all respondents: `QUESTION=LEVEL` each.
+/// Computes the result as if all respondents had given the answers in `requests`, each of the form `QUESTION=LEVEL`.
 pub(super) fn what_if(
     context: &ReviewContext,
     requests: &[String],

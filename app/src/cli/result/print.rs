@@ -35,7 +35,7 @@ pub(super) struct ResultPrinter<'a> {
     pub(super) outcome: &'a ReviewOutcome,
     pub(super) framework: &'a Framework,
     pub(super) limits: FigureLimits,
-    /// Reason why it differs from the result of others, if it does.
+    /// Reason why this device's result differs from the shared one, such as sealed answers; `None` if it doesn't.
     pub(super) partial: Option<&'static str>,
 }
 
@@ -144,11 +144,11 @@ impl ResultPrinter<'_> {
         out.table(&rows)
     }
 
-    /// Returns the score with two decimal places, or the exact score if rounding would move it to another
-    /// band.
-    fn score(&self, it: &DimensionOutcome) -> String {
-        let Some(value) = &it.score else { return "-".to_owned() };
-        match self.limits.dimension_figure(self.outcome, &it.id, value).exactly {
+    /// Returns the score with two decimal places. Adds the exact score if rounding would move it across a tier's
+    /// threshold.
+    fn score(&self, dimension: &DimensionOutcome) -> String {
+        let Some(value) = &dimension.score else { return "-".to_owned() };
+        match self.limits.dimension_figure(self.outcome, &dimension.id, value).exactly {
             None => value.display(2),
             Some(exactly) => format!("{} (exactly {exactly})", value.display(2)),
         }
@@ -166,15 +166,20 @@ impl ResultPrinter<'_> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let due = DueQuestion::all(self.outcome, self.framework);
-        // Questions with a day come first.
+        // `due` is sorted: overdue questions first, then those whose test or evidence has no date.
         let (overdue, undated) = due.split_at(due.partition_point(|it| it.has_day));
         let day = local_time::judged_on(&self.context.review);
-        let again = format!("due again, as of {day}");
-        for (part, what) in [(overdue, again.as_str()), (undated, "without the day they need")] {
+        let overdue_heading = format!("due again, as of {day}");
+        for (part, heading) in
+            [(overdue, overdue_heading.as_str()), (undated, "without the day they need")]
+        {
             if part.is_empty() {
                 continue;
             }
-            out.line(format!("\n{} {what}:", words::count(part.len(), "question", "questions")))?;
+            out.line(format!(
+                "\n{} {heading}:",
+                words::count(part.len(), "question", "questions")
+            ))?;
             let listed = match detail {
                 ResultDetail::Few => part.get(..MAX_LISTED).unwrap_or(part),
                 ResultDetail::All => part,
@@ -182,7 +187,7 @@ impl ResultPrinter<'_> {
             for it in listed {
                 let question = self.framework.node(&it.id);
                 let name = question.map_or_else(|| it.id.to_string(), words::name);
-                out.line(format!("  {name}  {}", it.words))?;
+                out.line(format!("  {name}  {}", it.description))?;
             }
             let more = part.len().saturating_sub(listed.len());
             if more > 0 {

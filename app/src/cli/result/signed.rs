@@ -23,10 +23,11 @@ pub(super) fn signed_review(
     let name = |it: &Signature| words::member(current.workspace(), it.by);
     let why = match last.status {
         SignatureStatus::Holds => None,
-        SignatureStatus::Unchecked(lack) => Some(lack.to_string()),
-        SignatureStatus::Broken(place) => {
-            let place = place.describe_part(&|it| words::member(current.workspace(), it));
-            Some(format!("{place} came out otherwise than signed"))
+        SignatureStatus::Unchecked(missing_data) => Some(missing_data.to_string()),
+        SignatureStatus::Broken(differing_part) => {
+            let differing_part =
+                differing_part.describe_part(&|it| words::member(current.workspace(), it));
+            Some(format!("{differing_part} came out otherwise than signed"))
         }
     };
     if let Some(why) = why {

@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
 use crate::cli::{failure::Failure, out::CliOutput, session::ReviewContext, words};
 
-/// Minimum number of respondents in a team with a result, and for each question that counts in it. With fewer, it could
-/// reveal individual answers.
+/// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
+/// the result could reveal individual answers.
 const MIN_PEOPLE: usize = 5;
 
 /// Prints the result of each team. `partial` explains why some answers are missing.
@@ -84,14 +84,14 @@ fn score_team(
     let questions: BTreeSet<NodeId> = questions.into_iter().map(|it| it.question).collect();
     let mut own_inputs = inputs.limited_to(members);
     own_inputs.answers.retain(|question, _| questions.contains(question));
-    // Agreed answers are those of the whole group.
+    // Agreed answers belong to the whole group, so they don't count for a single team.
     own_inputs.agreed.clear();
     own_inputs.conflicts.clear();
     (scoring::score_review(framework, &own_inputs), left_out)
 }
 
-/// Explains why a team has a lower tier than the `whole` review, or none; `None` if its tier isn't lower. `left_out`
-/// questions had too few answers.
+/// Explains why a team has no tier, or a lower one than the `whole` review; `None` otherwise. `left_out` is the number
+/// of questions with too few answers.
 fn explain_lower_tier(
     team: &str,
     outcome: &ReviewOutcome,

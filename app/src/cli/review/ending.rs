@@ -1,5 +1,5 @@
-//! `muster review reveal` and `muster review close`. Both fix what counts, so they ask first if something is
-//! unfinished.
+//! `muster review reveal` and `muster review close`. Both freeze the answers that count, so they ask for confirmation
+//! if something is unfinished.
 
 use muster_model::{control::op::Secrecy, edit::Edit, workspace::ReviewState};
 use serde_json::json;
@@ -30,7 +30,8 @@ pub(super) async fn reveal_review(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let context = session.review_for_step(|it| it.state == ReviewState::Open)?;
-    let (missing, undecided) = (missing_respondents(&context), undecided_respondents(&context));
+    let (missing, undecided) =
+        (missing_respondents(&context), respondents_with_conflicts(&context));
     if consent == UserConsent::Missing && context.review.state == ReviewState::Open {
         let remedy = match context.review.secrecy {
             Secrecy::Strict => {
@@ -96,7 +97,7 @@ pub(super) async fn close_review(
             };
             unfinished.push(UnfinishedPart { headline, remedy });
         }
-        unfinished.extend(undecided_agreements(&context));
+        unfinished.extend(conflicting_agreements(&context));
         unfinished.extend(unfinished_answers(&context));
         check_is_finished(&unfinished)?;
     }
@@ -115,12 +116,13 @@ fn check_is_finished(unfinished: &[UnfinishedPart]) -> Result<(), Failure> {
     Err(Failure::decision(headlines.join("; "), first.remedy))
 }
 
-/// Names the members with submitted answers that are undecided, lost with a device, or only on an absent device.
+/// Names the members whose submitted answers have an unresolved conflict, were lost with a removed device, or can only
+/// be decrypted by a device that hasn't synced yet.
 fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
     let (workspace, review) = (context.workspace(), &context.review);
     let mut out: Vec<UnfinishedPart> = Vec::new();
     if review.state == ReviewState::Open {
-        let undecided = undecided_respondents(context);
+        let undecided = respondents_with_conflicts(context);
         if !undecided.is_empty() {
             let headline = format!("Two answers to the same question: {}", undecided.join(", "));
             let remedy = "They were written in two places at once. Each member chooses with `muster conflicts`, for a \
@@ -145,8 +147,8 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
     out
 }
 
-/// Names the questions whose agreed answer was written by two at once, if none of the values was chosen.
-fn undecided_agreements(context: &ReviewContext) -> Option<UnfinishedPart> {
+/// Names the questions whose agreed answer has an unresolved conflict from concurrent edits.
+fn conflicting_agreements(context: &ReviewContext) -> Option<UnfinishedPart> {
     let questions = context.review.board.conflicts.keys();
     let names: Vec<String> =
         questions.map(|it| xray::question_name(&context.framework, it)).collect();
@@ -162,7 +164,7 @@ fn missing_respondents(context: &ReviewContext) -> Vec<String> {
 }
 
 /// Names the members with different answers to the same question, as far as they can be read here.
-fn undecided_respondents(context: &ReviewContext) -> Vec<String> {
+fn respondents_with_conflicts(context: &ReviewContext) -> Vec<String> {
     let members = context.review.undecided_members();
     members.into_iter().map(|it| words::member(context.workspace(), it)).collect()
 }

@@ -7,7 +7,7 @@ use muster_sync::identity::Identity;
 use super::*;
 
 const ENCRYPTED: &str = include_str!("answers.txt");
-/// The code that the page showed.
+/// The answer code that the page showed the guest: a short hash of all answers.
 const CODE: &str = "ZMR6-BBA0-XX7Z";
 
 fn opener(seed: u8) -> AnswerOpener {

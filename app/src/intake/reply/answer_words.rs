@@ -1,4 +1,5 @@
-//! Recognition of lines that could be meant as an answer although no rule reads them.
+//! Recognition of lines that could be meant as an answer although they can't be parsed as one. They are shown to the
+//! user instead of being dropped as remarks.
 
 use super::{
     AnswerForm, AskedQuestion,
@@ -61,12 +62,13 @@ impl AnswerWords {
         Self(all)
     }
 
-    /// Returns whether a line with `words` could be meant as an answer.
+    /// Returns whether a line contains a short number or an answer word. `words` is the line as [`words_of`] returns
+    /// it.
     pub(super) fn are_in(&self, words: &str) -> bool {
         words.split_whitespace().any(is_short_number) || self.0.iter().any(|it| words.contains(it))
     }
 
-    /// Returns whether a line consists of an answer.
+    /// Returns whether a line consists of nothing but a short number or one answer word.
     pub(super) fn are_all_of(&self, words: &str) -> bool {
         is_short_number(words.trim()) || self.0.iter().any(|it| words == it)
     }

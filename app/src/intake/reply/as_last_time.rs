@@ -46,8 +46,8 @@ const PHRASES: &[&str] = &[
     "nichts hat sich geändert",
 ];
 
-/// Phrases that do so only in the place for an answer, which is below the previous one. Elsewhere they may mean the
-/// question above.
+/// Phrases that repeat the previous answer only at an “Answer S1:” prompt, where the line above shows that answer.
+/// Elsewhere they could mean “same as the question above”.
 const SHORT_PHRASES: &[&str] = &[
     "same",
     "same as before",
@@ -81,7 +81,7 @@ const FILLERS: &[&str] = &[
     "es",
 ];
 
-/// Words for all answers that the reply doesn't give.
+/// Words that extend a phrase to all questions that the reply doesn't answer explicitly.
 const QUANTIFIERS: &[&str] = &[
     "everything else",
     "everything",
@@ -172,13 +172,13 @@ pub(super) fn strip_phrase(text: LineText<'_>) -> Option<LineText<'_>> {
     strip_answer(text, &[])
 }
 
-/// Does the same for a text in the place for an answer, where [`SHORT_PHRASES`] are clear too.
+/// Like [`strip_phrase`], for a text at an “Answer S1:” prompt, where [`SHORT_PHRASES`] are accepted too.
 pub(super) fn strip_prompted_phrase(text: LineText<'_>) -> Option<LineText<'_>> {
     strip_answer(text, SHORT_PHRASES)
 }
 
-fn strip_answer<'a>(text: LineText<'a>, more: &[&str]) -> Option<LineText<'a>> {
-    let rest = strip_longest(text, more)?;
+fn strip_answer<'a>(text: LineText<'a>, extra_phrases: &[&str]) -> Option<LineText<'a>> {
+    let rest = strip_longest(text, extra_phrases)?;
     is_end(rest).then(|| rest.without_leading(SEPARATORS))
 }
 
@@ -189,22 +189,25 @@ pub(super) fn is_restriction(comment: &str) -> bool {
     words.any(|it| RESTRICTIONS.contains(&it) || it.contains(|it: char| it.is_ascii_digit()))
 }
 
-/// Recognises a line that repeats all previous answers. Apart from that, it may only contain courtesies. `sender` are the
-/// words of the sender’s name.
+/// Recognises a line that repeats all previous answers. Apart from that, it may only contain courtesies. `sender` are
+/// the words of the sender’s name.
 pub(super) fn parse_general<'a>(line: LineText<'a>, sender: &str) -> Option<GeneralRepetition<'a>> {
-    let mut text = without_edges(line);
+    let mut text = trim_leading_punctuation(line);
     while let Some((greeting, rest)) = split_clause(text) {
         if !courtesy::is_greeting(greeting.text()) && !is_assent(&greeting) {
             break;
         }
-        text = without_edges(rest);
+        text = trim_leading_punctuation(rest);
     }
     let after_quantifier = QUANTIFIERS.iter().find_map(|it| text.strip_word(it));
     let has_quantifier = after_quantifier.is_some();
-    let rest = strip_longest(after_quantifier.map_or(text, without_edges), &[])?;
-    let rest = without_edges(rest);
+    let rest = strip_longest(after_quantifier.map_or(text, trim_leading_punctuation), &[])?;
+    let rest = trim_leading_punctuation(rest);
     if let Some(after) = EXCEPTIONS.iter().find_map(|it| rest.strip_word(it)) {
-        return Some(GeneralRepetition { has_quantifier, exceptions: Some(without_edges(after)) });
+        return Some(GeneralRepetition {
+            has_quantifier,
+            exceptions: Some(trim_leading_punctuation(after)),
+        });
     }
     let mut clauses = rest.typed().split(CLAUSE_ENDS).map(OwnedLineText::new);
     let is_courtesy = |it: OwnedLineText| {
@@ -228,18 +231,18 @@ fn is_assent(clause: &OwnedLineText) -> bool {
     matches!(words_of(clause.text().normalized()).trim(), "yes" | "ok" | "okay" | "ja" | "passt")
 }
 
-fn without_edges(text: LineText<'_>) -> LineText<'_> {
+fn trim_leading_punctuation(text: LineText<'_>) -> LineText<'_> {
     text.without_leading(&[' ', ',', '.', '!', ';', ':', '-', '*', '_', '"', '\'', '(', ')'])
 }
 
-/// Returns the text after the longest phrase with which it begins.
-fn strip_longest<'a>(text: LineText<'a>, more: &[&str]) -> Option<LineText<'a>> {
-    let mut text = without_edges(text);
+/// Returns the text after the longest of [`PHRASES`] and `extra_phrases` that begins it. Skips leading [`FILLERS`].
+fn strip_longest<'a>(text: LineText<'a>, extra_phrases: &[&str]) -> Option<LineText<'a>> {
+    let mut text = trim_leading_punctuation(text);
     loop {
-        let phrases = PHRASES.iter().chain(more).filter_map(|it| text.strip_word(it));
+        let phrases = PHRASES.iter().chain(extra_phrases).filter_map(|it| text.strip_word(it));
         if let Some(rest) = phrases.min_by_key(|it| it.normalized().len()) {
             return Some(rest.without_leading(&['"', '\'', '*', '_']));
         }
-        text = without_edges(FILLERS.iter().find_map(|it| text.strip_word(it))?);
+        text = trim_leading_punctuation(FILLERS.iter().find_map(|it| text.strip_word(it))?);
     }
 }

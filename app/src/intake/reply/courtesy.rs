@@ -128,7 +128,7 @@ pub(super) fn is_greeting(line: LineText<'_>) -> bool {
     (is_short(line) && begins_with_any(line, GREETINGS)) || begins_with_any(line, WARNINGS)
 }
 
-/// Returns whether this line begins a signature. `sender` is the name of the reply's author.
+/// Returns whether this line begins a signature. `sender` is the author's name as [`words_of`] returns it.
 pub(super) fn is_closing(line: LineText<'_>, sender: &str) -> bool {
     let is_announcement = line.normalized().trim_end().ends_with(':');
     let words = words_of(line.normalized());
@@ -139,7 +139,7 @@ pub(super) fn is_closing(line: LineText<'_>, sender: &str) -> bool {
         || is_footer(line)
 }
 
-/// Returns whether a line with `words` begins a text below the signature.
+/// Returns whether a line begins with “PS”. `words` is the line as [`words_of`] returns it.
 pub(super) fn is_postscript(words: &str) -> bool {
     words.starts_with(" ps ") || words.starts_with(" p s ")
 }

@@ -52,14 +52,14 @@ fn without_link_addresses(text: &str) -> Cow<'_, str> {
     if out.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(out + rest) }
 }
 
-fn is_invisible(letter: char) -> bool {
-    matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
-        || (letter.is_control() && letter != '\t')
+fn is_invisible(character: char) -> bool {
+    matches!(character, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2064}' | '\u{feff}')
+        || (character.is_control() && character != '\t')
 }
 
-/// Returns the ASCII character that was typed for `letter`.
-fn normalize(letter: char) -> char {
-    match letter {
+/// Returns the ASCII character that was typed for `character`.
+fn normalize(character: char) -> char {
+    match character {
         '\t'
         | '\u{a0}'
         | '\u{1680}'
@@ -71,7 +71,7 @@ fn normalize(letter: char) -> char {
         '\u{2018}'..='\u{201b}' | '\u{2032}' | '`' | '\u{b4}' => '\'',
         '\u{201c}'..='\u{201f}' | '\u{2033}' | '«' | '»' => '"',
         '\u{ff10}'..='\u{ff19}' => {
-            char::from_digit(u32::from(letter) - 0xff10, 10).unwrap_or(letter)
+            char::from_digit(u32::from(character) - 0xff10, 10).unwrap_or(character)
         }
         '\u{ff1a}' => ':',
         other => other,
@@ -95,19 +95,19 @@ impl<'a> LineText<'a> {
 
     /// Returns the text after the first `length` bytes of the normalised text.
     pub(super) fn after(self, length: usize) -> Self {
-        let Some((gone, normalized)) = self.normalized.split_at_checked(length) else {
+        let Some((skipped, normalized)) = self.normalized.split_at_checked(length) else {
             return self;
         };
         let mut typed = self.typed.chars();
-        for _ in gone.chars() {
+        for _ in skipped.chars() {
             typed.next();
         }
         Self { normalized, typed: typed.as_str() }
     }
 
-    /// Returns the text without any of `letters` at its beginning.
-    pub(super) fn without_leading(self, letters: &[char]) -> Self {
-        self.after(self.normalized.len() - self.normalized.trim_start_matches(letters).len())
+    /// Returns the text without any of `characters` at its beginning.
+    pub(super) fn without_leading(self, characters: &[char]) -> Self {
+        self.after(self.normalized.len() - self.normalized.trim_start_matches(characters).len())
     }
 
     /// Returns the text after `word` if the text begins with this whole word, in upper or lower case.

@@ -1,11 +1,12 @@
 //! Parser for the lines of a reply, one after the other.
 //!
-//! An answer either names its question (`S1 3 two vacancies`), or it is in a place that belongs to a question: behind or
-//! below “Answer S1:”, or between the lines of a quoted question. The next lines may continue its comment. One line can
-//! repeat all other answers of the previous review (“everything else as last time”). [`ReplyParser`] remembers what the
-//! lines above were.
+//! An answer either names its question (`S1 3 two vacancies`), or it is in a place that belongs to a question: behind
+//! or below “Answer S1:”, or between the lines of a quoted question. The next lines may continue its comment. One line
+//! can repeat all other answers of the previous review (“everything else as last time”). [`ReplyParser`] keeps the
+//! context of the preceding lines.
 //!
-//! Lines of the quoted request are no answers. Any other line is unread if it could be meant as an answer, or a remark.
+//! The *request* is the mail with the questions; its quoted lines are never answers. Any other line that can't be
+//! parsed is returned as *unread* if it could be meant as an answer, and as a *remark* otherwise.
 
 use super::{
     AnswerForm, AskedQuestions, NamedLine, ParsedReply, ReplyAnswer, Statement, UnreadLine,
@@ -39,8 +40,8 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str, sender: &str) -> P
         request_above: String::new(),
         prompted: None,
         section: None,
-        open: None,
-        closing: None,
+        current_comment: None,
+        signature_start: None,
     };
     for (index, (line, words)) in lines.iter().zip(&words).enumerate() {
         parser.take_line(index, line, words);
@@ -65,17 +66,17 @@ struct ReplyParser<'a> {
     /// Question of the quoted request that the line is below.
     section: Option<QuotedQuestion>,
     /// Answer whose comment may continue on the next line.
-    open: Option<OpenComment>,
-    /// Number of unread lines when a signature began.
-    closing: Option<usize>,
-    /// The line that repeats all other answers.
+    current_comment: Option<OpenComment>,
+    /// While in a signature: the index in `reply.unread` at which its lines begin.
+    signature_start: Option<usize>,
+    /// A line such as “everything else as last time”, if one was found.
     repetition: Option<RepetitionLine>,
-    /// Whether a remark may restrict that line.
+    /// Whether a remark may be an exception to `repetition`, such as “only the budget was cut”.
     has_restriction: bool,
 }
 
-/// A line such as “everything else as last time”. Whether it counts is decided at the end, because any other line could be
-/// an exception.
+/// A line such as “everything else as last time”. Whether it counts is decided at the end, because any other line could
+/// be an exception.
 #[derive(Debug)]
 struct RepetitionLine {
     text: String,
@@ -121,7 +122,8 @@ impl ReplyParser<'_> {
         self.last_request_line.is_some_and(|it| it > index)
     }
 
-    /// Decides what a line is, and reads it accordingly.
+    /// Classifies a line and adds it to the reply. The `take_…` methods that return a `bool` say whether they consumed
+    /// the line.
     fn take_line(&mut self, index: usize, line: &ReplyLine, words: &str) {
         let text = line.line.text();
         if line.is_heading || line.marks > 0 {
@@ -135,14 +137,14 @@ impl ReplyParser<'_> {
             self.take_empty_line();
             return;
         }
-        let is_marked = TICKS.iter().any(|it| text.typed().contains(it));
+        let is_ticked = TICKS.iter().any(|it| text.typed().contains(it));
         let is_request = self.is_in_or_below_request(index)
-            && !is_marked
+            && !is_ticked
             && self.asked.request_words.contains_line(words, &self.request_above);
         // Only lines that the sender typed count: in the reply itself, or between the lines of the quoted request.
         let is_below_first = self.first_request_line.is_some_and(|it| it < index);
-        let counts = line.depth == 0 || (line.depth == 1 && is_below_first);
-        let context = LineContext { index, words, is_request, counts };
+        let is_by_sender = line.depth == 0 || (line.depth == 1 && is_below_first);
+        let context = LineContext { index, words, is_request, is_by_sender };
         if let Some(named) = self.asked.find_named_question(text) {
             self.take_named(named, line, context);
             if is_request {
@@ -150,7 +152,7 @@ impl ReplyParser<'_> {
             }
             return;
         }
-        let is_answer = counts
+        let is_answer = is_by_sender
             && (self.take_prompted(line, context)
                 || self.take_in_section(line, context)
                 || self.take_repetition(line, context));
@@ -160,12 +162,12 @@ impl ReplyParser<'_> {
         if is_request {
             self.end_signature();
             words.clone_into(&mut self.request_above);
-            (self.prompted, self.open) = (None, None);
+            (self.prompted, self.current_comment) = (None, None);
             return;
         }
         self.request_above.clear();
         let prompted = self.prompted.take().map(|it| it.question);
-        if counts && !self.continue_comment(index, line) {
+        if is_by_sender && !self.continue_comment(index, line) {
             self.take_other(text, line, prompted);
         }
     }
@@ -173,14 +175,14 @@ impl ReplyParser<'_> {
     /// Forgets the previous lines.
     fn end_context(&mut self) {
         self.request_above.clear();
-        (self.prompted, self.open) = (None, None);
+        (self.prompted, self.current_comment) = (None, None);
     }
 
     /// Moves the lines of a signature to the remarks, except those that name a question or consist of an answer.
     fn end_signature(&mut self) {
-        let Some(closing) = self.closing.take() else { return };
-        let closing = closing.min(self.reply.unread.len());
-        for line in self.reply.unread.split_off(closing) {
+        let Some(signature_start) = self.signature_start.take() else { return };
+        let signature_start = signature_start.min(self.reply.unread.len());
+        for line in self.reply.unread.split_off(signature_start) {
             let words = words_of(OwnedLineText::new(&line.text).text().normalized());
             let is_answer = line.reason != UnreadReason::Unclear
                 || self.asked.answer_words.are_all_of(&words)
@@ -194,7 +196,7 @@ impl ReplyParser<'_> {
     }
 
     fn take_empty_line(&mut self) {
-        if let Some(open) = &mut self.open {
+        if let Some(open) = &mut self.current_comment {
             open.is_interrupted = true;
         }
         if let Some(prompted) = &mut self.prompted {
@@ -212,7 +214,7 @@ struct LineContext<'a> {
     /// Whether the line is part of the quoted request.
     is_request: bool,
     /// Whether the sender typed the line, so that answers in it count.
-    counts: bool,
+    is_by_sender: bool,
 }
 
 impl ReplyParser<'_> {
@@ -227,10 +229,11 @@ impl ReplyParser<'_> {
         if is_bare {
             let is_prompt = named.is_prompted || !may_be_quoted;
             let prompted = PromptedQuestion { question: named.question, is_next: true };
-            self.prompted = (is_prompt && context.counts).then_some(prompted);
+            self.prompted = (is_prompt && context.is_by_sender).then_some(prompted);
             return;
         }
-        // The beginning of an option such as `S1 3 of 4 posts …` may be alone on a wrapped line.
+        // A text of the request may itself begin like an answer (`S1 3 of 4 posts …`), and wrapping may leave that
+        // beginning alone on a line.
         let is_beginning = self.asked.request_words.contains_beginning(context.words);
         if context.is_request || (may_be_quoted && is_beginning) {
             return;
@@ -238,9 +241,9 @@ impl ReplyParser<'_> {
         if is_beginning {
             return self.add_unread(Some(named.question), line.line.text(), UnreadReason::Unclear);
         }
-        self.closing = None;
+        self.signature_start = None;
         match self.parse_answers(named, line) {
-            Ok(answers) if context.counts => {
+            Ok(answers) if context.is_by_sender => {
                 let is_only = answers.len() == 1;
                 for answer in answers {
                     self.add_answer(answer);
@@ -250,7 +253,7 @@ impl ReplyParser<'_> {
                 }
             }
             Ok(answers) => self.reply.quoted.extend(answers),
-            Err(reason) if context.counts => {
+            Err(reason) if context.is_by_sender => {
                 self.add_unread(Some(named.question), line.line.text(), reason);
             }
             Err(_) => {}
@@ -334,7 +337,7 @@ impl ReplyParser<'_> {
         }
         // Labels aren't accepted here, because a sentence may begin with one.
         let text = line.line.text();
-        // Below the request, the phrase is about all questions.
+        // Below the end of the request, “as last time” refers to all questions instead of this one.
         let is_inside = self.has_request_below(context.index);
         let is_statement = text.normalized().starts_with(|it: char| it.is_ascii_digit())
             || (is_inside && as_last_time::strip_prompted_phrase(text).is_some());
@@ -352,8 +355,8 @@ impl ReplyParser<'_> {
         let Some(repetition) = as_last_time::parse_general(text, &self.sender) else {
             return false;
         };
-        // A wrapped comment may end like this.
-        if self.open.is_some_and(|it| !it.is_interrupted) && !repetition.has_quantifier {
+        // Directly below a comment, a bare “as last time” may be the wrapped end of that comment.
+        if self.current_comment.is_some_and(|it| !it.is_interrupted) && !repetition.has_quantifier {
             return false;
         }
         let exceptions = match repetition.exceptions.filter(|it| !it.is_empty()) {
@@ -391,19 +394,19 @@ impl ReplyParser<'_> {
     /// Remembers that the next lines may continue the comment of the latest answer.
     fn open_comment(&mut self, line: &ReplyLine) {
         let answer = self.reply.answers.len().checked_sub(1);
-        self.open =
+        self.current_comment =
             answer.map(|answer| OpenComment { answer, marks: line.marks, is_interrupted: false });
     }
 
     /// Adds a line to the comment above it. Returns whether it belongs there.
     fn continue_comment(&mut self, index: usize, line: &ReplyLine) -> bool {
-        let Some(open) = self.open else { return false };
+        let Some(open) = self.current_comment else { return false };
         let text = line.line.text();
         // A paragraph belongs to an answer only if it is between two questions of the quoted mail.
         let is_inside = self.section.is_some() && self.has_request_below(index);
         let is_apart = open.is_interrupted && !is_inside;
         if open.marks != line.marks || is_apart || courtesy::is_closing(text, &self.sender) {
-            self.open = None;
+            self.current_comment = None;
             return false;
         }
         let Some(answer) = self.reply.answers.get_mut(open.answer) else { return false };
@@ -418,7 +421,7 @@ impl ReplyParser<'_> {
             words.push_str(between);
         }
         words.push_str(text.typed());
-        self.open = Some(OpenComment { is_interrupted: false, ..open });
+        self.current_comment = Some(OpenComment { is_interrupted: false, ..open });
         true
     }
 
@@ -430,16 +433,16 @@ impl ReplyParser<'_> {
         }
         let may_answer = self.asked.answer_words.are_in(&words);
         if courtesy::is_footer(text) || (!may_answer && courtesy::is_closing(text, &self.sender)) {
-            self.closing.get_or_insert(self.reply.unread.len());
+            self.signature_start.get_or_insert(self.reply.unread.len());
         } else if may_answer || !courtesy::is_greeting(text) {
             let section = self.section.filter(|it| it.marks > line.marks).map(|it| it.question);
-            let question = prompted.or(section).filter(|_| self.closing.is_none());
+            let question = prompted.or(section).filter(|_| self.signature_start.is_none());
             if may_answer || question.is_some() {
                 self.add_unread(question, text, UnreadReason::Unclear);
             } else {
-                // A signature restricts nothing.
+                // Words in a signature are never an exception to “as last time”.
                 self.has_restriction |=
-                    self.closing.is_none() && as_last_time::is_restriction(text.typed());
+                    self.signature_start.is_none() && as_last_time::is_restriction(text.typed());
                 self.reply.remarks.push(text.typed().to_owned());
             }
         }
@@ -452,7 +455,7 @@ impl ReplyParser<'_> {
     }
 
     fn add_answer(&mut self, answer: ReplyAnswer) {
-        self.closing = None;
+        self.signature_start = None;
         self.reply.answers.push(answer);
     }
 
@@ -477,7 +480,7 @@ impl ReplyParser<'_> {
         reply
     }
 
-    /// Leaves answers such as “same as last time, but …” to the user.
+    /// Moves answers such as “same as last time, but …” to the unread lines, for the user to decide.
     fn refuse_restricted_repetitions(&mut self) {
         for answer in std::mem::take(&mut self.reply.answers) {
             let is_repetition = answer.statement == Statement::AsLastTime;

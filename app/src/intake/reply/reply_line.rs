@@ -14,7 +14,7 @@ pub(super) struct ReplyLine {
     pub(super) is_heading: bool,
 }
 
-/// Endings of the line that mail programs put above a quoted mail.
+/// Endings of an introduction: the line that mail programs put above a quoted mail (“On Tuesday Ana wrote:”).
 const INTRODUCTION_ENDINGS: &[&str] = &[
     "wrote",
     "schrieb",
@@ -32,7 +32,7 @@ const INTRODUCTION_ENDINGS: &[&str] = &[
     "skrev",
 ];
 
-/// Beginnings of the same line.
+/// Beginnings of an introduction.
 const INTRODUCTION_BEGINNINGS: &[&str] =
     &["On", "Am", "Le", "El", "Il", "Op", "Em", "Den", "W dniu"];
 
@@ -44,7 +44,8 @@ const MIN_HEADER_FIELDS: usize = 3;
 /// Splits a reply into its lines.
 pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
     let mut lines: Vec<ReplyLine> = text.lines().map(read_marks).collect();
-    // Each heading that isn't followed by more quotation marks: the line after it, and its number of marks.
+    // Headings of mails that are quoted without an extra `>`, as Outlook does. Each is the index of the first line
+    // after the heading, and the heading's number of `>`.
     let mut headings: Vec<(usize, usize)> = Vec::new();
     let mut at = 0;
     while at < lines.len() {
@@ -59,14 +60,14 @@ pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
         at = end.max(at + 1);
     }
     for (at, line) in lines.iter_mut().enumerate() {
-        let above = headings.iter().filter(|it| it.0 <= at && it.1 <= line.marks);
+        let above = headings.iter().filter(|(end, marks)| *end <= at && *marks <= line.marks);
         line.depth = line.marks + above.count();
     }
     mark_introductions(&mut lines);
     lines
 }
 
-/// Counts the quotation marks before a line.
+/// Counts and removes the `>` marks before a line.
 fn read_marks(line: &str) -> ReplyLine {
     let mut rest = line.trim_start();
     let mut marks = 0;
@@ -85,7 +86,7 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
         && lines.get(at + 1).is_none_or(|it| it.marks <= first.marks)
     {
         let next = lines.iter().skip(at + 1).find(|it| !it.line.text().is_empty());
-        // It is a heading if the lines below it have more quotation marks.
+        // If the lines below have more `>`, these already give their depth, and `mark_introductions` marks this line.
         return if next.is_some_and(|it| it.marks > first.marks) { at } else { at + 1 };
     }
     if !is_field(first.line.text()) {
@@ -93,7 +94,7 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
     }
     let (mut fields, mut end, mut names_sender_or_date) = (0, at, false);
     let block = lines.iter().enumerate().skip(at).take(MAX_HEADER_LINES);
-    for (place, line) in block.take_while(|(_, it)| it.marks == first.marks) {
+    for (index, line) in block.take_while(|(_, it)| it.marks == first.marks) {
         let text = line.line.text();
         if text.is_empty() {
             continue;
@@ -106,7 +107,7 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
             break;
         }
         fields += 1;
-        end = place + 1;
+        end = index + 1;
         names_sender_or_date |= text.normalized().contains('@') || has_year(text.normalized());
     }
     if fields >= MIN_HEADER_FIELDS && names_sender_or_date { end } else { at }

@@ -1,4 +1,5 @@
-//! Recognition of the request in a reply that quotes it: quoted questions and levels aren't answers.
+//! Recognition of the request (the mail with the questions) in a reply that quotes it:
+//! quoted questions and levels aren't answers.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +8,8 @@ use super::line_text::{OwnedLineText, words_of};
 /// Number of successive words that identify a line as part of a request.
 const SEQUENCE_LENGTH: usize = 4;
 
-/// All texts of requests, in every language. Lines are recognised by their words, which [`words_of`] returns with a space
-/// around each.
+/// All texts of requests, in every language. Lines are recognised by their words, which [`words_of`] returns with a
+/// space around each.
 #[derive(Debug)]
 pub(super) struct RequestWords {
     /// All sequences of [`SEQUENCE_LENGTH`] words in the texts, including those that span two texts.
@@ -35,8 +36,10 @@ impl RequestWords {
         }
     }
 
-    /// Returns whether a line with `words` is part of a request. `above` are the words of the previous line if that is part
-    /// of the request, else empty: a mail program may have wrapped the text there.
+    /// Returns whether a line with `words` is part of a request.
+    ///
+    /// `above` holds the words of the previous line if that line is part of the request, and is empty otherwise. It
+    /// identifies a short line as the wrapped end of a longer text.
     pub(super) fn contains_line(&self, words: &str, above: &str) -> bool {
         let count = words.split_whitespace().count();
         if count == 0 || count >= SEQUENCE_LENGTH {

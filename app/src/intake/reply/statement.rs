@@ -122,7 +122,7 @@ pub(super) fn parse_statement<'a>(
     }
 }
 
-/// Returns the text after the one of `phrases` with which it begins.
+/// Returns the rest of `text` if it begins with one of `phrases`.
 fn strip_phrase<'a>(text: LineText<'a>, phrases: &[&str]) -> Option<LineText<'a>> {
     phrases.iter().find_map(|it| text.strip_word(it))
 }
@@ -209,8 +209,8 @@ fn digits_of(text: &str) -> &str {
 
 /// Returns whether a number ends here: `3`, `3,` and `3 – fine`, but not `3.5`, `3/4`, `3%`, `3?` or `3rd`.
 fn is_number_end(rest: &str) -> bool {
-    let mut letters = rest.chars();
-    match (letters.next(), letters.next()) {
+    let mut characters = rest.chars();
+    match (characters.next(), characters.next()) {
         (None | Some(' ' | '!' | '(' | ';'), _) => true,
         (Some('.' | ',' | ':' | '-' | ')' | '*' | '_'), next) => {
             !next.is_some_and(|it| it.is_ascii_digit())
@@ -231,11 +231,11 @@ fn has_second_level(rest: &str, levels: &[AskedLevel]) -> bool {
     if rest.starts_with('(') {
         return false;
     }
-    let signs = rest.trim_start_matches(|it: char| !it.is_alphanumeric() && it != '(');
-    let first: String = signs.chars().take_while(|it| it.is_alphanumeric()).collect();
-    let second = signs.strip_prefix(first.as_str()).unwrap_or_default();
+    let following = rest.trim_start_matches(|it: char| !it.is_alphanumeric() && it != '(');
+    let first: String = following.chars().take_while(|it| it.is_alphanumeric()).collect();
+    let second = following.strip_prefix(first.as_str()).unwrap_or_default();
     let second = second.trim_start_matches(|it: char| !it.is_alphanumeric());
-    is_level(signs) || (CONNECTORS.contains(&first.to_lowercase().as_str()) && is_level(second))
+    is_level(following) || (CONNECTORS.contains(&first.to_lowercase().as_str()) && is_level(second))
 }
 
 fn parse_number(text: LineText<'_>) -> Result<(Statement, LineText<'_>), UnreadReason> {

@@ -93,7 +93,7 @@ fn asked() -> AskedQuestions {
     AskedQuestions::new(questions, &titles, prompts, &phrases.map(str::to_owned))
 }
 
-/// Describes the parsed reply in one line.
+/// Describes the parsed reply in one line: `QUESTION_INDEX VALUE COMMENT` for an answer, `? TEXT` for an unread line.
 fn describe(read: &ParsedReply) -> String {
     let mut parts: Vec<String> = Vec::new();
     for it in &read.answers {
@@ -138,7 +138,7 @@ fn open_questions_accept_text_but_no_signature_and_no_text_of_the_request() {
 }
 
 #[test]
-fn names_with_signs_and_levels_in_words_are_read() {
+fn question_names_with_punctuation_and_level_labels_are_parsed() {
     let asked = asked();
     let cases = [
         ("GV.OC–01: yes", "3 2"),

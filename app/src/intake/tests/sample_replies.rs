@@ -117,7 +117,7 @@ fn quote_html(text: &str) -> String {
 struct QuotedRequest(String);
 
 impl QuotedRequest {
-    /// Returns the text with `answers` in the places for them.
+    /// Returns the text with each of `answers` behind its “Answer S1:” prompt.
     fn fill(&self, answers: &[(&str, &str)]) -> String {
         let fill = |line: &str| {
             let answer =
@@ -127,7 +127,7 @@ impl QuotedRequest {
         self.0.lines().map(fill).collect::<Vec<String>>().join("\n")
     }
 
-    /// Returns the text with `mark` before each line, and with `answers` as lines below the places for them.
+    /// Returns the text with `mark` before each line, and with each of `answers` on a line below its prompt.
     fn answer_below(&self, mark: &str, answers: &[(&str, &str)]) -> String {
         let mut out = String::new();
         for line in wrap_lines(&self.0, mark, 76).lines() {

@@ -151,11 +151,11 @@ struct CalendarLines(String);
 
 impl CalendarLines {
     /// Writes a property whose value is text, with special characters escaped.
-    fn write_text(&mut self, name: &str, words: &str) {
-        let mut escaped = String::with_capacity(words.len());
-        for letter in words.replace("\r\n", "\n").chars() {
-            match letter {
-                '\\' | ';' | ',' => escaped.extend(['\\', letter]),
+    fn write_text(&mut self, name: &str, text: &str) {
+        let mut escaped = String::with_capacity(text.len());
+        for character in text.replace("\r\n", "\n").chars() {
+            match character {
+                '\\' | ';' | ',' => escaped.extend(['\\', character]),
                 '\n' | '\r' => escaped.push_str("\\n"),
                 '\t' => escaped.push(' '),
                 it if it.is_control() => {}
@@ -168,13 +168,13 @@ impl CalendarLines {
     /// Writes a property, folded into lines of at most [`MAX_LINE`] bytes.
     fn write_line(&mut self, name: &str, value: &str) {
         let mut remaining = MAX_LINE;
-        for letter in name.chars().chain([':']).chain(value.chars()) {
-            if letter.len_utf8() > remaining {
+        for character in name.chars().chain([':']).chain(value.chars()) {
+            if character.len_utf8() > remaining {
                 self.0.push_str("\r\n ");
                 remaining = MAX_LINE - 1;
             }
-            remaining -= letter.len_utf8();
-            self.0.push(letter);
+            remaining -= character.len_utf8();
+            self.0.push(character);
         }
         self.0.push_str("\r\n");
     }

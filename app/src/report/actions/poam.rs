@@ -1,7 +1,8 @@
 //! A plan as an OSCAL plan of action and milestones, JSON, version 1.1.
 //!
 //! An action becomes an item with a risk and its remediation. A finding, a gap, a disagreement or an exercise
-//! that led to it becomes an observation. Ids are derived from those of the actions, so that they are the same in each file.
+//! that led to it becomes an observation. Ids are derived from those of the actions, so that they are the same in each
+//! file.
 
 use std::collections::BTreeMap;
 
@@ -164,8 +165,8 @@ fn remediation(action: &ActionFacts) -> Value {
 }
 
 fn observation(action: &ActionFacts) -> Option<Value> {
-    let (method, words) = match action.origin.as_ref()? {
-        ActionOrigin::Finding(words) => ("TEST", words.clone()),
+    let (method, text) = match action.origin.as_ref()? {
+        ActionOrigin::Finding(text) => ("TEST", text.clone()),
         ActionOrigin::Exercise(_) => ("TEST", action.title.clone()),
         ActionOrigin::Gap(node) => {
             ("INTERVIEW", format!("Short of its target: {node} {}", action.about))
@@ -177,7 +178,7 @@ fn observation(action: &ActionFacts) -> Option<Value> {
     let observed_at = action.history.first().and_then(|it| it.value.at).unwrap_or_default();
     Some(json!({
         "uuid": name_uuid("observation", &action.id.to_string()),
-        "description": text_or(&words, &action.title),
+        "description": text_or(&text, &action.title),
         "methods": [method],
         "collected": format_moment(observed_at),
     }))

@@ -65,8 +65,8 @@ fn action_blocks(action: &ActionFacts) -> Vec<Block> {
     }
     for (field, values) in &action.conflicts {
         let describe = |it: &FieldValue| match it.by.as_str() {
-            "" => it.words.clone(),
-            by => tr!("reports-action-value-by", value = &it.words, name = by),
+            "" => it.text.clone(),
+            by => tr!("reports-action-value-by", value = &it.text, name = by),
         };
         let values: Vec<String> = values.iter().map(describe).collect();
         let (field, values) = (labels::action_field(*field), values.join(", "));
@@ -102,16 +102,16 @@ fn effort_chart(facts: &ReportFacts) -> Option<Block> {
     (!dots.is_empty()).then(draw)
 }
 
-/// Returns the number of `actions`, of closed ones and of those overdue on `day`, as text.
+/// Returns a text that says how many `actions` there are, how many are closed, and how many are overdue on `day`.
 pub(super) fn count_actions(actions: &[&ActionFacts], day: Date) -> String {
     let closed = actions.iter().filter(|it| it.closed.is_some()).count();
-    let late = actions.iter().filter(|it| it.overdue).count();
+    let overdue = actions.iter().filter(|it| it.overdue).count();
     let counted = tr!("reports-actions", n = actions.len(), closed = closed);
-    match late {
+    match overdue {
         0 => counted,
         n => {
-            let late = tr!("reports-actions-late", n = n, day = labels::format_day(day));
-            format!("{counted} {late}")
+            let overdue = tr!("reports-actions-late", n = n, day = labels::format_day(day));
+            format!("{counted} {overdue}")
         }
     }
 }
@@ -163,7 +163,7 @@ fn later_changes(action: &ActionFacts) -> Vec<String> {
     let mut known_fields: BTreeSet<ActionField> = BTreeSet::new();
     let mut out = Vec::new();
     for change in &action.history {
-        // The first values of all fields are written at the same time.
+        // The values that the action was created with all have its creation time. They aren't changes.
         let is_first_value = known_fields.insert(change.field)
             && change.before.is_empty()
             && change.value.at == created;
@@ -183,7 +183,7 @@ fn describe_change(change: &ActionChange) -> String {
         text if text.is_empty() => text,
         text => format!(", {text}"),
     };
-    format!("{}: {}{before}{origin}", labels::action_field(change.field), change.value.words)
+    format!("{}: {}{before}{origin}", labels::action_field(change.field), change.value.text)
 }
 
 fn author_and_date(change: &ActionChange) -> String {
@@ -209,11 +209,11 @@ fn describe_comment(comment: &CommentFacts) -> String {
 }
 
 fn describe_status(action: &ActionFacts) -> String {
-    let word = labels::capitalize(labels::status(action.status));
+    let label = labels::capitalize(labels::status(action.status));
     match action.closed {
-        Some(day) => tr!("words-status-on", status = word, day = labels::format_day(day)),
-        None if action.overdue => tr!("reports-action-overdue", status = word),
-        None => word,
+        Some(day) => tr!("words-status-on", status = label, day = labels::format_day(day)),
+        None if action.overdue => tr!("reports-action-overdue", status = label),
+        None => label,
     }
 }
 

@@ -108,8 +108,8 @@ pub(super) fn describe_disagreement(question: &QuestionFacts) -> [String; 5] {
     ]
 }
 
-/// Returns a heat map of the answers to these questions, with heading and legend; nothing if there are too many people for
-/// the width of a page.
+/// Returns a heat map of the answers to these questions, with heading and legend; nothing if there are too many people
+/// for the width of a page.
 fn heat_map(all: &[&QuestionFacts]) -> Vec<Block> {
     let mut people: Vec<&str> = Vec::new();
     for answer in all.iter().flat_map(|it| &it.answers) {
@@ -167,8 +167,9 @@ fn initials(name: &str) -> String {
 
 /// Composes the section about agreed answers, including dissent.
 pub(super) fn compose_agreed(facts: &ReportFacts) -> Vec<Block> {
-    let settled = facts.questions.iter().filter(|it| !it.agreed.is_empty());
-    let mut out: Vec<Block> = settled.map(|it| Block::Card(agreed_card(facts, it))).collect();
+    let with_agreement = facts.questions.iter().filter(|it| !it.agreed.is_empty());
+    let mut out: Vec<Block> =
+        with_agreement.map(|it| Block::Card(agreed_card(facts, it))).collect();
     if !facts.late_decisions.is_empty() {
         out.push(Block::Heading(tr!("reports-late-decisions").to_owned()));
         out.push(Block::List(facts.late_decisions.clone()));
@@ -181,8 +182,8 @@ fn agreed_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
     let answer = question.agreed.iter().map(|agreed| CardAnswer {
         who: describe_decision(agreed.decision).to_owned(),
         people: 0,
-        words: match &agreed.value {
-            Some(_) => agreed.words.clone(),
+        text: match &agreed.value {
+            Some(_) => agreed.text.clone(),
             None => tr!("reports-nothing-agreed").to_owned(),
         },
         position: question.position_of(agreed.level),
@@ -191,7 +192,7 @@ fn agreed_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
     });
     QuestionCard {
         title: question_title(question),
-        outcome: first.map_or_else(String::new, |agreed| labels::capitalize(&agreed.words)),
+        outcome: first.map_or_else(String::new, |agreed| labels::capitalize(&agreed.text)),
         position: first
             .and_then(|agreed| question.position_of(agreed.level))
             .or_else(|| reached_level(facts, question)),
@@ -199,8 +200,9 @@ fn agreed_card(facts: &ReportFacts, question: &QuestionFacts) -> QuestionCard {
     }
 }
 
-/// Describes an agreed answer: reason, dissent and origin. `recorded` is the number of conflicting agreed answers with it.
-fn agreed_details(agreed: &AgreedAnswer, recorded: usize) -> Vec<String> {
+/// Describes an agreed answer: reason, dissent and origin. `agreed_count` is the number of agreed answers to its
+/// question; more than one means that they conflict.
+fn agreed_details(agreed: &AgreedAnswer, agreed_count: usize) -> Vec<String> {
     let mut out = Vec::new();
     if !agreed.reason.is_empty() {
         out.push(tr!("reports-agreed-reason", text = &agreed.reason));
@@ -219,17 +221,17 @@ fn agreed_details(agreed: &AgreedAnswer, recorded: usize) -> Vec<String> {
         }
         None => {}
     }
-    out.extend(agreement_basis(agreed));
-    if recorded > 1 && agreed.counts {
-        out.push(tr!("reports-conflict-this-counts", n = recorded));
-    } else if recorded > 1 {
-        out.push(tr!("reports-conflict-other-counts", n = recorded));
+    out.extend(describe_based_on(agreed));
+    if agreed_count > 1 && agreed.counts {
+        out.push(tr!("reports-conflict-this-counts", n = agreed_count));
+    } else if agreed_count > 1 {
+        out.push(tr!("reports-conflict-other-counts", n = agreed_count));
     }
     out
 }
 
 /// Lists the answers that the agreed answer was based on, and those that have changed since.
-fn agreement_basis(agreed: &AgreedAnswer) -> Vec<String> {
+fn describe_based_on(agreed: &AgreedAnswer) -> Vec<String> {
     let based_on: Vec<&str> = agreed.based_on.iter().map(|it| it.by.as_str()).collect();
     let changed: Vec<&str> = agreed.changed_since.iter().map(String::as_str).collect();
     // Names are empty in an anonymous report.
@@ -341,7 +343,7 @@ fn group_answers(
         let answer = describe(respondent_answer);
         let same = groups
             .iter_mut()
-            .find(|(_, it)| it.words == answer.words && it.details == answer.details);
+            .find(|(_, it)| it.text == answer.text && it.details == answer.details);
         match same {
             Some((names, group)) => {
                 names.push(&respondent_answer.by);
@@ -371,7 +373,7 @@ fn card_answer(question: &QuestionFacts, answer: &RespondentAnswer) -> CardAnswe
     let stated = answer.counted.as_ref();
     let mut details = stated.map(answer_details).unwrap_or_default();
     match &answer.late {
-        Some(LateAnswer::Now(late)) => {
+        Some(LateAnswer::Changed(late)) => {
             details.push(tr!("reports-late", what = describe_answer(late)));
         }
         Some(LateAnswer::TakenBack) => {
@@ -380,15 +382,15 @@ fn card_answer(question: &QuestionFacts, answer: &RespondentAnswer) -> CardAnswe
         None => {}
     }
     for other in &answer.conflicting_values {
-        let words =
+        let text =
             other.as_ref().map_or_else(|| tr!("words-taken-back").to_owned(), describe_answer);
-        details.push(tr!("reports-conflicting-answer", what = words));
+        details.push(tr!("reports-conflicting-answer", what = text));
     }
     let level = stated.and_then(|it| it.level);
     CardAnswer {
         who: String::new(),
         people: 1,
-        words: stated.map_or_else(|| tr!("reports-no-answer").to_owned(), |it| it.words.clone()),
+        text: stated.map_or_else(|| tr!("reports-no-answer").to_owned(), |it| it.text.clone()),
         position: question.position_of(level),
         level,
         details,
@@ -413,7 +415,7 @@ fn answer_details(answer: &StatedAnswer) -> Vec<String> {
 }
 
 fn describe_answer(it: &StatedAnswer) -> String {
-    let mut all = vec![it.words.clone()];
+    let mut all = vec![it.text.clone()];
     all.extend(answer_details(it));
     all.join(". ")
 }

@@ -32,12 +32,12 @@ pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
         pair(tr!("reports-fingerprint"), &review.fingerprint),
         pair(tr!("reports-inputs-hash"), &review.inputs_hash),
     ];
-    let settings = facts.settings.baselines.iter().chain(&facts.settings.counted);
+    let settings = facts.settings.baselines.iter().chain(&facts.settings.numbers);
     all.extend(settings.map(|it| pair(&it.title, &describe_setting(it))));
     all.retain(|(_, value)| !value.is_empty());
     let mut out = vec![Block::Facts(all)];
     out.push(Block::Text(tr!("reports-method").to_owned()));
-    // The page model has the rule of each figure; `facts.result` has only the figures.
+    // The data of the results page includes the rule behind each figure, which `facts.result` lacks.
     let Some(result) = &facts.pages.results.result else { return out };
     let header = columns(&[
         (tr!("reports-figure"), 34, CellAlign::Start),
@@ -57,13 +57,13 @@ pub(super) fn compose_method(facts: &ReportFacts) -> Vec<Block> {
     out
 }
 
-/// Describes a setting, with conflicting values that others set at the same time.
+/// Describes a setting, with any conflicting values that other members set concurrently.
 pub(super) fn describe_setting(setting: &SettingFact) -> String {
     let describe = |it: &StatedSetting| match it.by.as_str() {
-        "" => it.words.clone(),
-        by => tr!("reports-set-by", value = &it.words, name = by),
+        "" => it.text.clone(),
+        by => tr!("reports-set-by", value = &it.text, name = by),
     };
-    let mut out = describe(&setting.now);
+    let mut out = describe(&setting.current);
     for other in &setting.conflicting_values {
         out = tr!("reports-set-too", one = out, other = describe(other));
     }

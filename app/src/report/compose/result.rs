@@ -25,7 +25,7 @@ use crate::{
 
 /// Width of a chart. Pages scale it to three quarters, which gives its text the size of the other text.
 const CHART_WIDTH: f32 = 640.0;
-/// Maximum number of gaps in the list. The answers are listed in full elsewhere.
+/// Maximum number of gaps in the list. The section with all answers shows the rest.
 const MAX_GAPS: usize = 15;
 
 /// Composes the section about the result.
@@ -86,7 +86,7 @@ fn rule_table(rungs: &[RungResult]) -> Block {
                 none(),
                 none(),
                 none(),
-                rung.holds.word().to_owned(),
+                rung.holds.label().to_owned(),
             ]));
         }
         rows.extend(rung.conditions.iter().map(|it| condition_row(rung, it)));
@@ -102,7 +102,7 @@ fn condition_row(rung: &RungResult, condition: &ConditionResult) -> Vec<Document
         condition.value.clone(),
         condition.limit.clone(),
         condition.margin.clone(),
-        condition.holds.word().to_owned(),
+        condition.holds.label().to_owned(),
     ])
 }
 
@@ -146,7 +146,8 @@ struct ListedGap<'a> {
     target: Option<String>,
 }
 
-/// Returns whether targets are set. Gaps are then measured against them.
+/// Returns whether targets are set: some question is below its target or has reached it.
+/// Gaps are then measured against the targets instead of the top level.
 fn has_targets(facts: &ReportFacts) -> bool {
     let gaps = &facts.gaps;
     !gaps.questions.is_empty() || gaps.reached > 0 || gaps.needed_by_later_rungs > 0
@@ -218,25 +219,25 @@ fn scale_share(framework: &Framework, question: &QuestionFacts) -> Option<f32> {
 pub(super) fn gap_lines(facts: &ReportFacts, limit: usize) -> Vec<String> {
     let line = |it: ListedGap<'_>| {
         let ListedGap { question, target } = it;
-        let now = value_now(facts, question);
+        let current = format_current_value(facts, question);
         let title = format!("{}: {}", question.dimension, question_title(question));
         match target {
-            Some(target) => format!("{title} ({now} → {target})"),
-            None => format!("{title} ({now}, {})", question.how_text),
+            Some(target) => format!("{title} ({current} → {target})"),
+            None => format!("{title} ({current}, {})", question.how_text),
         }
     };
     listed_gaps(facts).into_iter().take(limit).map(line).collect()
 }
 
-/// Returns the value of a question, as the number of a level or between two.
-fn value_now(facts: &ReportFacts, question: &QuestionFacts) -> String {
+/// Formats the value of a question as a level number, which may be fractional (2.5).
+fn format_current_value(facts: &ReportFacts, question: &QuestionFacts) -> String {
     let unanswered = || tr!("reports-not-answered").to_owned();
     let number =
         |value| labels::format_figure(&facts.full_framework.as_level_number(&question.id, value));
     question.value.as_ref().map_or_else(unanswered, number)
 }
 
-/// Returns the first `limit` steps to the next tier, a line each, and the number of further ones.
+/// Returns a line for each of the first `limit` steps to the next tier, then a line that counts the remaining steps.
 pub(in crate::report) fn step_lines(facts: &ReportFacts, limit: usize) -> Vec<String> {
     let Some(lift) = &facts.lift else { return Vec::new() };
     let mut out: Vec<String> =
@@ -323,7 +324,7 @@ pub(super) fn gap_table(facts: &ReportFacts, limit: usize) -> Option<Table> {
     Some(Table { caption: String::new(), columns: columns(&header), rows })
 }
 
-/// Composes the table of the targets, each with the present value.
+/// Composes the table of the targets, each with the current value.
 fn compose_targets(facts: &ReportFacts) -> Vec<Block> {
     if facts.settings.targets.is_empty() {
         return Vec::new();
@@ -333,18 +334,20 @@ fn compose_targets(facts: &ReportFacts) -> Vec<Block> {
         (tr!("reports-now"), 24, CellAlign::Start),
         (tr!("reports-target"), 40, CellAlign::Start),
     ]);
-    let now = |node: &str| {
+    let current_value = |node: &str| {
         let result = facts.pages.results.result.as_ref();
         let dimension =
             result.and_then(|it| it.dimensions.iter().find(|it| it.id.as_str() == node));
         let question = facts.questions.iter().find(|it| it.id.as_str() == node);
         match (dimension, question) {
             (Some(it), _) => it.score.clone(),
-            (None, Some(it)) if it.value.is_some() => value_now(facts, it),
+            (None, Some(it)) if it.value.is_some() => format_current_value(facts, it),
             (None, _) => "–".to_owned(),
         }
     };
-    let row = |it: &SettingFact| cells([it.title.clone(), now(&it.about), describe_setting(it)]);
+    let row = |it: &SettingFact| {
+        cells([it.title.clone(), current_value(&it.about), describe_setting(it)])
+    };
     let rows = facts.settings.targets.iter().map(row).collect();
     vec![Block::Heading(tr!("reports-targets").to_owned()), table("", header, rows)]
 }
@@ -353,7 +356,8 @@ fn gap_row(facts: &ReportFacts, gap: ListedGap<'_>) -> Vec<DocumentCell> {
     let ListedGap { question: it, target } = gap;
     let node = facts.full_framework.node(&it.id);
     let advice = node.and_then(|node| framework_advice(&facts.full_framework, node, it));
-    let mut row = cells([question_title(it), it.dimension.clone(), value_now(facts, it)]);
+    let mut row =
+        cells([question_title(it), it.dimension.clone(), format_current_value(facts, it)]);
     row.extend(target.into_iter().flat_map(|it| cells([it])));
     row.extend(cells([advice.unwrap_or_else(|| "–".to_owned())]));
     if let Some(value_cell) = row.get_mut(2) {
@@ -399,7 +403,7 @@ pub(super) fn trend_chart(facts: &ReportFacts) -> Block {
     let point = |it: &TrendPoint| trend::TrendReview {
         title: it.review.clone(),
         share: it.share,
-        words: match &it.tier {
+        value_label: match &it.tier {
             Some(tier) => format!("{} ({tier})", it.figure),
             None => it.figure.clone(),
         },
@@ -410,15 +414,18 @@ pub(super) fn trend_chart(facts: &ReportFacts) -> Block {
 
 /// Composes the section about changes since the previous review.
 pub(super) fn compose_trend(facts: &ReportFacts) -> Vec<Block> {
-    let Some((last, page)) = &facts.pages.before else { return Vec::new() };
-    let mut out =
-        vec![Block::Text(tr!("reports-compared", last = last, sentence = &page.sentence))];
+    let Some((previous_title, page)) = &facts.pages.previous_comparison else { return Vec::new() };
+    let mut out = vec![Block::Text(tr!(
+        "reports-compared",
+        last = previous_title,
+        sentence = &page.sentence
+    ))];
     out.push(trend_chart(facts));
     for ChangedCondition { tier, before, after } in &page.changed_conditions {
         let describe_outcome = |it: &Option<ConditionResult>| {
             it.as_ref().map_or_else(
                 || tr!("reports-no-such-condition").to_owned(),
-                |it| format!("{} ({})", it.holds.word(), it.value),
+                |it| format!("{} ({})", it.holds.label(), it.value),
             )
         };
         let text = after.as_ref().or(before.as_ref()).map_or("", |it| it.text.as_str());
@@ -449,10 +456,10 @@ fn movement_table(caption: &str, rows: &[comparison::ComparisonRow]) -> Block {
         ("", 16, CellAlign::Start),
     ]);
     let row = |it: &comparison::ComparisonRow| {
-        let word = comparison::movement_label(it.movement).to_owned();
+        let label = comparison::movement_label(it.movement).to_owned();
         let [before, after] =
             [&it.before, &it.after].map(|it| comparison::format_compared_figure(it.as_ref()));
-        cells([it.title.clone(), before, after, word])
+        cells([it.title.clone(), before, after, label])
     };
     table(caption, header, rows.iter().map(row).collect())
 }

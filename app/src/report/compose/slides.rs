@@ -1,4 +1,5 @@
-//! Board slides: tier and reason, dimensions now and before, disagreements, three gaps, and the plan.
+//! Slides for the management board: tier and reason, dimensions in this and the previous review, disagreements, three
+//! gaps, and the plan.
 
 use muster_model::{plan::ActionOrigin, scoring::Exact};
 
@@ -27,7 +28,7 @@ use crate::{
 const MAX_GAPS: usize = 3;
 /// Maximum number of disagreements, actions and steps.
 const MAX_ROWS: usize = 5;
-/// Maximum number of bars for each review.
+/// Maximum number of dimensions in the chart.
 const MAX_DIMENSIONS: usize = 20;
 
 /// Composes the slides.
@@ -93,7 +94,7 @@ fn new_table(header: &[(&str, u8, CellAlign)], rows: Vec<Vec<DocumentCell>>) -> 
     Table { caption: String::new(), columns: columns(header), rows }
 }
 
-/// Shows the tier among all tiers, the highest first, each with the conditions that decide.
+/// Shows the tier among all tiers, the highest first, each with its unmet conditions, or all if it is reached.
 fn tier_slide(facts: &ReportFacts, result: &ReviewResult) -> Slide {
     let sealed_notice = facts.pages.results.sealed_notice.as_ref();
     let sealed_notice = sealed_notice.map(|it| format!("{}.", it.headline));
@@ -108,7 +109,7 @@ fn tier_slide(facts: &ReportFacts, result: &ReviewResult) -> Slide {
     let mut notes = vec![result::explain_tier(facts), result.coverage.clone()];
     for rung in &result.rungs {
         let describe = |it: &ConditionResult| {
-            format!("{}: {}, {}", rung.name, result::short_reason(it), it.holds.word())
+            format!("{}: {}, {}", rung.name, result::short_reason(it), it.holds.label())
         };
         notes.extend(rung.conditions.iter().map(describe));
     }
@@ -172,14 +173,14 @@ fn dimension_slide(facts: &ReportFacts, result: &ReviewResult) -> Slide {
         notes.insert(0, tr!("reports-slide-first", most = MAX_DIMENSIONS, n = rows.len()));
         rows.truncate(MAX_DIMENSIONS);
     }
-    let (title, lead) = match &facts.pages.before {
-        Some((last, page)) => (
+    let (title, lead) = match &facts.pages.previous_comparison {
+        Some((previous_title, page)) => (
             tr!("reports-slide-dimensions-before"),
-            tr!("reports-compared", last = last, sentence = &page.sentence),
+            tr!("reports-compared", last = previous_title, sentence = &page.sentence),
         ),
         None => (tr!("reports-dimensions"), result.coverage.clone()),
     };
-    let earlier = facts.pages.before.iter().map(|it| it.0.clone());
+    let earlier = facts.pages.previous_comparison.iter().map(|it| it.0.clone());
     let outcome = facts.result.as_ref();
     let range = outcome.and_then(|it| it.dimensions.iter().find_map(|it| it.range.as_ref()));
     let chart = DimensionChart {
@@ -195,7 +196,7 @@ fn dimension_slide(facts: &ReportFacts, result: &ReviewResult) -> Slide {
 /// Returns each dimension with its score in the earlier review, if there is one, and in this one.
 fn dimension_rows(facts: &ReportFacts, result: &ReviewResult) -> Vec<(String, Vec<Option<f64>>)> {
     let number = |score: &Option<Exact>| score.as_ref().and_then(to_number);
-    if let Some((_, page)) = &facts.pages.before {
+    if let Some((_, page)) = &facts.pages.previous_comparison {
         let rows = page.dimensions.iter();
         return rows
             .map(|it| (it.title.clone(), vec![number(&it.before), number(&it.after)]))
@@ -235,7 +236,7 @@ fn disagreement_slide(facts: &ReportFacts) -> Slide {
     for it in first {
         notes.push(question_title(it));
         let answers = answers::answers_by_level(it);
-        notes.extend(answers.into_iter().map(|it| format!("– {}: {}", it.who, it.words)));
+        notes.extend(answers.into_iter().map(|it| format!("– {}: {}", it.who, it.text)));
     }
     Slide {
         title: title.to_owned(),
@@ -269,7 +270,7 @@ fn gap_slide(facts: &ReportFacts) -> Slide {
 /// Shows open actions with owners and dates. If there are none, it shows the steps that would help most.
 fn plan_slide(facts: &ReportFacts) -> Slide {
     let title = ReportSection::Actions.title();
-    // The plan also holds the records of exercises.
+    // Tabletop exercises are stored as actions of the plan, but aren't work to do.
     let is_exercise = |it: &ActionFacts| matches!(it.origin, Some(ActionOrigin::Exercise(_)));
     let planned: Vec<&ActionFacts> = facts.actions.iter().filter(|it| !is_exercise(it)).collect();
     let open: Vec<&ActionFacts> =

@@ -57,12 +57,16 @@ pub(super) fn explain_hidden_answers() -> String {
 }
 
 fn tier_block(result: &ReviewResult) -> TierBlock {
-    let words = result.sentence.clone();
+    let explanation = result.sentence.clone();
     match &result.tier {
         Some(it) => {
             let position = ScalePosition { index: it.rank, count: it.tiers };
-            TierBlock { name: it.name.clone(), position: Some(position), words }
+            TierBlock { name: it.name.clone(), position: Some(position), explanation }
         }
-        None => TierBlock { name: tr!("reports-not-determined").to_owned(), position: None, words },
+        None => TierBlock {
+            name: tr!("reports-not-determined").to_owned(),
+            position: None,
+            explanation,
+        },
     }
 }

@@ -8,13 +8,13 @@ pub(super) fn picture_size(bytes: &[u8]) -> Option<(u32, u32)> {
         let read_u32 = |at: usize| -> Option<u32> {
             Some(u32::from_be_bytes(bytes.get(at..at + 4)?.try_into().ok()?))
         };
-        // The first part of a PNG has the size.
+        // The first chunk (IHDR) has width and height.
         return read_u32(16).zip(read_u32(20)).filter(|it| it.0 > 0 && it.1 > 0);
     }
     let read_u16 = |at: usize| -> Option<u32> {
         Some(u32::from(u16::from_be_bytes(bytes.get(at..at + 2)?.try_into().ok()?)))
     };
-    // A JPEG is a row of segments; the one that begins the frame has the size.
+    // A JPEG is a sequence of segments. The start-of-frame segment has height and width.
     let mut at = 2;
     while let (Some(0xFF), Some(kind)) = (bytes.get(at).copied(), bytes.get(at + 1).copied()) {
         let is_frame = matches!(kind, 0xC0..=0xCF) && !matches!(kind, 0xC4 | 0xC8 | 0xCC);
@@ -47,7 +47,7 @@ pub(super) fn draw_png(scene: &ChartScene) -> Option<(Vec<u8>, (u32, u32))> {
     Some((png, (size.width(), size.height())))
 }
 
-/// Builds without the drawing library describe charts in text only.
+/// Returns `None`: without the `pdf` feature there is no renderer, and charts are described in text.
 #[cfg(not(feature = "pdf"))]
 pub(super) fn draw_png(_scene: &ChartScene) -> Option<(Vec<u8>, (u32, u32))> {
     None

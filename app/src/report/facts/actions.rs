@@ -1,4 +1,6 @@
 //! Actions of the plan with all their fields, changes and comments.
+//!
+//! The `serde` renames keep the keys that the JSON report had in its first version.
 
 use std::collections::BTreeMap;
 
@@ -28,14 +30,14 @@ pub(in crate::report) struct ActionFacts {
     pub(in crate::report) title: String,
     pub(in crate::report) description: String,
     pub(in crate::report) origin: Option<ActionOrigin>,
-    /// Review from which it originates.
+    /// Review in which the action was created.
     pub(in crate::report) review: Option<ReviewId>,
     /// Title of that review.
     pub(in crate::report) review_title: String,
     pub(in crate::report) node: Option<NodeId>,
-    /// Title of the node that it is about.
+    /// Title of `node`, the question or dimension that the action is about.
     pub(in crate::report) about: String,
-    /// Owner: a member as named in this report, or another name.
+    /// Display name of the member who owns the action, or the free-text name of an outsider.
     pub(in crate::report) owner: String,
     pub(in crate::report) due: Option<Date>,
     pub(in crate::report) effort: Option<Grade>,
@@ -50,13 +52,12 @@ pub(in crate::report) struct ActionFacts {
     #[serde(rename = "lifts")]
     pub(in crate::report) tiers_helped: Vec<String>,
     /// Fields with conflicting changes, with all values. The one that counts is first.
-    #[serde(rename = "torn")]
     pub(in crate::report) conflicts: BTreeMap<ActionField, Vec<FieldValue>>,
+    /// Every value that a field was given, including the first ones.
     pub(in crate::report) history: Vec<ActionChange>,
     /// Comments.
     pub(in crate::report) comments: Vec<CommentFacts>,
     /// Whether it contains data of a newer version of Muster, which this one can't read.
-    #[serde(rename = "beyond")]
     pub(in crate::report) has_newer_content: bool,
     /// Beginning of its id, long enough to distinguish it from other actions.
     #[serde(skip)]
@@ -71,7 +72,9 @@ fn serialize_status<S: Serializer>(status: &ActionState, to: S) -> Result<S::Ok,
 /// A value of a field, with its author.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(in crate::report) struct FieldValue {
-    pub(in crate::report) words: String,
+    /// The value as text.
+    #[serde(rename = "words")]
+    pub(in crate::report) text: String,
     pub(in crate::report) by: String,
     pub(in crate::report) at: Option<Timestamp>,
 }
@@ -82,9 +85,9 @@ pub(in crate::report) struct ActionChange {
     pub(in crate::report) field: ActionField,
     #[serde(flatten)]
     pub(in crate::report) value: FieldValue,
-    /// Values before.
+    /// Values that this change replaced; several if it resolved a conflict.
     pub(in crate::report) before: Vec<String>,
-    #[serde(rename = "stands")]
+    /// Whether no later change has replaced this value.
     pub(in crate::report) is_current: bool,
 }
 
@@ -130,9 +133,9 @@ impl ActionReader<'_> {
             ActionOrigin::Finding(text) => {
                 ActionOrigin::Finding(self.pseudonyms.replace_names(&text))
             }
-            known @ (ActionOrigin::Gap(_)
+            without_text @ (ActionOrigin::Gap(_)
             | ActionOrigin::Disagreement(_)
-            | ActionOrigin::Exercise(_)) => known,
+            | ActionOrigin::Exercise(_)) => without_text,
         });
         let authored_values =
             |all: &Vec<AuthoredEntry>| all.iter().map(|it| self.authored_value(it)).collect();
@@ -175,7 +178,7 @@ impl ActionReader<'_> {
 
     fn authored_value(&self, it: &AuthoredEntry) -> FieldValue {
         FieldValue {
-            words: self.describe_entry(&it.entry),
+            text: self.describe_entry(&it.entry),
             by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_for_programs(it)),
             at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
         }

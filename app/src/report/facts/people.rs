@@ -23,7 +23,7 @@ pub(in crate::report) struct PersonFacts {
     /// Name or role; empty in an anonymous report.
     pub(in crate::report) name: String,
     pub(in crate::report) role: Role,
-    /// Whether it is a guest, whose answers others record.
+    /// Whether the member is a guest, whose answers other members record.
     pub(in crate::report) guest: bool,
     /// Teams of the member, with the one that counts first; several after conflicting changes.
     pub(in crate::report) teams: Vec<String>,
@@ -38,10 +38,11 @@ pub(in crate::report) struct PersonFacts {
     pub(in crate::report) submitted: Option<Timestamp>,
     /// Number of answered questions; `None` if it is unknown or hidden.
     pub(in crate::report) answered: Option<usize>,
-    /// Codes of the answers that a guest gave on a web page, one for each day. The page showed the guest the same code.
+    /// Short hashes of the answers that a guest gave on a web page, one for each day. The page showed the guest the
+    /// same code, so they can check that their answers were recorded unchanged.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(in crate::report) answer_codes: Vec<String>,
-    /// Problem with their part of the review, if any.
+    /// Description of a problem with the member's lane, if there is one.
     pub(in crate::report) alarm: Option<&'static str>,
     /// Whether the device that made the report can't decrypt their answers.
     pub(in crate::report) sealed: bool,
@@ -70,8 +71,8 @@ pub(in crate::report) struct InvitationFacts {
     pub(in crate::report) by: String,
 }
 
-/// Returns all members in the order they joined. A report without names sorts them by role, because that order would
-/// identify them.
+/// Returns all members in the order they joined. A report without names sorts them by role instead, because the
+/// order of joining would identify them.
 pub(super) fn gather_people(source: ReportSource<'_>, pseudonyms: &Pseudonyms) -> Vec<PersonFacts> {
     let mut members: Vec<&Member> = source.workspace.members.values().collect();
     members.sort_by_key(|it| (it.seniority, it.id));

@@ -1,5 +1,5 @@
-//! Questions with all answers, the agreed answer and comments. Answers to questions that a newer version dropped follow
-//! at the end.
+//! Questions with all answers, the agreed answer and comments. Questions that have answers but are no longer in the
+//! framework follow at the end.
 //!
 //! The JSON report keeps the names that its fields had in its first version, such as `voices` for the answers.
 
@@ -55,7 +55,7 @@ pub(in crate::report) struct QuestionFacts {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(in crate::report) enum ValueState {
-    /// A value, or a level without one.
+    /// The question is answered. It may still have no numeric value, if the chosen level has none.
     Value,
     /// The question doesn't apply.
     NotApplicable,
@@ -92,8 +92,7 @@ pub(in crate::report) struct RespondentAnswer {
     pub(in crate::report) counted: Option<StatedAnswer>,
     /// Their answer after the reveal, if it differs. It doesn't count.
     pub(in crate::report) late: Option<LateAnswer>,
-    /// Conflicting answers of their other devices.
-    #[serde(rename = "rivals")]
+    /// Conflicting answers that they gave on other devices; `None` where the answer was taken back.
     pub(in crate::report) conflicting_values: Vec<Option<StatedAnswer>>,
 }
 
@@ -104,7 +103,8 @@ pub(in crate::report) enum LateAnswer {
     /// They withdrew their answer.
     TakenBack,
     /// Their new answer.
-    Now(StatedAnswer),
+    #[serde(rename = "now")]
+    Changed(StatedAnswer),
 }
 
 /// The value of an answer with its details.
@@ -113,7 +113,8 @@ pub(in crate::report) struct StatedAnswer {
     #[serde(rename = "said")]
     pub(in crate::report) value: AnswerValue,
     /// The value as text.
-    pub(in crate::report) words: String,
+    #[serde(rename = "words")]
+    pub(in crate::report) text: String,
     /// Number of the level, which is shown beside its label.
     pub(in crate::report) level: Option<usize>,
     pub(in crate::report) note: String,
@@ -122,7 +123,7 @@ pub(in crate::report) struct StatedAnswer {
     /// Origin of an answer of a guest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(in crate::report) recording: Option<RecordingFacts>,
-    /// Claimed time; only in a report with names.
+    /// Time of the answer by its author's clock; only in a report with names.
     pub(in crate::report) at: Option<Timestamp>,
 }
 
@@ -141,7 +142,9 @@ pub(in crate::report) struct RecordingFacts {
 pub(in crate::report) struct AgreedAnswer {
     #[serde(rename = "said")]
     pub(in crate::report) value: Option<AnswerValue>,
-    pub(in crate::report) words: String,
+    /// The value as text.
+    #[serde(rename = "words")]
+    pub(in crate::report) text: String,
     /// Number of the level, which is shown beside its label.
     pub(in crate::report) level: Option<usize>,
     pub(in crate::report) decision: Decision,
@@ -196,7 +199,7 @@ pub(super) fn gather_questions(
     let board = review.board.agreed.keys().chain(review.board.comments.iter().map(|it| &it.0));
     let dropped: BTreeSet<&NodeId> = lanes.chain(board).filter(|it| !known.contains(*it)).collect();
     let dropped = dropped.into_iter().map(|it| reader.question_facts(it, None));
-    // A question has no content here if its answers are hidden.
+    // A dropped question is left out if all its answers are hidden.
     let has_content = |it: &QuestionFacts| {
         !it.answers.is_empty() || !it.agreed.is_empty() || !it.comments.is_empty()
     };
@@ -288,7 +291,8 @@ impl<'a> QuestionReader<'a> {
             value,
             state,
             how: outcome.map_or_else(String::new, |it| it.how.to_string()),
-            how_text: outcome.map_or_else(String::new, |it| explain::describe_source(&it.how)),
+            how_text: outcome
+                .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),
             answers,
             agreed: self.agreed_answers(id),
@@ -311,7 +315,7 @@ impl<'a> QuestionReader<'a> {
         let counted = counted_state.and_then(|it| stated_answer(&it.now));
         let late_answer = lane.late.contains(id).then(|| {
             let answer = latest.and_then(|it| stated_answer(&it.now));
-            answer.map_or(LateAnswer::TakenBack, LateAnswer::Now)
+            answer.map_or(LateAnswer::TakenBack, LateAnswer::Changed)
         });
         let conflicting_values: Vec<Option<StatedAnswer>> = latest
             .or(counted_state)
@@ -319,7 +323,7 @@ impl<'a> QuestionReader<'a> {
             .map(|it| it.conflicting_values.iter().map(stated_answer).collect())
             .unwrap_or_default();
         let has_answer = counted.is_some()
-            || matches!(late_answer, Some(LateAnswer::Now(_)))
+            || matches!(late_answer, Some(LateAnswer::Changed(_)))
             || conflicting_values.iter().any(Option::is_some);
         has_answer.then(|| RespondentAnswer {
             by: self.pseudonyms.name_for_programs(member),
@@ -332,7 +336,7 @@ impl<'a> QuestionReader<'a> {
     fn stated_answer(&self, id: &NodeId, answer: &Answer, at: Timestamp) -> StatedAnswer {
         let value = self.without_names(&answer.value);
         StatedAnswer {
-            words: describe_value(self.source.framework, id, &value),
+            text: describe_value(self.source.framework, id, &value),
             level: level_of(self.source.framework, id, &value),
             value,
             note: self.pseudonyms.replace_names(&answer.note),
@@ -395,7 +399,7 @@ impl<'a> QuestionReader<'a> {
         all.into_iter().map(|it| self.pseudonyms.name_for_programs(it)).collect()
     }
 
-    /// Returns the agreed answer to the question `id`; several if members recorded different ones at the same time.
+    /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
     fn agreed_answers(&self, id: &NodeId) -> Vec<AgreedAnswer> {
         let mut out = Vec::new();
         for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
@@ -412,12 +416,12 @@ impl<'a> QuestionReader<'a> {
     fn agreed_answer(&self, id: &NodeId, agreement: &Agreement) -> AgreedAnswer {
         let framework = self.source.framework;
         let value = agreement.value.as_ref().map(|it| self.without_names(it));
-        let words = value.as_ref().map(|it| describe_value(framework, id, it));
+        let text = value.as_ref().map(|it| describe_value(framework, id, it));
         let dissent = agreement.dissent.iter().map(|(member, text)| {
             (self.pseudonyms.name_for_programs(*member), self.pseudonyms.replace_names(text))
         });
         AgreedAnswer {
-            words: words.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
+            text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
             level: value.as_ref().and_then(|it| level_of(framework, id, it)),
             value,
             decision: agreement.decision,
@@ -456,7 +460,7 @@ fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
 /// Returns the sort key of an answer in an anonymous report: its level, then its text.
 fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
     let stated_answer = respondent_answer.counted.as_ref();
-    let text = stated_answer.map(|it| format!("{}\n{}", it.words, it.note));
+    let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
     (stated_answer.and_then(|it| it.level), text.unwrap_or_default())
 }
 

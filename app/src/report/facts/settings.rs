@@ -24,17 +24,19 @@ pub(in crate::report) struct SettingFacts {
     pub(in crate::report) later_targets: Option<String>,
     pub(in crate::report) baselines: Option<SettingFact>,
     /// Numbers that the framework asks for outside its questions.
-    pub(in crate::report) counted: Vec<SettingFact>,
+    #[serde(rename = "counted")]
+    pub(in crate::report) numbers: Vec<SettingFact>,
 }
 
-/// A setting, with conflicting values that other members set at the same time.
+/// A setting, with conflicting values that other members set concurrently.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(in crate::report) struct SettingFact {
     /// Id of the node or number that it is about; empty for baselines.
     pub(in crate::report) about: String,
     pub(in crate::report) title: String,
-    pub(in crate::report) now: StatedSetting,
-    #[serde(rename = "rivals")]
+    /// The value that counts.
+    #[serde(rename = "now")]
+    pub(in crate::report) current: StatedSetting,
     pub(in crate::report) conflicting_values: Vec<StatedSetting>,
     /// Review in which it was set; `None` if it was set before the first one.
     pub(in crate::report) since: Option<ReviewId>,
@@ -46,7 +48,8 @@ pub(in crate::report) struct StatedSetting {
     /// The chosen ids or numbers; empty if the setting was withdrawn.
     pub(in crate::report) value: Vec<String>,
     /// The value as text.
-    pub(in crate::report) words: String,
+    #[serde(rename = "words")]
+    pub(in crate::report) text: String,
     pub(in crate::report) by: String,
     pub(in crate::report) at: Option<Timestamp>,
 }
@@ -64,7 +67,7 @@ pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms)
         };
         setting_fact(node.to_string(), title, setting, pseudonyms, describe)
     };
-    let counted = |(id, setting): (&Name, &EffectiveSetting<_>)| {
+    let number = |(id, setting): (&Name, &EffectiveSetting<_>)| {
         let describe =
             |it: &muster_model::scoring::Exact| (vec![it.to_string()], labels::format_figure(it));
         setting_fact(id.to_string(), id.to_string(), setting, pseudonyms, describe)
@@ -72,12 +75,12 @@ pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms)
     let baselines = |setting: &EffectiveSetting<BTreeSet<Name>>| {
         let describe = |it: &BTreeSet<Name>| {
             let ids: Vec<String> = it.iter().map(ToString::to_string).collect();
-            let words = if ids.is_empty() {
+            let text = if ids.is_empty() {
                 tr!("reports-whole-framework").to_owned()
             } else {
                 ids.join(", ")
             };
-            (ids, words)
+            (ids, text)
         };
         setting_fact(
             String::new(),
@@ -91,10 +94,11 @@ pub(super) fn gather_settings(source: ReportSource<'_>, pseudonyms: &Pseudonyms)
         targets: review.settings.targets.iter().map(target).collect(),
         later_targets: labels::later_targets(framework, review),
         baselines: review.settings.baselines.as_ref().map(baselines),
-        counted: review.settings.facts.iter().map(counted).collect(),
+        numbers: review.settings.facts.iter().map(number).collect(),
     }
 }
 
+/// Converts a setting. `describe` returns the ids or numbers of a value, and the value as text.
 fn setting_fact<T>(
     about: String,
     title: String,
@@ -103,13 +107,13 @@ fn setting_fact<T>(
     describe: impl Fn(&T) -> (Vec<String>, String),
 ) -> SettingFact {
     let stated = |it: &AuthoredSetting<T>| {
-        let (value, words) = it
+        let (value, text) = it
             .value
             .as_ref()
             .map_or_else(|| (Vec::new(), tr!("words-taken-back").to_owned()), &describe);
         StatedSetting {
             value,
-            words,
+            text,
             by: it.by.map_or_else(String::new, |it| pseudonyms.name_for_programs(it)),
             at: (pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
         }
@@ -117,7 +121,7 @@ fn setting_fact<T>(
     SettingFact {
         about,
         title,
-        now: stated(&setting.now),
+        current: stated(&setting.now),
         conflicting_values: setting.conflicting_values.iter().map(stated).collect(),
         since: setting.since,
     }

@@ -52,8 +52,11 @@ pub(in crate::report) struct ApprovalFacts {
 pub(in crate::report) struct SignatureProof {
     pub(in crate::report) workspace: WorkspaceId,
     pub(in crate::report) review: ReviewId,
+    /// Hash of everything that the result depends on.
     pub(in crate::report) inputs: String,
+    /// Hash of the result.
     pub(in crate::report) result: String,
+    /// Hash of the state of the documents (lanes and board) that was signed.
     pub(in crate::report) pinned: String,
     pub(in crate::report) tier: Option<RungId>,
     pub(in crate::report) note: String,

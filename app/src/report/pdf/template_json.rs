@@ -81,7 +81,7 @@ struct TemplateWriter<'a> {
     missing: BTreeSet<char>,
     /// Level of headings within the current section.
     heading_level: u8,
-    /// Level of a card's heading: one more than `heading_level`, once the section had such a heading.
+    /// Level of a card's heading: `heading_level` until the section has had a heading, then one more.
     card_level: u8,
 }
 
@@ -94,13 +94,13 @@ impl TemplateWriter<'_> {
     /// Returns `text` with missing characters replaced.
     fn printable(&mut self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
-        for letter in text.chars() {
-            if letter == '\n' || (self.has_glyph)(letter) {
-                out.push(letter);
-            } else if letter.is_whitespace() {
+        for character in text.chars() {
+            if character == '\n' || (self.has_glyph)(character) {
+                out.push(character);
+            } else if character.is_whitespace() {
                 out.push(' ');
-            } else if !letter.is_control() && !is_invisible(letter) {
-                self.missing.insert(letter);
+            } else if !character.is_control() && !is_invisible(character) {
+                self.missing.insert(character);
                 out.push(if (self.has_glyph)('□') { '□' } else { '?' });
             }
         }
@@ -123,7 +123,7 @@ impl TemplateWriter<'_> {
             Block::List(all) => json!({ "kind": "list", "items": self.texts(all) }),
             Block::Facts(all) => json!({ "kind": "facts", "items": self.pairs(all) }),
             Block::Tier(it) => json!({
-                "kind": "tier", "name": self.text(&it.name), "words": self.text(&it.words),
+                "kind": "tier", "name": self.text(&it.name), "words": self.text(&it.explanation),
                 "step": position_json(it.position),
             }),
             Block::Table(it) => self.table(it),
@@ -170,7 +170,7 @@ impl TemplateWriter<'_> {
 
     fn answer(&mut self, it: &CardAnswer) -> Value {
         json!({
-            "who": self.text(&it.who), "words": self.text(&it.words), "step": position_json(it.position),
+            "who": self.text(&it.who), "words": self.text(&it.text), "step": position_json(it.position),
             "number": it.level, "more": self.texts(&it.details),
         })
     }
@@ -186,19 +186,19 @@ const MAX_PART: usize = 1_000;
 /// Inserts zero-width spaces into words that may be longer than a table column. Without them typst doesn't
 /// break such words.
 fn break_long_words(text: &str) -> String {
-    // Other scripts have line breaks between letters already. No space is inserted before a combining mark.
-    let is_letter = |it: char| matches!(it, '\0'..'\u{300}' | '\u{370}'..'\u{530}');
+    // Latin, Greek and Cyrillic, without combining marks. Scripts such as Chinese already allow a break anywhere.
+    let may_break_before = |it: char| matches!(it, '\0'..'\u{300}' | '\u{370}'..'\u{530}');
     let mut out = String::with_capacity(text.len());
     for word in text.split_inclusive(char::is_whitespace) {
         let is_long = word.chars().nth(MAX_WORD).is_some();
         let mut part = 0;
-        for letter in word.chars() {
-            let may_break = part >= MAX_PART || (part >= WORD_PART && is_letter(letter));
+        for character in word.chars() {
+            let may_break = part >= MAX_PART || (part >= WORD_PART && may_break_before(character));
             if is_long && may_break {
                 out.push('\u{200B}');
                 part = 0;
             }
-            out.push(letter);
+            out.push(character);
             part += 1;
         }
     }
@@ -207,11 +207,12 @@ fn break_long_words(text: &str) -> String {
 
 /// Returns whether a character is invisible: a joiner, a direction mark or a variation selector. A font doesn't need
 /// glyphs for them.
-pub(super) fn is_invisible(letter: char) -> bool {
-    matches!(letter, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
+pub(super) fn is_invisible(character: char) -> bool {
+    matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
 }
 
-/// Returns the position of a level or tier, with its colours and a description.
+/// Returns the position of a level or tier: its index (`place`), the number of levels (`of`), the background and text
+/// colours (`on`, `ink`), and a description such as “2 of 3” (`told`).
 fn position_json(position: Option<ScalePosition>) -> Value {
     position.map_or(Value::Null, |it| {
         let [fill, ink] = level_colors(it);

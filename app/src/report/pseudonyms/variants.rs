@@ -1,4 +1,4 @@
-//! Names as people write them in a sentence: inflected (“Annas”), shortened (“Jürg” for Jürgen), in other letters
+//! Names as people write them in a sentence: inflected (“Annas”), shortened (“Jürg” for Jürgen), transliterated
 //! (“Juergen”) or as initials. The parent module finds exact names.
 
 use std::collections::BTreeSet;
@@ -28,7 +28,7 @@ const WORDS_AND_NAMES: [&str; 130] = [
     "stone", "strong", "summer", "süß", "treu", "voll", "warm", "waters", "weich", "weiss", "weit",
     "weiß", "west", "white", "wild", "wise", "wohl", "wood", "woods", "young",
 ];
-/// Words that follow a verb at the beginning of a sentence, as in “Mark the date”, and hardly ever a name.
+/// Words that often follow a verb at the beginning of a sentence, as in “Mark the date”, but hardly ever follow a name.
 const AFTER_VERB: [&str; 9] = ["the", "a", "an", "this", "these", "each", "every", "den", "diesen"];
 /// Titles that precede a name.
 const TITLES: [&str; 7] = ["herr", "herrn", "frau", "mr", "mrs", "ms", "dr"];
@@ -114,7 +114,7 @@ pub(super) fn is_ordinary_word(name: &str) -> bool {
 }
 
 /// Returns whether `name`, between the texts `before` and `after`, is a verb that begins a sentence: “Mark the date”.
-/// Otherwise a capital letter there may well belong to a name.
+/// Any other capitalised match at the start of a sentence is treated as a name.
 pub(super) fn is_verb_at_start(before: &str, name: &str, after: &str) -> bool {
     let is_start = before.ends_with('\n')
         || before.trim_end().chars().next_back().is_none_or(|it| ['.', '!', '?'].contains(&it));
@@ -130,8 +130,8 @@ fn is_inflected(word: &str, name: &str, endings: &[&str]) -> bool {
     ending.is_some_and(|it| endings.contains(&it))
 }
 
-/// Returns whether `word` is a short form of the name `first`: its beginning, as in Jürg for Jürgen, also with an ending,
-/// as in Andi for Andrea.
+/// Returns whether `word` is a short form of the name `first`: its beginning, as in Jürg for Jürgen, also with an
+/// ending, as in Andi for Andrea.
 fn is_short_form(word: &str, first: &str) -> bool {
     let stems = SHORT_ENDINGS.iter().filter_map(|it| word.strip_suffix(it));
     let begins = |stem: &str| stem.chars().count() >= 3 && first.starts_with(stem) && first != stem;
@@ -183,17 +183,20 @@ pub(super) fn name_spellings(name: &str) -> BTreeSet<String> {
 pub(super) fn with_initials(name: &str) -> Vec<String> {
     let all: Vec<String> = split_words(name).map(str::to_lowercase).collect();
     let (Some(first), Some(last)) = (all.first(), all.last()) else { return Vec::new() };
-    let (Some(a), Some(o)) = (first.chars().next(), last.chars().next()) else { return Vec::new() };
+    let (Some(first_initial), Some(last_initial)) = (first.chars().next(), last.chars().next())
+    else {
+        return Vec::new();
+    };
     if all.len() < 2 {
         return Vec::new();
     }
-    // For Anna Okafor:
+    // For Anna Okafor: “a. okafor”, “a.okafor”, “anna o.”, “a.o.” and “a. o.”.
     vec![
-        format!("{a}. {last}"),
-        format!("{a}.{last}"),
-        format!("{first} {o}."),
-        format!("{a}.{o}."),
-        format!("{a}. {o}."),
+        format!("{first_initial}. {last}"),
+        format!("{first_initial}.{last}"),
+        format!("{first} {last_initial}."),
+        format!("{first_initial}.{last_initial}."),
+        format!("{first_initial}. {last_initial}."),
     ]
 }
 

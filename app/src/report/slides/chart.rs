@@ -10,7 +10,7 @@ use crate::report::{ReportError, workbook};
 
 /// Name of the sheet with the figures.
 const SHEET: &str = "Sheet1";
-/// Number of dimensions from which the text is smaller.
+/// With more dimensions than this, the chart uses a smaller font.
 const MANY_ROWS: usize = 10;
 
 /// A chart and its workbook.
@@ -79,14 +79,14 @@ fn write_series(chart: &DimensionChart, nth: usize) -> String {
             figures += &point(row, &score.to_string());
         }
     }
-    let has_decimals = chart.range.is_none_or(|(_, high)| high <= 10.0);
+    let is_small_scale = chart.range.is_none_or(|(_, high)| high <= 10.0);
     let values = [
         ("index", nth.to_string()),
         ("name", chart.reviews.get(nth).map(|it| escape_xml(it)).unwrap_or_default()),
         ("name-cells", format!("{SHEET}!${column}$1")),
         ("category-cells", format!("{SHEET}!$A$2:$A${last}")),
         ("value-cells", format!("{SHEET}!${column}$2:${column}${last}")),
-        ("number-format", if has_decimals { "0.00" } else { "0.0" }.to_owned()),
+        ("number-format", if is_small_scale { "0.00" } else { "0.0" }.to_owned()),
         ("color", color),
         ("categories", categories),
         ("values", figures),

@@ -1,8 +1,8 @@
-//! Content of board slides, without a file format.
+//! Content of the slides for the management board, independent of the file format.
 
 use crate::report::document::Table;
 
-/// Board slides.
+/// A cover slide and the slides after it.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::report) struct SlideDeck {
     /// Title of the first slide.
@@ -13,11 +13,11 @@ pub(in crate::report) struct SlideDeck {
     pub(in crate::report) cover_notes: Vec<String>,
     /// Date of the result, `YYYY-MM-DD`.
     pub(in crate::report) date: String,
-    /// Line at the bottom of every other slide.
+    /// Line at the bottom of all slides except the cover.
     pub(in crate::report) footer: String,
     /// Language tag of the texts.
     pub(in crate::report) language: &'static str,
-    /// The other slides.
+    /// The slides after the cover.
     pub(in crate::report) slides: Vec<Slide>,
 }
 

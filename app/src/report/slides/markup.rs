@@ -19,8 +19,8 @@ pub(super) fn fill(template: &str, values: &[(&str, &str)]) -> String {
 /// Escapes `text` for XML, and removes characters that XML can't contain.
 pub(super) fn escape_xml(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),

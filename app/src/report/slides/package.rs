@@ -15,9 +15,9 @@ use super::{
 };
 use crate::report::ReportError;
 
-/// Beginning of the types of relationships.
+/// Prefix of the types of relationships.
 const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
-/// Beginning of the content types of a presentation's parts.
+/// Prefix of the content types of a presentation's parts.
 const CONTENT_TYPE: &str = "application/vnd.openxmlformats-officedocument.";
 /// Content type of files with relationships.
 const RELATIONSHIP_FILE: &str = "application/vnd.openxmlformats-package.relationships+xml";
@@ -26,16 +26,16 @@ const PROPERTIES_TYPE: &str = "application/vnd.openxmlformats-package.core-prope
 /// Type of the relationship to the properties.
 const PROPERTIES_RELATIONSHIP: &str =
     "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties";
-/// Beginning of the names of slides.
+/// Prefix of the names of slides.
 const SLIDES: &str = "ppt/slides/slide";
-/// Ids of slides are larger than this.
-const FIRST_SLIDE_ID: usize = 255;
+/// A slide's id is its number plus this value, because the format requires ids from 256.
+const SLIDE_ID_OFFSET: usize = 255;
 const XML_HEADER: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n";
 
 /// A relationship from one part to another.
 pub(super) struct PartRelationship {
     id: String,
-    /// Its type, an address.
+    /// Its type, as a URI.
     kind: String,
     /// Name of the other part.
     target: String,
@@ -165,7 +165,7 @@ impl<'a> SlidePackage<'a> {
             relationships.push(PartRelationship::new(name, "slideMaster", part.as_str()));
         }
         for number in 1..=self.slides {
-            let (name, id) = (format!("slide{number}"), FIRST_SLIDE_ID + number);
+            let (name, id) = (format!("slide{number}"), SLIDE_ID_OFFSET + number);
             slides.push(format!("<p:sldId id=\"{id}\" r:id=\"{name}\"/>"));
             let part = format!("{SLIDES}{number}.xml");
             relationships.push(PartRelationship::new(name, "slide", part));

@@ -1,4 +1,6 @@
-//! The shapes of one slide: title, sentence, table or chart, and the line at the bottom.
+//! The shapes of one slide: title, lead (the sentence below the title), table or chart, and footer.
+//!
+//! Positions and lengths are in English Metric Units (see [`POINT`]), font sizes in points.
 
 use muster_model::import::slide_template::{
     CONTENTS, Placeholder, SlideFrame, SlideLayout, TITLES,
@@ -32,7 +34,7 @@ pub(super) struct SlideShapes<'a> {
     xml: String,
     /// Id of the last shape.
     last_id: usize,
-    /// Full texts of those that were shortened.
+    /// Full versions of the texts that had to be shortened. They go into the speaker notes.
     pub(super) shortened: Vec<String>,
 }
 
@@ -57,7 +59,7 @@ impl<'a> SlideShapes<'a> {
         }
     }
 
-    /// Adds the shapes of another slide within `area`. Returns the chart, if there is one.
+    /// Adds the shapes of a content slide within `area`. Returns the chart, if there is one.
     pub(super) fn add_content(
         &mut self,
         slide: &Slide,
@@ -101,7 +103,7 @@ impl<'a> SlideShapes<'a> {
         self.last_id.to_string()
     }
 
-    /// Returns the format of texts whose look the layout decides.
+    /// Returns a style that leaves size, font and colour to the layout.
     fn layout_style(&self) -> TextStyle {
         TextStyle { language: self.language, ..TextStyle::default() }
     }

@@ -1,4 +1,6 @@
-//! Tables of slides: the largest font in which everything fits, or shortened cells.
+//! Tables on slides. A table gets the largest font in which it fits; if none is small enough, its cells are shortened.
+//!
+//! Lengths are in English Metric Units (see [`POINT`]), font sizes in points.
 
 use muster_model::import::slide_template::SlideFrame;
 
@@ -19,9 +21,9 @@ const SIDE_MARGINS: i64 = 18 * POINT;
 const VERTICAL_MARGINS: i64 = 12 * POINT;
 /// Difference between the font sizes of rows and header, in points.
 const HEADER_SMALLER: i64 = 2;
-/// Font size in points at which a long word may be broken.
+/// Largest font size at which a long word may be broken. Above it, a smaller font is tried instead.
 const SMALL_SIZE: i64 = 12;
-/// More lines than a cell ever has.
+/// A line limit so high that no cell is shortened.
 const ALL_LINES: usize = 99;
 /// Font sizes in points with the maximum number of lines of a cell, in the order in which they are tried.
 const ATTEMPTS: [(i64, usize); 12] = [
@@ -65,18 +67,18 @@ struct FittedRow {
 /// Chooses font size and row heights, and shortens cells if nothing else helps.
 pub(super) fn fit_table(table: &Table, frame: SlideFrame) -> FittedTable {
     for (size, max_lines) in ATTEMPTS {
-        let fitted = set_table(table, frame.width, size, max_lines);
+        let fitted = lay_out_table(table, frame.width, size, max_lines);
         let breaks_word = fitted.breaks_word && size > SMALL_SIZE;
         if fitted.height() <= frame.height && !breaks_word {
             return fitted;
         }
     }
     let (size, max_lines) = SMALLEST;
-    set_table(table, frame.width, size, max_lines)
+    lay_out_table(table, frame.width, size, max_lines)
 }
 
 /// Returns `table` in this font size, with cells of at most `max_lines` lines.
-fn set_table(table: &Table, table_width: i64, size: i64, max_lines: usize) -> FittedTable {
+fn lay_out_table(table: &Table, table_width: i64, size: i64, max_lines: usize) -> FittedTable {
     let shares: i64 = table.columns.iter().map(|it| i64::from(it.share)).sum();
     let width = |share: u8| table_width * i64::from(share) / shares.max(1);
     let widths = table.columns.iter().map(|it| width(it.share)).collect();
@@ -164,6 +166,7 @@ fn write_cell(text: &str, mut style: TextStyle, cell: Option<&DocumentCell>) -> 
         background = format!("<a:solidFill>{paper}</a:solidFill>");
         style = TextStyle { is_bold: true, color: Some(ink), ..style };
     }
+    // Width of the cell's border line: one point in the header, a quarter of a point elsewhere.
     let line = if cell.is_none() { "12700" } else { "3175" };
     fill(
         include_str!("../../../../assets/slides/table-cell.xml"),

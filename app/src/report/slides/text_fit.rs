@@ -22,9 +22,9 @@ pub(super) fn line_width(width: i64, size: i64) -> i64 {
     (width * 100 / (size.max(1) * POINT)).max(200)
 }
 
-/// Shortens `text` to at most `max_lines` lines of the width `line`, in hundredths of the font size.
-pub(super) fn fit_text(text: &str, line: i64, max_lines: usize) -> FittedText {
-    let whole = wrap_text(text, line, max_lines);
+/// Shortens `text` to at most `max_lines` lines of the width `max_width`, in hundredths of the font size.
+pub(super) fn fit_text(text: &str, max_width: i64, max_lines: usize) -> FittedText {
+    let whole = wrap_text(text, max_width, max_lines);
     if whole.fitting == text.len() {
         return FittedText {
             text: text.to_owned(),
@@ -34,7 +34,7 @@ pub(super) fn fit_text(text: &str, line: i64, max_lines: usize) -> FittedText {
         };
     }
     // The ellipsis needs space, too.
-    let fitting = wrap_text(text, line - 100, max_lines).fitting;
+    let fitting = wrap_text(text, max_width - 100, max_lines).fitting;
     let beginning = text.get(..fitting).unwrap_or_default().trim_end();
     let beginning = beginning.trim_end_matches([',', ';', ':', '.', '–']);
     FittedText {
@@ -53,33 +53,33 @@ struct WrappedText {
     breaks_word: bool,
 }
 
-fn wrap_text(text: &str, line: i64, max_lines: usize) -> WrappedText {
+fn wrap_text(text: &str, max_width: i64, max_lines: usize) -> WrappedText {
     let (mut lines, mut position, mut fitting) = (1_usize, 0_i64, 0_usize);
     let mut breaks_word = false;
     for word in text.split_inclusive(char::is_whitespace) {
-        let width: i64 = word.trim_end().chars().map(letter_width).sum();
-        if position > 0 && position + width > line {
+        let width: i64 = word.trim_end().chars().map(character_width).sum();
+        if position > 0 && position + width > max_width {
             lines += 1;
             position = 0;
         }
         if lines > max_lines {
             return WrappedText { lines, fitting, breaks_word };
         }
-        if width > line {
+        if width > max_width {
             // A word that is longer than a line is broken anywhere.
             breaks_word = true;
-            let free = i64::try_from(max_lines - lines + 1).unwrap_or(0) * line;
+            let free = i64::try_from(max_lines - lines + 1).unwrap_or(0) * max_width;
             if width > free {
                 fitting += length_within(word, free);
                 return WrappedText { lines, fitting, breaks_word };
             }
-            lines += usize::try_from((width - 1) / line).unwrap_or(0);
-            position = (width - 1) % line + 1;
+            lines += usize::try_from((width - 1) / max_width).unwrap_or(0);
+            position = (width - 1) % max_width + 1;
         } else {
             position += width;
         }
         fitting += word.len();
-        position += letter_width(' ');
+        position += character_width(' ');
         if word.ends_with('\n') {
             lines += 1;
             position = 0;
@@ -92,15 +92,15 @@ fn wrap_text(text: &str, line: i64, max_lines: usize) -> WrappedText {
 fn length_within(word: &str, width: i64) -> usize {
     let mut remaining = width;
     let fits = |it: &char| {
-        remaining -= letter_width(*it);
+        remaining -= character_width(*it);
         remaining >= 0
     };
     word.chars().take_while(fits).map(char::len_utf8).sum()
 }
 
 /// Returns the width of a character in hundredths of the font size.
-fn letter_width(letter: char) -> i64 {
-    match letter {
+fn character_width(character: char) -> i64 {
+    match character {
         'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | '’' | '|' | '!' => 27,
         'f' | 'r' | 't' | ' ' | '(' | ')' | '-' | '/' | '“' | '”' => 35,
         'm' | 'w' | 'M' | 'W' | '%' | '@' | '…' | '→' => 90,

@@ -11,7 +11,7 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
-/// Returns the name of the readable sheet of answers.
+/// Returns the name of the sheet of answers for people to read. The last sheet has the same answers for importing.
 pub(in crate::report) fn answers_sheet_name() -> &'static str {
     tr!("reports-sheet-answers")
 }
@@ -81,11 +81,11 @@ fn summary_sheet(facts: &ReportFacts) -> WorkbookSheet {
     sheet(tr!("reports-sheet-summary"), [tr!("reports-what"), tr!("reports-which")], rows)
 }
 
-/// Returns the dimensions with their scores now and in the earlier review, and a chart of both.
+/// Returns the dimensions with their scores in this and the previous review, and a chart of both.
 fn dimension_sheet(facts: &ReportFacts) -> WorkbookSheet {
-    let before = facts.pages.before.as_ref().map(|it| &it.1.dimensions);
+    let compared = facts.pages.previous_comparison.as_ref().map(|(_, page)| &page.dimensions);
     let score_before = |title: &str| {
-        let found = before.and_then(|all| all.iter().find(|it| it.title == title));
+        let found = compared.and_then(|all| all.iter().find(|it| it.title == title));
         SheetCell::score(found.and_then(|it| it.before.as_ref()))
     };
     let all = facts.result.iter().flat_map(|it| &it.dimensions);
@@ -113,7 +113,8 @@ fn dimension_sheet(facts: &ReportFacts) -> WorkbookSheet {
         tr!("reports-applicable"),
         tr!("reports-people"),
     ];
-    let charted_columns = if before.is_some() { vec![3, 2] } else { vec![2] };
+    // Column 2 has the current score, column 3 the previous one.
+    let charted_columns = if compared.is_some() { vec![3, 2] } else { vec![2] };
     let sheet = sheet(tr!("reports-dimensions"), header, rows.collect());
     WorkbookSheet { charted_columns, ..sheet }
 }
@@ -145,7 +146,7 @@ fn answer_sheet(facts: &ReportFacts) -> WorkbookSheet {
                 title,
                 dimension,
                 level_cell(answer.and_then(|it| it.level)),
-                SheetCell::text(answer.map_or("", |it| &it.words)),
+                SheetCell::text(answer.map_or("", |it| &it.text)),
                 SheetCell::text(by),
                 SheetCell::text(answer.map_or("", |it| &it.note)),
                 SheetCell::text(basis.unwrap_or_default()),
@@ -225,7 +226,7 @@ fn agreed_sheet(facts: &ReportFacts) -> WorkbookSheet {
             reference,
             title,
             level_cell(it.level),
-            SheetCell::text(&it.words),
+            SheetCell::text(&it.text),
             SheetCell::text(labels::decision(it.decision)),
             SheetCell::text(&it.reason),
             SheetCell::text(dissent.join("; ")),
@@ -254,8 +255,8 @@ fn late_decision_sheet(facts: &ReportFacts) -> WorkbookSheet {
 
 fn target_sheet(facts: &ReportFacts) -> WorkbookSheet {
     let rows = facts.settings.targets.iter().map(|it| {
-        let at = it.now.at.map_or_else(String::new, labels::format_moment);
-        [&it.title, &it.now.words, &it.now.by, &at].map(|it| SheetCell::text(it.as_str()))
+        let at = it.current.at.map_or_else(String::new, labels::format_moment);
+        [&it.title, &it.current.text, &it.current.by, &at].map(|it| SheetCell::text(it.as_str()))
     });
     let later_targets = facts.settings.later_targets.iter();
     let later_targets = later_targets.map(|it| [it.as_str(), "", "", ""].map(SheetCell::text));

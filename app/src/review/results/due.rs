@@ -1,4 +1,7 @@
-//! Activities and evidence to repeat, in words.
+//! Texts about recurring activities and evidence that are due.
+//!
+//! A framework can require that an activity, such as a restore test, is repeated at an interval, or that evidence
+//! isn't older than a limit.
 
 use muster_model::{
     framework::Framework,
@@ -9,15 +12,15 @@ use muster_model::{
 
 use crate::text::{i18n::tr, labels};
 
-/// A question with an activity or evidence to repeat, or without a date for it.
+/// A question whose recurring activity or evidence is overdue, or has no date.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DueQuestion {
     /// The question.
     pub id: NodeId,
     /// Text of the question.
     pub question: String,
-    /// Description, with the date since when it is due.
-    pub words: String,
+    /// The activity or evidence, with its interval and last date.
+    pub description: String,
     /// Whether a date is recorded. Without one, it is unknown whether the activity is overdue.
     pub has_day: bool,
 }
@@ -29,13 +32,13 @@ impl DueQuestion {
         let mut due: Vec<Self> = Vec::new();
         for it in &outcome.due_items {
             let has_day = it.last.is_some();
-            if let Some(known) = due.iter_mut().find(|listed| listed.id == it.question) {
-                if has_day == known.has_day {
-                    known.words = format!("{}; {}", known.words, describe_due(it));
+            if let Some(entry) = due.iter_mut().find(|listed| listed.id == it.question) {
+                if has_day == entry.has_day {
+                    entry.description = format!("{}; {}", entry.description, describe_due(it));
                 } else if has_day {
-                    // What is certainly overdue replaces what only lacks a date.
-                    known.words = describe_due(it);
-                    known.has_day = true;
+                    // An overdue item replaces the items that only lack a date.
+                    entry.description = describe_due(it);
+                    entry.has_day = true;
                 }
                 continue;
             }
@@ -44,7 +47,7 @@ impl DueQuestion {
             due.push(Self {
                 id: it.question.clone(),
                 question: question.unwrap_or_else(|| it.question.to_string()),
-                words: describe_due(it),
+                description: describe_due(it),
                 has_day,
             });
         }

@@ -1,4 +1,5 @@
-//! Texts about ladders beside the main one, about ranges, and about figures near a limit.
+//! Texts about ladders other than the main one, about the tiers that are possible while answers are missing, and about
+//! figures that rounding would move across a limit.
 //!
 //! A ladder is a framework's list of tiers. Each tier is a rung, and has the conditions to reach it. The main ladder is
 //! the one for the overall result.
@@ -17,7 +18,7 @@ use crate::text::{
     labels::{self, capitalize},
 };
 
-/// Result of another ladder than the main one, for the whole framework or one of its parts.
+/// Result of a ladder other than the main one, for the whole framework or one of its parts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SideLadder {
     /// Title, with the part of the framework.

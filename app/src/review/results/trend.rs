@@ -1,4 +1,4 @@
-//! The result over the reviews of one assessment: the same figure, one point each.
+//! Points of the trend chart: the overall result of each review of an assessment.
 
 use muster_model::{
     scoring::{Exact, ReviewOutcome},
@@ -29,17 +29,17 @@ pub fn trend_points(workspace: &Workspace, review: &Review) -> Vec<TrendReview> 
 
 fn trend_point(title: &str, outcome: &ReviewOutcome) -> TrendReview {
     let tier = outcome.tier.as_ref().map(|it| it.name.clone());
-    let figure = shared_figure(outcome);
+    let figure = overall_figure(outcome);
     let share = figure.and_then(|(value, range)| labels::share_of_range(value, Some(range)));
-    let rank = outcome.tier.as_ref().and_then(|it| tier_share(outcome, it.rank));
+    let tier_position = outcome.tier.as_ref().and_then(|it| tier_share(outcome, it.rank));
     let parts = figure.map(|(value, _)| labels::format_figure(value)).into_iter().chain(tier);
     let words = parts.collect::<Vec<_>>().join(" · ");
     let words = if words.is_empty() { tr!("results-no-result").to_owned() } else { words };
-    TrendReview { title: title.to_owned(), share: share.or(rank), words }
+    TrendReview { title: title.to_owned(), share: share.or(tier_position), value_label: words }
 }
 
 /// Returns the overall figure with the ends of its scale, if all dimensions have the same scale.
-fn shared_figure(outcome: &ReviewOutcome) -> Option<(&Exact, &(Exact, Exact))> {
+fn overall_figure(outcome: &ReviewOutcome) -> Option<(&Exact, &(Exact, Exact))> {
     let mut ranges = outcome.dimensions.iter().map(|it| it.range.as_ref());
     let range = ranges.next()??;
     if ranges.any(|it| it != Some(range)) {
@@ -50,7 +50,7 @@ fn shared_figure(outcome: &ReviewOutcome) -> Option<(&Exact, &(Exact, Exact))> {
     (range.0 <= *value && *value <= range.1).then_some((value, range))
 }
 
-/// Returns the position of the tier among all, 0 to 1, for frameworks without a shared figure.
+/// Returns the position of the tier among all, 0 to 1, for frameworks without an overall figure.
 fn tier_share(outcome: &ReviewOutcome, rank: usize) -> Option<f32> {
     let ladder = outcome.ladders.iter().find(|it| it.node.is_none())?;
     let last = u16::try_from(ladder.rungs.len().checked_sub(1)?).ok().filter(|it| *it > 0)?;

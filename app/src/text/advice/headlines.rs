@@ -1,4 +1,5 @@
-//! Translated headlines for errors of the sync and model crates. In English, each equals the text that the error displays.
+//! Translated headlines for errors of the sync and model crates. In English, each equals the text that the error
+//! displays.
 
 use muster_model::plan::PlanError;
 use muster_sync::{

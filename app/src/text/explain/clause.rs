@@ -1,4 +1,7 @@
-//! Sentences about the state of conditions and figures, such as “2 of 5 are answered”. `conditions` states the requirement.
+//! Sentences about the state of conditions and figures, such as “2 of 5 are answered”.
+//!
+//! The requirement of a condition is worded in the sibling module `conditions`. A *place* is a node of the framework,
+//! such as a dimension. A *voice* is one person's answer, or the combined answer of one team or role.
 
 use muster_model::{
     framework::{CombineMethod, VoiceUnit},
@@ -60,7 +63,7 @@ pub(crate) fn describe_clause(it: &Clause) -> String {
             tr!("explain-unjudged", rung = rung, why = format!("{}{more}", why.join("; ")))
         }
         Clause::Condition(it) => describe_condition(it),
-        absent @ (Clause::NothingToCompute
+        missing @ (Clause::NothingToCompute
         | Clause::NoRange
         | Clause::NumberTooLong
         | Clause::NothingAnswered
@@ -70,7 +73,7 @@ pub(crate) fn describe_clause(it: &Clause) -> String {
         | Clause::Source(_)
         | Clause::NoBaseline(_)
         | Clause::NoTiers
-        | Clause::BelowLowestRung) => describe_missing(absent),
+        | Clause::BelowLowestRung) => describe_missing(missing),
     }
 }
 
@@ -90,12 +93,13 @@ fn describe_not_answered(names: &ListedNames) -> String {
 
 fn describe_unmet_required(names: &ListedNames) -> String {
     match names.of {
-        Some(of) => tr!("explain-are-open-of", of = of, names = list_names(names)),
-        None => tr!("explain-are-open", names = list_names(names)),
+        Some(of) => tr!("explain-unmet-required-of", of = of, names = list_names(names)),
+        None => tr!("explain-unmet-required", names = list_names(names)),
     }
 }
 
-/// Explains why there is no figure or tier. Other clauses are described by [`describe_clause`] itself.
+/// Explains why there is no figure or tier. Returns an empty text for other clauses, which
+/// [`describe_clause`] never passes.
 fn describe_missing(it: &Clause) -> String {
     match it {
         Clause::NothingToCompute => tr!("explain-nothing-to-compute").to_owned(),
@@ -103,7 +107,7 @@ fn describe_missing(it: &Clause) -> String {
         Clause::NumberTooLong => tr!("explain-too-long").to_owned(),
         Clause::NothingAnswered => tr!("explain-nothing-yet").to_owned(),
         Clause::NotApplicable(names) => {
-            tr!("explain-away", n = names.len(), names = names.join(", "))
+            tr!("explain-not-applicable", n = names.len(), names = names.join(", "))
         }
         Clause::Unanswered { of: 1, .. } => tr!("explain-unanswered-one").to_owned(),
         Clause::Unanswered { n, of } => tr!("explain-unanswered", n = *n, of = *of),
@@ -113,7 +117,7 @@ fn describe_missing(it: &Clause) -> String {
         Clause::NoValueYet { names, more: false } => {
             tr!("explain-no-value-yet", n = names.len(), names = names.join(", "))
         }
-        Clause::Source(it) => describe_origin(*it),
+        Clause::Source(it) => describe_source(*it),
         Clause::NoBaseline(name) => tr!("explain-no-baseline", name = name.as_str()),
         Clause::NoTiers => tr!("explain-no-tiers").to_owned(),
         Clause::BelowLowestRung => tr!("explain-below-all").to_owned(),
@@ -143,42 +147,43 @@ fn describe_missing(it: &Clause) -> String {
 }
 
 /// Explains how the value of a question was determined.
-pub(crate) fn describe_source(it: &ValueExplanation) -> String {
+pub(crate) fn describe_value_explanation(it: &ValueExplanation) -> String {
     let notes = it.notes.iter().map(|it| match it {
         ValueNote::Unproven => tr!("explain-unproven").to_owned(),
         ValueNote::DevicesDiffer => tr!("explain-devices-differ").to_owned(),
         ValueNote::AboutOneself(n) => tr!("explain-about-oneself", n = *n),
-        ValueNote::Apart(spread) => {
-            tr!("explain-apart", spread = format_beside_limit(spread, None))
+        ValueNote::Spread(spread) => {
+            tr!("explain-spread", spread = format_beside_limit(spread, None))
         }
     });
-    std::iter::once(describe_origin(it.source)).chain(notes).collect::<Vec<_>>().join("; ")
+    std::iter::once(describe_source(it.source)).chain(notes).collect::<Vec<_>>().join("; ")
 }
 
 /// Describes the source of a question's value.
-fn describe_origin(it: ValueSource) -> String {
+fn describe_source(it: ValueSource) -> String {
     match it {
         ValueSource::Agreed => tr!("explain-agreed"),
-        ValueSource::NotApplicableByAgreement => tr!("explain-agreed-away"),
+        ValueSource::NotApplicableByAgreement => tr!("explain-agreed-not-applicable"),
         ValueSource::AgreedUnknown => tr!("explain-agreed-unknown"),
         ValueSource::NobodyKnows => tr!("explain-nobody-knows"),
         ValueSource::NotAnswered => tr!("explain-nobody-answered"),
-        ValueSource::Few { counted, needed } => {
-            return tr!("explain-few", heard = counted, needed = needed);
+        ValueSource::TooFewVoices { counted, needed } => {
+            return tr!("explain-too-few-voices", heard = counted, needed = needed);
         }
         ValueSource::NotApplicableByRespondents { n, of } => {
-            return tr!("explain-said-away", n = n, of = of);
+            return tr!("explain-respondents-not-applicable", n = n, of = of);
         }
         ValueSource::One(VoiceUnit::Person) => tr!("explain-one-answer"),
         ValueSource::One(VoiceUnit::Team) => tr!("explain-one-team"),
         ValueSource::One(VoiceUnit::Role) => tr!("explain-one-role"),
         ValueSource::Several(combine, n, voice) => return describe_combination(combine, n, voice),
-        ValueSource::Weightless => tr!("explain-weightless"),
-        ValueSource::Written(n) => {
+        ValueSource::AllWeightsZero => tr!("explain-all-weights-zero"),
+        // An open question that takes a number always has the median of people's numbers.
+        ValueSource::MedianOfNumbers(n) => {
             return describe_combination(CombineMethod::Median, n, VoiceUnit::Person);
         }
-        ValueSource::Open => tr!("explain-open-question"),
-        ValueSource::Outside => tr!("explain-outside"),
+        ValueSource::OpenQuestion => tr!("explain-open-question"),
+        ValueSource::OutsideBaseline => tr!("explain-outside-baseline"),
         ValueSource::NotAsked => tr!("explain-not-asked"),
         ValueSource::NotYetAsked => tr!("explain-not-yet-asked"),
     }
@@ -200,6 +205,7 @@ fn describe_combination(combine: CombineMethod, n: usize, voice: VoiceUnit) -> S
     }
 }
 
+/// Lists the places whose values are below `limit`, each with its value.
 fn list_below(places: &[(String, Option<Exact>)], limit: Option<&Exact>) -> String {
     let texts = places.iter().map(|(place, value)| match value {
         Some(value) => format!("{place} {}", format_beside_limit(value, limit)),

@@ -112,13 +112,15 @@ fn describe_unmet_limit(
     always_required: &[String],
 ) -> String {
     let excused: Vec<String> = excused.iter().map(describe_excused).collect();
-    let (most, but, never) =
+    let (most, exceptions, required) =
         (format_exact(max_points), list_names(&excused), list_names(always_required));
-    match (but.is_empty(), never.is_empty()) {
-        (true, true) => tr!("explain-open", most = most),
-        (false, true) => tr!("explain-open-but", most = most, but = but),
-        (true, false) => tr!("explain-open-never", most = most, never = never),
-        (false, false) => tr!("explain-open-but-never", most = most, but = but, never = never),
+    match (exceptions.is_empty(), required.is_empty()) {
+        (true, true) => tr!("explain-unmet-limit", most = most),
+        (false, true) => tr!("explain-unmet-limit-but", most = most, but = exceptions),
+        (true, false) => tr!("explain-unmet-limit-never", most = most, never = required),
+        (false, false) => {
+            tr!("explain-unmet-limit-but-never", most = most, but = exceptions, never = required)
+        }
     }
 }
 
@@ -129,7 +131,7 @@ fn describe_excused(it: &ExcusedQuestion) -> String {
     }
 }
 
-/// Joins the first names to a list.
+/// Joins the first [`MAX_LISTED`] of `names` with commas.
 fn list_names(names: &[String]) -> String {
     let more = if names.len() > MAX_LISTED { " …" } else { "" };
     format!("{}{more}", names.get(..MAX_LISTED).unwrap_or(names).join(", "))

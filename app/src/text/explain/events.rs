@@ -12,7 +12,9 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
     let who = it.who.as_deref().unwrap_or(tr!("explain-somebody"));
     match &it.kind {
         Kind::Founded(name) => tr!("explain-founded", who = who, name = name),
-        Kind::Invited(role, 1) => tr!("explain-invited", who = who, role = a_role(*role)),
+        Kind::Invited(role, 1) => {
+            tr!("explain-invited", who = who, role = role_with_article(*role))
+        }
         Kind::Invited(role, n) => {
             tr!("explain-invited-many", who = who, role = labels::role_within(*role), n = *n)
         }
@@ -39,7 +41,7 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
         Kind::ChangedRole(name, role) => {
-            tr!("explain-made-role", who = who, name = name, role = a_role(*role))
+            tr!("explain-made-role", who = who, name = name, role = role_with_article(*role))
         }
         Kind::Left => tr!("explain-left", who = who),
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
@@ -71,6 +73,8 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
     }
 }
 
+/// Describes an event about an assessment or review. Returns an empty text for other kinds, which
+/// [`describe_event`] never passes.
 fn describe_review_event(who: &str, kind: &Kind) -> String {
     let title = |review: &Option<String>| review_title(review.as_ref());
     match kind {
@@ -129,7 +133,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
     }
 }
 
-/// Describes the revocation of a device `of` another member, or of the author's own.
+/// Describes the revocation of a device. `of` is the name of its owner; `None` if the author revoked their own device.
 fn describe_revoked_device(who: &str, device: &str, of: Option<&str>) -> String {
     match of {
         None => tr!("explain-revoked-own", who = who, device = device),
@@ -160,40 +164,49 @@ fn describe_assignment(
     remove: &NameSummary,
     review: &str,
 ) -> String {
-    let (new, gone) = (list_first_names(add), list_first_names(remove));
+    let (added, removed) = (list_first_names(add), list_first_names(remove));
     match (add.is_empty(), remove.is_empty()) {
         (true, true) => {
             tr!("explain-assigned-nothing", who = who, member = member, review = review)
         }
         (false, true) => {
-            tr!("explain-assigned", who = who, member = member, add = new, review = review)
+            tr!("explain-assigned", who = who, member = member, add = added, review = review)
         }
         (true, false) => {
-            tr!("explain-assigned-less", who = who, member = member, remove = gone, review = review)
+            tr!(
+                "explain-assigned-less",
+                who = who,
+                member = member,
+                remove = removed,
+                review = review
+            )
         }
         (false, false) => tr!(
             "explain-assigned-instead",
             who = who,
             member = member,
-            add = new,
-            remove = gone,
+            add = added,
+            remove = removed,
             review = review
         ),
     }
 }
 
 fn describe_signers(who: &str, add: &NameSummary, remove: &NameSummary, review: &str) -> String {
-    let (new, gone) = (list_first_names(add), list_first_names(remove));
+    let (added, removed) = (list_first_names(add), list_first_names(remove));
     match (add.is_empty(), remove.is_empty()) {
         (true, true) => tr!("explain-asked-nobody", who = who, review = review),
-        (false, true) => tr!("explain-asked-to-sign", who = who, add = new, review = review),
-        (true, false) => tr!("explain-no-longer-asks", who = who, remove = gone, review = review),
+        (false, true) => tr!("explain-asked-to-sign", who = who, add = added, review = review),
+        (true, false) => {
+            tr!("explain-no-longer-asks", who = who, remove = removed, review = review)
+        }
         (false, false) => {
-            tr!("explain-asked-instead", who = who, add = new, remove = gone, review = review)
+            tr!("explain-asked-instead", who = who, add = added, remove = removed, review = review)
         }
     }
 }
 
+/// Lists the names that a summary keeps, and counts the others: “Ana, Ben and 3 more”.
 pub(super) fn list_first_names(it: &NameSummary) -> String {
     let first = it.first.join(", ");
     match it.more {
@@ -207,12 +220,12 @@ fn describe_invitation(it: &InviteDescription) -> String {
         InviteDescription::Somebody => tr!("explain-whose-somebody").to_owned(),
         InviteDescription::Noted(note) => note.clone(),
         InviteDescription::DeviceOf(name) => tr!("explain-whose-device", name = name),
-        InviteDescription::Role(role) => a_role(*role).to_owned(),
+        InviteDescription::Role(role) => role_with_article(*role).to_owned(),
     }
 }
 
 /// Returns a role with its article, if the language has one.
-fn a_role(role: Role) -> &'static str {
+fn role_with_article(role: Role) -> &'static str {
     match role {
         Role::Observer => tr!("explain-a-role-observer"),
         Role::Respondent => tr!("explain-a-role-respondent"),

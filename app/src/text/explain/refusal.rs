@@ -71,7 +71,7 @@ pub(crate) fn describe_refusal(it: &EditRefusal) -> String {
         EditRefusal::Setting(why) => return describe_setting_error(why),
         EditRefusal::Plan(why) => return advice::headlines::plan_headline(why),
         EditRefusal::InvalidEdit(why) => return describe_invalid_edit(why),
-        EditRefusal::Words(words) => words,
+        EditRefusal::Words(text) => text,
     }
     .to_owned()
 }
@@ -128,13 +128,13 @@ fn describe_answer_error(it: &AnswerError) -> String {
             option = option.as_str(),
             known = known
         ),
-        AnswerError::Open(id, what) => {
+        AnswerError::LevelForOpenQuestion(id, what) => {
             tr!("explain-answer-open", question = id.as_str(), what = input_name(*what))
         }
-        AnswerError::NotOpen(id) => tr!("explain-answer-not-open", question = id.as_str()),
-        AnswerError::NoNa(id) => tr!("explain-answer-no-na", question = id.as_str()),
+        AnswerError::LevelRequired(id) => tr!("explain-answer-not-open", question = id.as_str()),
+        AnswerError::NotApplicableDenied(id) => tr!("explain-answer-no-na", question = id.as_str()),
         AnswerError::NoReason(id) => tr!("explain-answer-no-reason", question = id.as_str()),
-        AnswerError::NoNumber(id, what) => {
+        AnswerError::WrongKindOfInput(id, what) => {
             tr!("explain-answer-no-number", question = id.as_str(), what = input_name(*what))
         }
         AnswerError::TooLong(id, part) => tr!(

@@ -1,5 +1,5 @@
-//! Tests of the sentences: in English they equal those of the model, or the expected ones in `tests/events.txt`. In German
-//! they contain no English words.
+//! Tests of the sentences: in English they equal those of the model, or the expected ones in `tests/events.txt`. In
+//! German they contain no English words.
 
 use muster_model::{
     answer::Answer,
@@ -47,14 +47,14 @@ pub(super) fn text(it: &str) -> String {
 fn outcomes() -> Vec<ReviewOutcome> {
     let mut out = Vec::new();
     for framework in shipped_frameworks() {
-        for share in 0..4_usize {
+        for answered_thirds in 0..4_usize {
             let mut inputs = ScoringInputs::new("2026-11-21".parse::<Date>().unwrap());
             for (index, node) in framework.questions().into_iter().enumerate() {
                 let Some(scale) = framework.scale_of(node) else { continue };
                 let n = scale.options.len();
-                let option = &scale.options[(index * 7 + share) % n];
+                let option = &scale.options[(index * 7 + answered_thirds) % n];
                 let value = muster_model::answer::AnswerValue::Option(option.id.clone());
-                if index % 3 < share
+                if index % 3 < answered_thirds
                     && framework.check_answer(&node.id, &Answer::new(value.clone())).is_ok()
                 {
                     let member = MemberId::from_bytes([1; 16]);
@@ -96,6 +96,7 @@ fn english_results_match_the_sentences_of_the_model() {
     }
 }
 
+/// Clauses that the outcomes of the shipped frameworks may not contain.
 fn rare_clauses() -> Vec<Clause> {
     let day = "2026-11-21".parse::<Date>().unwrap();
     let names = |of, more| ListedNames { first: vec![text("A1"), text("A2")], of, more };
@@ -142,15 +143,15 @@ fn rare_clauses() -> Vec<Clause> {
         ValueSource::AgreedUnknown,
         ValueSource::NobodyKnows,
         ValueSource::NotAnswered,
-        ValueSource::Few { counted: 1, needed: 3 },
+        ValueSource::TooFewVoices { counted: 1, needed: 3 },
         ValueSource::NotApplicableByRespondents { n: 2, of: 3 },
         ValueSource::One(VoiceUnit::Team),
         ValueSource::Several(CombineMethod::Mode, 3, VoiceUnit::Role),
         ValueSource::Several(CombineMethod::Mean, 3, VoiceUnit::Person),
-        ValueSource::Weightless,
-        ValueSource::Written(3),
-        ValueSource::Open,
-        ValueSource::Outside,
+        ValueSource::AllWeightsZero,
+        ValueSource::MedianOfNumbers(3),
+        ValueSource::OpenQuestion,
+        ValueSource::OutsideBaseline,
         ValueSource::NotAsked,
         ValueSource::NotYetAsked,
     ];
@@ -248,7 +249,7 @@ fn renamings() -> Vec<EventKind> {
 }
 
 fn event_kinds() -> Vec<EventKind> {
-    let few = |n: usize| NameSummary { first: vec![text("Ana"), text("Ben")], more: n };
+    let two_names_and = |n: usize| NameSummary { first: vec![text("Ana"), text("Ben")], more: n };
     let none = NameSummary::default;
     let review = Some(text("H2"));
     let mut all = vec![
@@ -282,7 +283,7 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::Recovered(None),
         EventKind::Recovered(Some(text("Ana"))),
         EventKind::ReplacedRecoveryCode,
-        EventKind::ConfirmedChanges(few(0)),
+        EventKind::ConfirmedChanges(two_names_and(0)),
         EventKind::Newer,
     ];
     for it in [None, review.clone()] {
@@ -301,11 +302,16 @@ fn event_kinds() -> Vec<EventKind> {
         ]);
     }
     all.extend(renamings());
-    for (add, remove) in [(none(), none()), (few(0), none()), (none(), few(2)), (few(2), few(0))] {
+    for (add, remove) in [
+        (none(), none()),
+        (two_names_and(0), none()),
+        (none(), two_names_and(2)),
+        (two_names_and(2), two_names_and(0)),
+    ] {
         let (member, review) = (text("Ben"), review.clone());
-        let (more, less) = (add.clone(), remove.clone());
+        let (add_signers, remove_signers) = (add.clone(), remove.clone());
         all.push(EventKind::Assigned { member, add, remove, review: review.clone() });
-        all.push(EventKind::AskedToSign { add: more, remove: less, review });
+        all.push(EventKind::AskedToSign { add: add_signers, remove: remove_signers, review });
     }
     all
 }
@@ -387,8 +393,8 @@ fn invalid_entries() -> Vec<EditRefusal> {
     let mut all: Vec<EditRefusal> = vec![
         AnswerError::NoQuestion(node()).into(),
         AnswerError::NoOption { question: node(), option: name(), known: known() }.into(),
-        AnswerError::NotOpen(node()).into(),
-        AnswerError::NoNa(node()).into(),
+        AnswerError::LevelRequired(node()).into(),
+        AnswerError::NotApplicableDenied(node()).into(),
         AnswerError::NoReason(node()).into(),
         AnswerError::TooMuchEvidence(node()).into(),
         SettingError::NoNode(node()).into(),
@@ -409,8 +415,8 @@ fn invalid_entries() -> Vec<EditRefusal> {
         InvalidEdit::TooLarge.into(),
     ];
     for it in [AcceptedInput::Text, AcceptedInput::Share, AcceptedInput::Number] {
-        all.push(AnswerError::Open(node(), it).into());
-        all.push(AnswerError::NoNumber(node(), it).into());
+        all.push(AnswerError::LevelForOpenQuestion(node(), it).into());
+        all.push(AnswerError::WrongKindOfInput(node(), it).into());
     }
     for it in [AnswerPart::Note, AnswerPart::Evidence, AnswerPart::Text, AnswerPart::Reason] {
         all.push(AnswerError::TooLong(node(), it).into());
@@ -510,23 +516,23 @@ fn import_problems_exist_in_both_languages() {
     let x = || text("x");
     let all = [
         ImportFault::NoFile,
-        ImportFault::TooMuch(40),
-        ImportFault::TooMany(3000),
+        ImportFault::TooManyBytes(40),
+        ImportFault::TooManyFiles(3000),
         ImportFault::Utf16,
         ImportFault::Empty,
         ImportFault::NotUtf8,
         ImportFault::DamagedWorkbook,
         ImportFault::DamagedArchive(x()),
         ImportFault::NotWorkbook(x()),
-        ImportFault::Sheet { name: x(), why: x() },
+        ImportFault::UnreadableSheet { name: x(), why: x() },
         ImportFault::LargeSheet(x()),
         ImportFault::TooManyParts,
         ImportFault::TooLargeUnpacked,
-        ImportFault::FalseTextCount,
+        ImportFault::ImpossibleSharedStringCount,
         ImportFault::LargeTable { columns: 3, rows: 4 },
         ImportFault::NotCsv(x()),
-        ImportFault::OpenQuote,
-        ImportFault::NotComputed(x()),
+        ImportFault::UnclosedQuote,
+        ImportFault::UncomputedFormula(x()),
         ImportFault::ErrorCell { cell: x(), error: x() },
         ImportFault::LargeCsv,
         ImportFault::ForeignXml,
@@ -537,8 +543,8 @@ fn import_problems_exist_in_both_languages() {
         ImportFault::Compressed,
         ImportFault::NoTable,
         ImportFault::NoRows,
-        ImportFault::Oscal("x"),
-        ImportFault::Keys(x()),
+        ImportFault::UnsupportedOscalDocument("x"),
+        ImportFault::UnrecognisedTopLevelKeys(x()),
     ];
     for it in &all {
         assert_eq!(import_problem(it), capitalize(&it.to_string()));
@@ -554,21 +560,21 @@ fn import_problems_exist_in_both_languages() {
 #[test]
 fn import_remedies_exist_in_both_languages() {
     let hints = [
-        ImportHint::Folder,
-        ImportHint::Mebibytes,
-        ImportHint::Files,
-        ImportHint::Encode,
-        ImportHint::EncodeFile,
+        ImportHint::ChooseFrameworkFolder,
+        ImportHint::StayBelowSizeLimit,
+        ImportHint::StayBelowFileLimit,
+        ImportHint::SaveItAsUtf8,
+        ImportHint::SaveFileAsUtf8,
         ImportHint::CloseQuote,
-        ImportHint::Compute,
+        ImportHint::ComputeFormulas,
         ImportHint::CorrectCell,
-        ImportHint::Another,
-        ImportHint::Resave,
-        ImportHint::ResaveCsv,
-        ImportHint::Less,
-        ImportHint::Attack,
-        ImportHint::Table,
-        ImportHint::Known,
+        ImportHint::ChooseAnotherFile,
+        ImportHint::ResaveAsXlsx,
+        ImportHint::ResaveAsCsv,
+        ImportHint::ImportSmallerPart,
+        ImportHint::MayBeMalicious,
+        ImportHint::StayBelowTableLimits,
+        ImportHint::ListSupportedFormats,
     ];
     for it in &hints {
         assert_eq!(import_remedy(it), capitalize(&it.to_string()));

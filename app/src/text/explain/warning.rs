@@ -1,7 +1,9 @@
 //! Sentences that warn of problems in a workspace.
 //!
-//! Warnings are part of the workspace. Notes are those that members see, with some about their own changes and about
-//! invitations. Problems are found by a check of the whole log.
+//! - *Warnings* are listed in the snapshot of the workspace.
+//! - *Notes* are everything that a member is shown: the warnings, their own changes that no longer count, and
+//!   invitations that admitted more people than they allow.
+//! - *Problems* are the findings of a verification of the whole log.
 
 #[cfg(test)]
 mod tests;
@@ -24,7 +26,7 @@ use muster_sync::node::command::VerifyReport;
 use super::{describe_event, describe_reject_reason, events::list_first_names};
 use crate::text::{i18n::tr, labels};
 
-/// Most questions named in one sentence.
+/// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
 
 /// Describes everything that members should know about their workspace. The sentences have no full stops.
@@ -36,8 +38,8 @@ pub(crate) fn describe_notes(workspace: &Workspace) -> Vec<String> {
     notes
 }
 
-/// Names the people who were let in although their invitation was revoked or used up elsewhere at the same time, for
-/// members who decide on invitations. The sentences have no full stops.
+/// Names the people who were admitted although their invitation was concurrently revoked or used up. Empty unless the
+/// user is a facilitator or owner. The sentences have no full stops.
 pub(crate) fn describe_exceeded_invitations(workspace: &Workspace) -> Vec<String> {
     if workspace.my_role() < Some(Role::Facilitator) {
         return Vec::new();
@@ -47,14 +49,14 @@ pub(crate) fn describe_exceeded_invitations(workspace: &Workspace) -> Vec<String
 }
 
 fn describe_exceeded_invitation(workspace: &Workspace, invite: &Invite) -> Option<String> {
-    // Members who were removed since have no devices.
-    let name_present = |(device, admission): &(DeviceId, AuthoredOperation)| {
+    // Members who were removed since have no devices, so they are left out.
+    let describe_admitted = |(device, admission): &(DeviceId, AuthoredOperation)| {
         let mut members = workspace.members.values();
         let member = members.find(|it| it.devices.iter().any(|card| card.device == *device))?;
         let by = labels::member_label(workspace, admission.by).name;
         Some(tr!("explain-let-in-by", name = &member.name, by = by))
     };
-    let people: Vec<String> = invite.joined.iter().filter_map(name_present).collect();
+    let people: Vec<String> = invite.joined.iter().filter_map(describe_admitted).collect();
     match people.as_slice() {
         [only] if invite.revoked => Some(tr!("explain-joined-revoked", who = only)),
         [] | [_] => None,
@@ -65,7 +67,7 @@ fn describe_exceeded_invitation(workspace: &Workspace, invite: &Invite) -> Optio
     }
 }
 
-/// Describes what the user lost: the place of this device in the workspace, and changes of their own that no longer count.
+/// Describes the removal of this device from the workspace, if any, and the user's own changes that no longer count.
 pub(crate) fn describe_own_losses(workspace: &Workspace) -> Vec<String> {
     let exit = workspace.device_exit.iter().map(describe_removal);
     exit.chain(workspace.expired.iter().map(describe_expired)).collect()

@@ -1,4 +1,5 @@
-//! The messages of one language. They are parsed once, and those without arguments are formatted then.
+//! The messages of one language. They are parsed on first use. Messages without arguments are formatted once and
+//! cached.
 
 use std::{borrow::Cow, collections::BTreeMap, sync::LazyLock};
 
@@ -31,6 +32,7 @@ const AREAS: &[MessageArea] = areas! {
 /// The messages of one language.
 pub(super) struct MessageCatalog {
     language: Locale,
+    /// Formatted messages without arguments, by key.
     plain: BTreeMap<String, Box<str>>,
     bundle: FluentBundle<FluentResource>,
 }
@@ -115,7 +117,8 @@ fn join_lines(text: &str) -> Cow<'_, str> {
     if text.contains('\n') { Cow::Owned(text.replace('\n', " ")) } else { Cow::Borrowed(text) }
 }
 
-/// Adds accents and doubles vowels. The text becomes about as long as in other languages.
+/// Produces the pseudo locale: adds accents and doubles vowels, so that the text becomes about as long as in other
+/// languages.
 fn accented(text: &str) -> Cow<'_, str> {
     const VOWELS: [(char, char); 10] = [
         ('a', 'á'),
@@ -132,16 +135,17 @@ fn accented(text: &str) -> Cow<'_, str> {
     const CONSONANTS: [(char, char); 5] =
         [('c', 'ç'), ('n', 'ñ'), ('s', 'š'), ('y', 'ý'), ('z', 'ž')];
     let mut out = String::with_capacity(text.len() * 2);
-    for letter in text.chars() {
-        let found = |table: &[(char, char)]| table.iter().find(|it| it.0 == letter).map(|it| it.1);
-        match (letter, found(&VOWELS), found(&CONSONANTS)) {
+    for character in text.chars() {
+        let found =
+            |table: &[(char, char)]| table.iter().find(|it| it.0 == character).map(|it| it.1);
+        match (character, found(&VOWELS), found(&CONSONANTS)) {
             ('\n', _, _) => out.push(' '),
             (_, Some(it), _) => {
                 out.push(it);
                 out.extend(it.to_lowercase());
             }
             (_, None, Some(it)) => out.push(it),
-            (_, None, None) => out.push(letter),
+            (_, None, None) => out.push(character),
         }
     }
     Cow::Owned(out)

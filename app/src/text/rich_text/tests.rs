@@ -94,9 +94,9 @@ proptest! {
     #[test]
     fn no_input_causes_a_panic(text in "[ -~\n]{0,300}") {
         let parsed = FormattedText::new(&text);
-        let words: usize = parsed.lines.iter().flat_map(|it| &it.spans).map(|it| it.text.len()).sum();
+        let length: usize = parsed.lines.iter().flat_map(|it| &it.spans).map(|it| it.text.len()).sum();
         // Entities may be longer when written out, and addresses of images appear once.
-        prop_assert!(words <= text.len() * 3 + 100);
+        prop_assert!(length <= text.len() * 3 + 100);
         prop_assert!(parsed.lines.iter().flat_map(|it| &it.spans).filter_map(|it| it.link.as_deref()).all(may_open));
     }
 }

@@ -12,7 +12,7 @@ pub(super) enum KeyReader {
     Field,
     /// The page: it takes one key at a time.
     Page,
-    /// None yet: the window doesn't show the effect of the last key.
+    /// No reader yet: the window first has to show the effect of the previous key.
     Pending,
 }
 
@@ -20,35 +20,35 @@ pub(super) enum KeyReader {
 #[derive(Debug, Default)]
 pub(super) struct InputQueue {
     events: VecDeque<Event>,
-    /// Events that were released for a frame that isn't drawn yet.
-    released: Vec<Event>,
-    /// Keys that are held down, by position, with the name they had when they were pressed.
+    /// Events that were passed on for a frame that isn't drawn yet.
+    delivered: Vec<Event>,
+    /// Keys that are held down: maps each physical key to the logical key that it produced when it was pressed.
     held_keys: BTreeMap<Key, Key>,
 }
 
 impl InputQueue {
     /// Returns whether every event was handled.
     pub(super) fn is_empty(&self) -> bool {
-        self.events.is_empty() && self.released.is_empty()
+        self.events.is_empty() && self.delivered.is_empty()
     }
 
-    /// Notes that a frame is drawn. It handles the events that were released for it.
+    /// Notes that a frame is drawn. It handles the events that were delivered for it.
     pub(super) fn note_frame(&mut self) {
-        self.released.clear();
+        self.delivered.clear();
     }
 
     /// Leaves in `input` the events that `reader` can take in this frame; the others wait.
     ///
-    /// If the frame before this one wasn't drawn, `input` begins with the events that were released for it.
-    pub(super) fn release(&mut self, input: &mut RawInput, reader: KeyReader, os: OperatingSystem) {
+    /// If the frame before this one wasn't drawn, `input` begins with the events that were delivered for it.
+    pub(super) fn deliver(&mut self, input: &mut RawInput, reader: KeyReader, os: OperatingSystem) {
         let mut arrived = std::mem::take(&mut input.events);
-        drop(arrived.drain(..self.released.len().min(arrived.len())));
-        for event in self.released.drain(..).rev() {
+        drop(arrived.drain(..self.delivered.len().min(arrived.len())));
+        for event in self.delivered.drain(..).rev() {
             self.events.push_front(event);
         }
         self.add(arrived, os);
         input.events = self.next_events(reader);
-        self.released.clone_from(&input.events);
+        self.delivered.clone_from(&input.events);
     }
 
     /// Adds `arrived` to the events that wait.
@@ -56,7 +56,8 @@ impl InputQueue {
         let mut with_alt = false;
         for mut event in arrived {
             self.name_released_key(&mut event);
-            // Alt with a letter is a command, and prints only on a Mac.
+            // Alt with a key is a shortcut, so the text event that follows it is dropped. Only on a Mac does Alt
+            // type characters.
             let is_stray =
                 with_alt && os != OperatingSystem::Mac && matches!(event, Event::Text(_));
             with_alt = matches!(&event, Event::Key { pressed: true, modifiers, .. }
@@ -81,7 +82,7 @@ impl InputQueue {
             let is_last = ends_frame(&event, reader);
             next.push(event);
             if is_last {
-                // What the key prints comes right after it.
+                // The text event of a key directly follows its key event, and belongs to the same frame.
                 next.extend(self.events.pop_front_if(|it| matches!(it, Event::Text(_))));
                 break;
             }
@@ -89,8 +90,8 @@ impl InputQueue {
         next
     }
 
-    /// Gives a released key the name that it had when it was pressed: Shift may have been let go first, and a key that
-    /// is never released would count as held down for ever.
+    /// Makes a key release report the same logical key as its press. If Shift is let go first, `?` is pressed but `/`
+    /// is released, and egui would consider `?` held down for ever.
     fn name_released_key(&mut self, event: &mut Event) {
         let Event::Key { key, physical_key: Some(position), pressed, .. } = event else { return };
         if *pressed {
@@ -101,8 +102,8 @@ impl InputQueue {
     }
 }
 
-/// Returns whether `event` may take the keyboard from a text field. egui takes it before the field reads the frame, so
-/// earlier input needs a frame of its own.
+/// Returns whether `event` may take the focus from a text field. egui moves the focus before the field reads its
+/// events, so text typed before `event` needs a frame of its own.
 fn leaves_field(event: &Event, reader: KeyReader) -> bool {
     reader == KeyReader::Field && ends_frame(event, reader)
 }
@@ -122,9 +123,10 @@ fn is_typed(event: &Event) -> bool {
 /// Returns whether the next events have to wait until the window shows the effect of `event`.
 fn ends_frame(event: &Event, reader: KeyReader) -> bool {
     if let Event::Key { key, pressed: true, modifiers, .. } = event {
-        let edits = *modifiers == Modifiers::NONE || *modifiers == Modifiers::SHIFT;
-        let leaves = matches!(key, Key::Enter | Key::Tab | Key::Escape);
-        return reader != KeyReader::Field || leaves || !edits;
+        let has_no_command_modifier =
+            *modifiers == Modifiers::NONE || *modifiers == Modifiers::SHIFT;
+        let moves_focus = matches!(key, Key::Enter | Key::Tab | Key::Escape);
+        return reader != KeyReader::Field || moves_focus || !has_no_command_modifier;
     }
     matches!(event, Event::PointerButton { .. })
 }
@@ -157,7 +159,7 @@ mod tests {
         let mut input = RawInput { events, ..RawInput::default() };
         let mut frames = Vec::new();
         loop {
-            queue.release(&mut input, reader, OperatingSystem::Nix);
+            queue.deliver(&mut input, reader, OperatingSystem::Nix);
             let descriptions = input.events.iter().filter_map(|event| {
                 if let Event::Text(text) = event {
                     return Some(format!("“{text}”"));
@@ -177,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_gets_one_key_a_frame_with_what_it_prints() {
+    fn the_page_gets_one_key_per_frame_together_with_its_text() {
         let events = [typed(Key::Num5, "5"), typed(Key::Enter, ""), typed(Key::Num4, "4")].concat();
         assert_eq!(frames(events, KeyReader::Page), ["Num5 “5”", "Enter", "Num4 “4”", ""]);
     }
@@ -214,12 +216,12 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_released_while_what_was_asked_for_is_not_in_sight() {
+    fn no_event_is_delivered_while_the_reader_is_pending() {
         let mut queue = InputQueue::default();
         let mut input = RawInput { events: typed(Key::Num4, "4"), ..RawInput::default() };
-        queue.release(&mut input, KeyReader::Pending, OperatingSystem::Nix);
+        queue.deliver(&mut input, KeyReader::Pending, OperatingSystem::Nix);
         assert_eq!((input.events.len(), queue.is_empty()), (0, false));
-        queue.release(&mut input, KeyReader::Page, OperatingSystem::Nix);
+        queue.deliver(&mut input, KeyReader::Page, OperatingSystem::Nix);
         assert_eq!(input.events.len(), 2);
     }
 
@@ -227,11 +229,11 @@ mod tests {
     fn events_of_a_frame_that_is_not_drawn_come_first_in_the_next_one() {
         let mut queue = InputQueue::default();
         let mut input = RawInput { events: typed(Key::Enter, ""), ..RawInput::default() };
-        queue.release(&mut input, KeyReader::Page, OperatingSystem::Nix);
+        queue.deliver(&mut input, KeyReader::Page, OperatingSystem::Nix);
         input.events.extend([typed(Key::Num4, "4"), typed(Key::Enter, "")].concat());
         let mut handled = Vec::new();
         for is_drawn in [false, true, false, true, false, true, true] {
-            queue.release(&mut input, KeyReader::Page, OperatingSystem::Nix);
+            queue.deliver(&mut input, KeyReader::Page, OperatingSystem::Nix);
             if is_drawn {
                 queue.note_frame();
                 handled.append(&mut input.events);
@@ -247,7 +249,7 @@ mod tests {
         let events = vec![down(Key::Num8, Modifiers::ALT), Event::Text("8".to_owned())];
         assert_eq!(frames(events.clone(), KeyReader::Field), ["Num8"]);
         let mut input = RawInput { events, ..RawInput::default() };
-        InputQueue::default().release(&mut input, KeyReader::Field, OperatingSystem::Mac);
+        InputQueue::default().deliver(&mut input, KeyReader::Field, OperatingSystem::Mac);
         assert_eq!(input.events.len(), 2, "on a Mac it prints a sign");
     }
 
@@ -263,7 +265,7 @@ mod tests {
         let events = vec![slash(Key::Questionmark, true), slash(Key::Slash, false)];
         let mut input = RawInput { events, ..RawInput::default() };
         let mut queue = InputQueue::default();
-        queue.release(&mut input, KeyReader::Field, OperatingSystem::Nix);
+        queue.deliver(&mut input, KeyReader::Field, OperatingSystem::Nix);
         assert_eq!(input.events.last(), Some(&slash(Key::Questionmark, false)));
     }
 }

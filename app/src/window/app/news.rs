@@ -8,8 +8,10 @@ use crate::text::{late, news};
 /// Most sentences shown at once. The other events are listed under Messages.
 const MAX_LISTED: usize = 3;
 
-/// Returns a sentence for each event by other people that is in `after` and not in `before`, and for each result or
-/// admission that they overturned.
+/// Returns sentences about the differences between two states of the node, at most [`MAX_LISTED`].
+///
+/// They report the user's changes that turned out to be too late, new events caused by other members, and results or
+/// admissions of members that changes by others have overturned.
 pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<String> {
     let mut sentences = Vec::new();
     for (id, new) in &after.workspaces {

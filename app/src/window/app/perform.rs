@@ -72,7 +72,7 @@ impl App {
             Intent::ChangeSetting(change) => {
                 self.state.settings.change(change);
                 self.save_settings();
-                // The next frame shows what the node knows in the language that was chosen.
+                // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
             Intent::OpenExample => self.create_example(),
@@ -167,10 +167,10 @@ impl App {
     /// Runs `command`, or shows a message if it is disabled.
     pub(super) fn run_now(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
         if let Some(reason) = command.why_not(&self.state, &self.node_state) {
-            let headline = command.label().title;
+            let title = command.label().title;
             self.state.toasts.show(
                 ToastKind::Warning,
-                &tr!("shell-not-now", what = headline),
+                &tr!("shell-not-now", what = title),
                 reason,
                 now,
             );
@@ -187,7 +187,7 @@ impl App {
                 ctx.memory_mut(|it| it.request_focus(filter::id()));
             }
             WindowCommand::Find => self.run_now(ctx, WindowCommand::Palette, now),
-            WindowCommand::Keys => self.toggle(Overlay::Keys),
+            WindowCommand::Help => self.toggle(Overlay::Help),
             WindowCommand::Messages => {
                 self.toggle(Overlay::Messages);
                 self.state.toasts.mark_read();

@@ -63,7 +63,7 @@ impl App {
         }
     }
 
-    /// Stores a result, and shows what it leads to: another page or a message.
+    /// Stores the result of a successful request. Some results also open another page or show a message.
     fn handle_success(&mut self, purpose: RequestPurpose, reply: CommandReply, now: f64) {
         if let (RequestPurpose::Example, CommandReply::Joined { workspace }) = (&purpose, &reply) {
             self.state.requests.example = RequestState::Ready(*workspace);

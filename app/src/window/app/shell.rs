@@ -87,7 +87,7 @@ fn draw_page(ui: &mut Ui, cx: &mut PageContext<'_>) {
             .frame(side.inner_margin(Margin::same(16)))
             .show(ui, |ui| pages::details::ui(cx.state.screen, ui, cx));
     }
-    draw_example(ui, cx);
+    draw_example_notice(ui, cx);
     draw_hint(ui, cx);
     egui::CentralPanel::default().frame(Frame::new().fill(colors.page)).show(ui, |ui| {
         pages::ui(cx.state.screen, ui, cx);
@@ -105,13 +105,13 @@ fn draw_banners(ui: &mut Ui, cx: &mut PageContext<'_>) {
         });
     }
     let synced = cx.synced_workspace().filter(|_| cx.state.screen.needs_workspace());
-    if let Some(text) = synced.and_then(|it| describe_exit(it)) {
+    if let Some(text) = synced.and_then(|it| describe_device_removal(it)) {
         plain(Panel::top("out")).show(ui, |ui| feedback::banner(ui, &text, None));
     }
 }
 
-/// Returns a notice if this device was removed from the workspace, as its control history or another device says.
-fn describe_exit(synced: &SyncedWorkspace) -> Option<String> {
+/// Returns a notice if the control history or a peer reports that this device was removed from the workspace.
+fn describe_device_removal(synced: &SyncedWorkspace) -> Option<String> {
     let workspace = &synced.workspace;
     if let Some(exit) = &workspace.device_exit {
         let why = labels::capitalize(&explain::describe_removal(exit));
@@ -122,7 +122,7 @@ fn describe_exit(synced: &SyncedWorkspace) -> Option<String> {
 }
 
 /// Draws a notice on Overview that this is the example workspace, with a button that removes it.
-fn draw_example(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_example_notice(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let Some(workspace) = cx.workspace() else { return };
     if cx.state.screen != Screen::Overview || !demo::is_example(&workspace.name) {
         return;
@@ -157,7 +157,7 @@ fn draw_hint(ui: &mut Ui, cx: &mut PageContext<'_>) {
 /// Draws the messages at the edge of the window and performs the actions that were clicked in them.
 fn draw_toasts(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let messages = cx.state.toasts.visible();
-    // A saved file offers its folder first, then the file itself: see the intents below.
+    // For a saved file, button 0 shows its folder and button 1 opens it. The `match` at the end relies on this order.
     let (open, show_folder) = (tr!("files-open"), tr!("files-show"));
     let (folder_and_file, folder) = ([show_folder, open], [show_folder]);
     let undo = [WindowCommand::Undo.label().title];

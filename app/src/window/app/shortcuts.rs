@@ -49,12 +49,13 @@ pub(super) fn handle_keys(
         // The shortcut that opens an overlay also closes it.
         let toggles_overlay = matches!(
             command,
-            WindowCommand::Palette | WindowCommand::Keys | WindowCommand::Messages
+            WindowCommand::Palette | WindowCommand::Help | WindowCommand::Messages
         );
         let is_allowed = is_always_allowed
             || !behind_dialog
             || (toggles_overlay && state.overlay != Overlay::None);
-        // A disabled command shows its reason, but not after a key that can easily be pressed by mistake.
+        // Running a disabled command shows why it is disabled. Shortcuts without Ctrl or Alt are easily pressed by
+        // mistake, so they are ignored silently instead.
         if is_allowed && (command.why_not(state, node_state).is_none() || keys.ctrl || keys.alt) {
             // On a slow machine several presses come in one frame; each counts.
             intents.extend((0..presses).map(|_| Intent::Run(command)));
@@ -87,21 +88,21 @@ fn is_shortcut(event: &Event, keys: KeyShortcut) -> bool {
         return false;
     }
     let wanted = egui_key(keys.key);
-    let is_at_position = keys.alt && *physical_key == Some(wanted);
-    let prints_wanted = *key == wanted
+    let is_physical_match = keys.alt && *physical_key == Some(wanted);
+    let is_logical_match = *key == wanted
         || (keys.key == ShortcutKey::Plus && *key == egui::Key::Equals)
         || (keys.key == ShortcutKey::Questionmark && *key == egui::Key::Slash && modifiers.shift);
-    // On some keyboards these signs need Shift.
-    let is_sign =
+    // On some keyboards these symbols need Shift.
+    let is_symbol =
         matches!(keys.key, ShortcutKey::Plus | ShortcutKey::Minus | ShortcutKey::Questionmark);
     let expected = Modifiers {
         alt: keys.alt,
         ctrl: modifiers.ctrl,
-        shift: if is_sign { modifiers.shift } else { keys.shift },
+        shift: if is_symbol { modifiers.shift } else { keys.shift },
         mac_cmd: modifiers.mac_cmd,
         command: keys.ctrl,
     };
-    (is_at_position || prints_wanted) && *modifiers == expected
+    (is_physical_match || is_logical_match) && *modifiers == expected
 }
 
 fn egui_key(key: ShortcutKey) -> egui::Key {

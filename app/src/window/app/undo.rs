@@ -35,7 +35,7 @@ impl App {
         self.apply_step(step, now, |undo| RequestPurpose::Redo { undo });
     }
 
-    /// Sends `step` as a new change. `purpose` gets the step that reverts it.
+    /// Sends `step` as a new change. `purpose` builds the purpose of the request from the step that reverts it.
     fn apply_step(
         &mut self,
         step: UndoStep,
@@ -60,8 +60,8 @@ impl App {
         }
     }
 
-    /// Returns a message about a taken step. It names the question and its value if one answer changed, otherwise only
-    /// the kind of change.
+    /// Returns the message for undoing or redoing `step`. It names the question and its value if one answer changed,
+    /// otherwise only the kind of change.
     fn describe_step(&self, step: &UndoStep, direction: UndoDirection) -> String {
         if let Some(question) = self.agreed_question(step) {
             return match direction {
@@ -77,8 +77,8 @@ impl App {
                 tr!("shell-redone-answer", question = question, value = value)
             }
             (Some((question, None)), _) => tr!("shell-changed-text", question = question),
-            (None, UndoDirection::Undo) => tr!("shell-undone", what = step.subject.words()),
-            (None, UndoDirection::Redo) => tr!("shell-redone", what = step.subject.words()),
+            (None, UndoDirection::Undo) => tr!("shell-undone", what = step.subject.describe()),
+            (None, UndoDirection::Redo) => tr!("shell-redone", what = step.subject.describe()),
         }
     }
 
@@ -91,8 +91,10 @@ impl App {
         Some(question_name(framework, framework.node(question)?))
     }
 
-    /// If `step` changes one answer, returns the name of its question, with the guest who gave the answer, and the new
-    /// value. There is no value if only the comment or the evidence changes.
+    /// If `step` changes exactly one answer, returns the name of its question and the new value as text.
+    ///
+    /// For a guest's answer, the name includes the guest. The value is `None` if only the comment or the evidence
+    /// changes.
     fn describe_answer(&self, step: &UndoStep) -> Option<(String, Option<String>)> {
         let changed = written_answers(&step.edit)?;
         let [(question, answer)] = changed.answers else { return None };

@@ -43,8 +43,8 @@ impl App {
         }
     }
 
-    /// Stores the text that is typed now. While a change is being saved, the earlier draft stays: the change may be
-    /// refused.
+    /// Stores the current unsaved text as drafts. Does nothing while a change is being saved: if the node refuses the
+    /// change, its text is restored from the earlier draft.
     pub(super) fn store_drafts(&mut self) {
         if self.state.requests.saving > 0 || self.state.read_only.is_some() {
             return;
@@ -60,7 +60,7 @@ impl App {
         }
     }
 
-    /// Saves complete input, waits until it is on disk, and stores the rest as drafts.
+    /// Saves all input that is valid, waits until it is on disk, and stores unfinished input as drafts.
     pub(super) fn save_before_closing(&mut self) {
         let now = self.bridge.now();
         let (state, drafts, intents) = (&self.state, &mut self.drafts, &mut self.intents);
@@ -90,7 +90,7 @@ impl App {
             thread::sleep(POLL_INTERVAL);
         }
         self.node_state = self.bridge.node_state();
-        // No later frame will confirm the answers that were sent just now.
+        // The page Answer normally confirms sent answers in a later frame. There is none, so they are confirmed here.
         let after_last_frame = f64::INFINITY;
         let saving = self.state.requests.saving;
         self.drafts.answer.confirm_saved(&self.node_state, saving, after_last_frame);

@@ -2,7 +2,8 @@
 
 use crate::text::i18n::tr;
 
-/// Keys a command can have. With Alt, a key is known by its position, whatever it prints (AZERTY).
+/// Keys a command can have. With Alt, a key also matches by its physical position, so that digits work on layouts
+/// such as AZERTY.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[expect(missing_docs, reason = "keys are called what they print")]
 pub enum ShortcutKey {
@@ -64,18 +65,18 @@ impl KeyShortcut {
     }
 
     /// Returns the name of the shortcut, such as `Ctrl+Shift+Z`.
-    pub fn words(self) -> String {
+    pub fn text(self) -> String {
         let ctrl = self.ctrl.then_some(tr!("command-key-ctrl"));
         let shift = self.shift.then_some(tr!("command-key-shift"));
         let alt = self.alt.then_some(tr!("command-key-alt"));
-        let all = [ctrl, shift, alt, Some(self.key.word())];
+        let all = [ctrl, shift, alt, Some(self.key.label())];
         all.into_iter().flatten().collect::<Vec<_>>().join("+")
     }
 }
 
 impl ShortcutKey {
     /// Returns the label of the key.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::F => "F",
             Self::K => "K",

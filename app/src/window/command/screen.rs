@@ -35,7 +35,7 @@ pub enum ScreenGroup {
 
 impl ScreenGroup {
     /// Returns the title in the sidebar; empty if the group has none.
-    pub fn word(self) -> &'static str {
+    pub fn title(self) -> &'static str {
         match self {
             Self::Top | Self::Bottom => "",
             Self::Prepare => tr!("command-group-prepare"),

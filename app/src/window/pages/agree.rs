@@ -42,7 +42,7 @@ pub struct AgreeDraft {
     filter: AgreeFilter,
     forms: BTreeMap<AgreePlace, AgreementForm>,
     comments: BTreeMap<AgreePlace, String>,
-    /// Whether a key chose an agreed answer that lacks a reason. The field for the reason then gets the keyboard.
+    /// Whether a shortcut chose an agreed answer that needs a reason. The field for the reason then gets the focus.
     needs_reason_after_key: bool,
     /// Whether the dialog that records all unanimous answers is open.
     is_recording_all: bool,
@@ -140,7 +140,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     // The question shown on other pages may have no answer. Then there is nothing to agree on.
     let requested =
         cx.state.question.clone().filter(|it| page.rows.iter().any(|row| row.id == *it));
-    let current = requested.or_else(|| page.first_open());
+    let current = requested.or_else(|| page.first_pending());
     if cx.state.question.is_none() && current.is_some() {
         cx.push_intent(Intent::ShowQuestion(current.clone()));
     }
@@ -218,7 +218,7 @@ fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
     ui.painter().hline(rect.x_range(), rect.bottom() - 0.5, line);
 }
 
-/// Returns the width of the controls without the progress, which is drawn only if there is room.
+/// Returns the width of the controls without the progress bar, which is drawn only if there is room.
 fn controls_width(ui: &Ui) -> f32 {
     let names = picker::chip_width(ui, Some(icon::EYE), tr!("agree-names"), "H");
     let full_screen = picker::chip_width(ui, Some(icon::MAXIMIZE), tr!("agree-full-screen"), "F");
@@ -237,14 +237,14 @@ fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
     if chip.on_hover_text(tr!("agree-full-screen-hint")).clicked() {
         cx.push_intent(Intent::SetFullScreen(!full_screen));
     }
-    let filters = [AgreeFilter::Open, AgreeFilter::All];
+    let filters = [AgreeFilter::Pending, AgreeFilter::All];
     let chosen = filters.iter().position(|it| *it == cx.drafts.agree.filter);
     let labels = [tr!("agree-open"), tr!("agree-all")];
     let pressed = picker::segmented(ui, tr!("agree-which"), &labels, chosen);
     if let Some(filter) = pressed.and_then(|it| filters.get(it)) {
         cx.drafts.agree.filter = *filter;
     }
-    // The controls run from right to left if they are beside the title. Below it, the progress has no room.
+    // The controls run from right to left if they are beside the title. Below it, the progress bar doesn't fit.
     if ui.layout().prefer_right_to_left() && ui.available_width() > 200.0 {
         ui.scope(|ui| {
             ui.set_max_width(170.0);
@@ -253,18 +253,18 @@ fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
     }
 }
 
-/// Offers to record all unanimous answers at once.
+/// Offers to record all unanimous answers as agreed answers in one step.
 fn draw_unanimous(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
     let n = page.unanimous.len();
     if n == 0 || page.why_not.is_some() || cx.state.is_full_screen() {
         cx.drafts.agree.is_recording_all = false;
         return;
     }
-    let words = tr!("agree-unanimous", n = n);
+    let notice = tr!("agree-unanimous", n = n);
     let pressed = Panel::top("agree all")
         .show_separator_line(false)
         .frame(Frame::new().inner_margin(Margin::symmetric(24, 8)))
-        .show(ui, |ui| feedback::notice(ui, &words, Some(tr!("agree-record-all"))))
+        .show(ui, |ui| feedback::notice(ui, &notice, Some(tr!("agree-record-all"))))
         .inner;
     if pressed {
         cx.drafts.agree.is_recording_all = true;
@@ -315,7 +315,7 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, page: &AgreePage, card: &Agree
     match keys::pressed_key(ui.ctx(), cx.state, &keys) {
         Some(Key::H) => cx.drafts.compare.hides_names = !cx.drafts.compare.hides_names,
         Some(Key::F) => cx.push_intent(Intent::SetFullScreen(!cx.state.is_full_screen())),
-        Some(Key::S) => go_to_question(cx, page.next_open(&card.id)),
+        Some(Key::S) => go_to_question(cx, page.next_pending(&card.id)),
         Some(Key::ArrowDown) => go_to_question(cx, page.step(&card.id, 1)),
         Some(Key::ArrowUp) => go_to_question(cx, page.step(&card.id, -1)),
         Some(_) | None => {}
@@ -360,8 +360,8 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage, current: &
         let mut scroll = std::mem::take(&mut cx.drafts.agree.scroll);
         scroll.show(ui, listed, |ui, range| {
             for row in rows.iter().skip(range.start).take(range.len()) {
-                let is_begun = is_begun(cx, &row.id);
-                if draw_question(ui, row, (row.id == *current).into(), is_begun.into()) {
+                let has_input = has_unsaved_input(cx, &row.id);
+                if draw_question(ui, row, (row.id == *current).into(), has_input.into()) {
                     cx.push_intent(Intent::ShowQuestion(Some(row.id.clone())));
                 }
             }
@@ -371,7 +371,7 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage, current: &
 }
 
 /// Returns whether `question` has an agreed answer or a comment that isn't recorded yet.
-fn is_begun(cx: &PageContext<'_>, question: &NodeId) -> bool {
+fn has_unsaved_input(cx: &PageContext<'_>, question: &NodeId) -> bool {
     let draft = &cx.drafts.agree;
     let Some((workspace, review)) = cx.state.workspace.zip(cx.review()) else { return false };
     let place = AgreePlace { workspace, review: review.id, question: question.clone() };
@@ -380,9 +380,9 @@ fn is_begun(cx: &PageContext<'_>, question: &NodeId) -> bool {
 }
 
 /// Draws a question, which may be the current one or have unrecorded input. Returns whether it was pressed.
-fn draw_question(ui: &mut Ui, row: &AgreeRow, current: ToggleState, begun: ToggleState) -> bool {
+fn draw_question(ui: &mut Ui, row: &AgreeRow, current: ToggleState, unsaved: ToggleState) -> bool {
     let mut state = row.state.describe();
-    if begun.is_on() {
+    if unsaved.is_on() {
         state = tr!("agree-state-begun", state = state);
     }
     let name = format!("{}: {state}", row.text);
@@ -390,7 +390,7 @@ fn draw_question(ui: &mut Ui, row: &AgreeRow, current: ToggleState, begun: Toggl
         layout::row_button(ui, &name, current, |ui| {
             let colors = theme::colors(ui);
             let (mark, ink) = match row.state {
-                _ if begun.is_on() => (icon::PENCIL, colors.warn.ink),
+                _ if unsaved.is_on() => (icon::PENCIL, colors.warn.ink),
                 AgreementState::Open => (icon::CIRCLE_DASHED, colors.muted),
                 AgreementState::Settled(Decision::LeftOpen) => (icon::CIRCLE, colors.muted),
                 AgreementState::Settled(_) => (icon::CIRCLE_CHECK, colors.accent),
@@ -398,8 +398,8 @@ fn draw_question(ui: &mut Ui, row: &AgreeRow, current: ToggleState, begun: Toggl
                 AgreementState::Conflicting(_) => (icon::SPLIT, colors.warn.ink),
             };
             text::icon_in(ui, mark, 15.0, ink);
-            let words = egui::RichText::new(&row.text).text_style(TextStyle::Small);
-            ui.add(egui::Label::new(words.color(colors.ink)).truncate().sense(Sense::empty()));
+            let title = egui::RichText::new(&row.text).text_style(TextStyle::Small);
+            ui.add(egui::Label::new(title.color(colors.ink)).truncate().sense(Sense::empty()));
         })
         .clicked()
     })

@@ -1,4 +1,4 @@
-//! Answer: the user answers their questions, by mouse or keyboard. A level is saved at once, text after a short pause.
+//! Answer: the user answers their questions, by mouse or keyboard. A level is saved immediately, text after a pause.
 
 mod attached;
 mod choose;
@@ -122,8 +122,8 @@ fn update_draft(
 ) {
     let place = question.map(|it| it.place);
     cx.drafts.answer.attached.place = place.cloned();
-    attached::follow_files(ctx, cx);
-    // Input for a question that is no longer shown is saved at once.
+    attached::poll_file_tasks(ctx, cx);
+    // Input for a question that is no longer shown is saved immediately.
     save_typed(cx, ctx.input(|it| it.time), |it, _| Some(it) != place);
     let today = local_time::local_day(cx.now);
     let draft = &mut cx.drafts.answer;
@@ -133,7 +133,7 @@ fn update_draft(
     draft.forget_day_request(question.map(|it| it.card));
 }
 
-/// Saves input that is due, and draws the window again after the pause that other input waits for.
+/// Saves input whose [`SaveTrigger`] has occurred. If other input waits for a pause in typing, schedules a repaint.
 fn save_due_input(ctx: &egui::Context, cx: &mut PageContext<'_>, now: f64) {
     save_typed(cx, now, |_, it| match it.save_trigger {
         SaveTrigger::NextFrame => true,
@@ -166,7 +166,7 @@ fn cached_page(
         pending: context.pending.clone(),
         hidden_question: hidden_question.cloned(),
     };
-    // Only this model shows whether the filter hides the current question.
+    // The plain model is computed first. If its filter hides the current question, a second model includes it.
     let page = draft
         .page
         .get_or_compute(synced, key(None), || AnswerPage::new(context, filter, flagged, None));
@@ -187,7 +187,7 @@ struct CurrentQuestion<'a> {
     place: &'a AnswerPlace,
     /// Reason why nothing can be changed, if so.
     read_only: Option<&'a str>,
-    /// Time of the frame, in seconds of the window.
+    /// Time of the frame, in seconds since the window was opened.
     now: f64,
 }
 
@@ -197,7 +197,7 @@ pub fn save_and_leave(cx: &mut PageContext<'_>) {
     draft.is_submitting = false;
     draft.last_shown = None;
     if !draft.typed.is_empty() {
-        // Any time will do: saved answers are confirmed only while Answer is shown.
+        // The time only delays `confirm_saved` until a later frame, and that runs only while Answer is shown.
         let now = 0.0;
         save_typed(cx, now, |_, it| it.save_trigger != SaveTrigger::FurtherInput);
         cx.drafts.answer.forget_saved_input(None);
@@ -221,7 +221,7 @@ fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_>, sentence: &str, next: 
     }
 }
 
-/// Returns the requested question; else one with unsaved input, the first open one, or the first one.
+/// Returns the requested question; else one with unsaved input, the first unanswered one, or the first one.
 fn current_question(
     context: &AnswerContext<'_>,
     requested: Option<&NodeId>,
@@ -238,8 +238,8 @@ fn current_question(
         return Some(place.question.clone());
     }
     let page = AnswerPage::new(context, draft.filter, &draft.flagged, None);
-    let open = page.questions().into_iter().find(|it| context.answer(it).is_none());
-    let first = open.or_else(|| page.questions().first().copied());
+    let unanswered = page.questions().into_iter().find(|it| context.answer(it).is_none());
+    let first = unanswered.or_else(|| page.questions().first().copied());
     first.cloned().or_else(|| context.framework.questions().first().map(|it| it.id.clone()))
 }
 

@@ -23,7 +23,7 @@ use super::{PageContext, files::BackgroundTask};
 use data::{AskRow, DroppedReplies, ReceivedReplies, WrittenMail};
 
 pub use mails::begin;
-pub use replies::{can_take, receive_replies};
+pub use replies::{accepts_dropped, receive_replies};
 
 /// Width of the dialogs.
 const DIALOG_WIDTH: f32 = 560.0;
@@ -45,10 +45,10 @@ enum AskStage {
     Writing(BackgroundTask<Vec<WrittenMail>>),
     /// Mails are ready to be sent.
     Written(Vec<WrittenMail>),
-    /// Data is requested from the node after this frame. Until then the results of an earlier request are still there,
-    /// and mustn't be used.
+    /// The keys and the guests' recorded answers are requested from the node after this frame. This stage lasts one
+    /// frame, so that the results of an earlier request aren't mistaken for the new ones.
     Requesting(DroppedReplies),
-    /// Replies wait for data from the node.
+    /// The node's results are awaited. The replies can't be read without them.
     Waiting(DroppedReplies),
     /// Replies are being read.
     Reading(BackgroundTask<ReceivedReplies>),

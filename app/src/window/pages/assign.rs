@@ -42,7 +42,7 @@ const VERTICAL_TITLE_BELOW: f32 = 84.0;
 const VERTICAL_TITLE_HEIGHT: f32 = 128.0;
 /// Width of a column below which a title that runs upwards has only two lines.
 const TWO_LINE_TITLE_BELOW: f32 = 46.0;
-/// Height of a title on two lines.
+/// Height of a title that runs upwards on two lines.
 const TWO_LINE_TITLE_HEIGHT: f32 = 190.0;
 /// Room between columns.
 pub(super) const COLUMN_GAP: f32 = 4.0;
@@ -52,9 +52,10 @@ pub(super) const COLUMN_GAP: f32 = 4.0;
 pub struct AssignDraft {
     /// Changed assignments: whether a dimension is assigned to a member.
     pending: BTreeMap<(MemberId, NodeId), bool>,
-    /// Time of the frame with the last change, in seconds of the window. The node gets the change after that frame.
+    /// Time of the frame with the last change, in seconds since the window was opened.
+    /// The node gets the change after that frame.
     sent_at: f64,
-    /// Order of the people, also while a new review is prepared.
+    /// Order of the people. The grid on New review shares it.
     pub(super) order: RowOrder<AssignColumn>,
 }
 
@@ -126,7 +127,7 @@ pub(super) struct AssignmentChange {
     pub(super) is_assigned: bool,
 }
 
-/// Draws the grid and returns the changes. With many dimensions the columns become narrower, before the grid scrolls.
+/// Draws the grid and returns the changes. Columns shrink to fit; at their smallest width the grid scrolls sideways.
 pub(super) fn draw_grid(
     ui: &mut Ui,
     grid: &AssignmentGrid,

@@ -1,4 +1,7 @@
 //! Dialogs that export a bundle (a file with changes for other members' devices), or preview and import one.
+//!
+//! They also write *need files*. A need file lists the changes that a device already has, so that a bundle for that
+//! device can leave them out.
 
 pub mod data;
 mod export;
@@ -74,7 +77,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         BundleStage::Choosing(export) => export::draw_export_dialog(ui, cx, export),
         BundleStage::Packing(kind) => export::draw_packing(ui, cx, kind),
         BundleStage::Packed(packed) => export::draw_packed_file(ui, cx, packed),
-        BundleStage::Opening(opening) => import::follow_opening(cx, opening),
+        BundleStage::Opening(opening) => import::poll_opening(cx, opening),
         BundleStage::Locked(incoming, problem) => {
             import::draw_passphrase_dialog(ui, cx, incoming, problem)
         }
@@ -110,9 +113,9 @@ fn draw_failure(ui: &mut Ui, problem: Advice) -> BundleStage {
 }
 
 /// Draws a dialog that shows progress. It closes by itself.
-fn draw_progress(ui: &mut Ui, words: &str) {
+fn draw_progress(ui: &mut Ui, message: &str) {
     dialog::show(ui, tr!("bundles-bundle"), DIALOG_WIDTH, |ui| {
-        feedback::waiting(ui, words);
+        feedback::waiting(ui, message);
         None::<()>
     });
 }

@@ -1,4 +1,6 @@
 //! Compare: shows where answers differ, with the questions to discuss first at the top.
+//!
+//! The *map* is the table of the page: a row for each question, and a cell for each person's answer.
 
 mod answer;
 mod blind_phase;
@@ -156,7 +158,7 @@ fn update_comparison(draft: &mut CompareDraft, review: &Review, framework: &Fram
         let choices = review.inputs.as_deref().map(|it| groups::group_choices(it, names));
         choices.into_iter().flatten().any(|it| it.group == *group && it.why_not.is_none())
     };
-    // A group of one person can't stay chosen once names are hidden.
+    // Once names are hidden, a group of one person is deselected, because it would identify that person.
     draft.group = draft.group.take().filter(can_choose);
     draft.comparison =
         GroupComparison::new(review, framework, draft.group.clone(), draft.comparison.take());
@@ -332,18 +334,18 @@ fn draw_map(
     }
     let cells = to_f32(page.people.len()) * CELL_SIZE;
     let figures = FIGURE_COLUMNS.iter().map(|(_, width)| width).sum::<f32>();
-    let title = (ui.available_width() - cells - figures - theme::XL).max(140.0);
+    let title_width = (ui.available_width() - cells - figures - theme::XL).max(140.0);
     let mut pressed = None;
     ScrollArea::horizontal().auto_shrink([false, false]).show(ui, |ui| {
-        ui.set_min_width(title + cells + figures + theme::S);
+        ui.set_min_width(title_width + cells + figures + theme::S);
         ui.spacing_mut().item_spacing = Vec2::ZERO;
-        draw_headings(ui, page, title, &mut draft.order);
+        draw_headings(ui, page, title_width, &mut draft.order);
         let index = rows.iter().position(|it| Some(&it.id) == chosen);
         let listed =
             QuestionRows { height: ROW_HEIGHT, count: rows.len(), current: index.zip(chosen) };
         draft.scroll.show(ui, listed, |ui, range| {
             for it in rows.iter().skip(range.start).take(range.len()) {
-                if draw_row(ui, it, title, (chosen == Some(&it.id)).into()) {
+                if draw_row(ui, it, title_width, (chosen == Some(&it.id)).into()) {
                     pressed = Some(it.id.clone());
                 }
             }
@@ -358,19 +360,24 @@ fn to_f32(n: usize) -> f32 {
     n as f32
 }
 
-/// Draws the headings of the map: question, people and figures. The column of the questions is `title` wide.
-fn draw_headings(ui: &mut Ui, page: &ComparePage, title: f32, order: &mut RowOrder<CompareColumn>) {
+/// Draws the headings of the map: question, people and figures.
+fn draw_headings(
+    ui: &mut Ui,
+    page: &ComparePage,
+    title_width: f32,
+    order: &mut RowOrder<CompareColumn>,
+) {
     ui.horizontal(|ui| {
         ui.set_min_height(ROW_HEIGHT);
         ui.add_space(theme::S);
         let left = Layout::left_to_right(Align::Center);
-        ui.allocate_ui_with_layout(Vec2::new(title, ROW_HEIGHT), left, |ui| {
-            ui.set_min_width(title);
+        ui.allocate_ui_with_layout(Vec2::new(title_width, ROW_HEIGHT), left, |ui| {
+            ui.set_min_width(title_width);
             table::heading(ui, order, CompareColumn::Question, tr!("compare-question"));
         });
-        let (before, visible) = visible_columns(ui, page.people.len());
-        ui.add_space(to_f32(before) * CELL_SIZE);
-        for who in page.people.iter().skip(before).take(visible) {
+        let (hidden_left, visible) = visible_columns(ui, page.people.len());
+        ui.add_space(to_f32(hidden_left) * CELL_SIZE);
+        for who in page.people.iter().skip(hidden_left).take(visible) {
             ui.allocate_ui(Vec2::splat(CELL_SIZE), |ui| {
                 ui.set_min_size(Vec2::splat(CELL_SIZE));
                 if page.shows_names {
@@ -382,7 +389,7 @@ fn draw_headings(ui: &mut Ui, page: &ComparePage, title: f32, order: &mut RowOrd
                 }
             });
         }
-        ui.add_space(to_f32(page.people.len() - before - visible) * CELL_SIZE);
+        ui.add_space(to_f32(page.people.len() - hidden_left - visible) * CELL_SIZE);
         for (column, width) in FIGURE_COLUMNS {
             ui.allocate_ui(Vec2::new(width, ROW_HEIGHT), |ui| {
                 ui.set_min_width(width);
@@ -394,8 +401,8 @@ fn draw_headings(ui: &mut Ui, page: &ComparePage, title: f32, order: &mut RowOrd
     });
 }
 
-/// Draws a question. Its title is `title` wide. Returns whether it was pressed.
-fn draw_row(ui: &mut Ui, row: &CompareRow, title: f32, current: ToggleState) -> bool {
+/// Draws a question. Returns whether it was pressed.
+fn draw_row(ui: &mut Ui, row: &CompareRow, title_width: f32, current: ToggleState) -> bool {
     let is_current = current.is_on();
     let colors = theme::colors(ui);
     let mut pressed = false;
@@ -437,17 +444,18 @@ fn draw_row(ui: &mut Ui, row: &CompareRow, title: f32, current: ToggleState) -> 
     text::let_clicks_through(ui);
     ui.spacing_mut().item_spacing = Vec2::ZERO;
     ui.add_space(theme::S);
-    ui.allocate_ui_with_layout(Vec2::new(title, ROW_HEIGHT), layout, |ui| {
-        ui.set_min_width(title);
-        draw_title(ui, row, title);
+    ui.allocate_ui_with_layout(Vec2::new(title_width, ROW_HEIGHT), layout, |ui| {
+        ui.set_min_width(title_width);
+        draw_title(ui, row, title_width);
     });
-    let (before, visible) = visible_columns(ui, row.cells.len());
-    ui.add_space(to_f32(before) * CELL_SIZE);
-    for cell in row.cells.iter().skip(before).take(visible) {
+    let (hidden_left, visible) = visible_columns(ui, row.cells.len());
+    ui.add_space(to_f32(hidden_left) * CELL_SIZE);
+    for cell in row.cells.iter().skip(hidden_left).take(visible) {
         pressed |=
-            level::cell(ui, Vec2::splat(CELL_SIZE), cell.step, &cell.sign, &cell.words).clicked();
+            level::cell(ui, Vec2::splat(CELL_SIZE), cell.step, &cell.symbol, &cell.description)
+                .clicked();
     }
-    ui.add_space(to_f32(row.cells.len() - before - visible) * CELL_SIZE);
+    ui.add_space(to_f32(row.cells.len() - hidden_left - visible) * CELL_SIZE);
     let figures = [row.n.to_string(), row.median.clone(), row.range.clone()];
     for (figure, (_, width)) in figures.iter().zip(FIGURE_COLUMNS) {
         ui.allocate_ui(Vec2::new(width, ROW_HEIGHT), |ui| {
@@ -467,9 +475,9 @@ fn draw_row(ui: &mut Ui, row: &CompareRow, title: f32, current: ToggleState) -> 
 fn visible_columns(ui: &Ui, all: usize) -> (usize, usize) {
     let (clip, from) = (ui.clip_rect(), ui.cursor().left());
     let columns = |points: f32| (points / CELL_SIZE).floor().max(0.0) as usize;
-    let before = columns(clip.left() - from).min(all);
-    let until = (columns(clip.right() - from) + 1).clamp(before, all);
-    (before, until - before)
+    let hidden_left = columns(clip.left() - from).min(all);
+    let until = (columns(clip.right() - from) + 1).clamp(hidden_left, all);
+    (hidden_left, until - hidden_left)
 }
 
 /// Draws the text of a question, with the agreed answer or a note that its answers decide a tier.
@@ -492,8 +500,8 @@ fn draw_title(ui: &mut Ui, row: &CompareRow, width: f32) {
             ui.add_space(theme::S);
         }
         ui.with_layout(Layout::left_to_right(Align::Center), |ui| {
-            let words = egui::RichText::new(&row.text).small().color(colors.ink);
-            ui.add(egui::Label::new(words).truncate().sense(egui::Sense::empty()));
+            let title = egui::RichText::new(&row.text).small().color(colors.ink);
+            ui.add(egui::Label::new(title).truncate().sense(egui::Sense::empty()));
         });
     });
 }
@@ -528,11 +536,11 @@ fn draw_detail(ui: &mut Ui, cx: &mut PageContext<'_>, card: &CompareCard, id: Op
     });
 }
 
-/// Up to this number of answers are always drawn. Of longer lists only the visible part is drawn.
-const ALWAYS_DRAWN: usize = 16;
+/// Longest list of answers that is drawn completely. Of a longer list, only the visible part is drawn.
+const MAX_FULLY_DRAWN: usize = 16;
 
 fn draw_answers(ui: &mut Ui, card: &CompareCard) {
-    if card.answers.len() <= ALWAYS_DRAWN {
+    if card.answers.len() <= MAX_FULLY_DRAWN {
         return card.answers.iter().for_each(|it| draw_answer(ui, it));
     }
     // The height of an answer depends on its text, and is known after it was drawn once.

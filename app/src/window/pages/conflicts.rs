@@ -1,4 +1,6 @@
-//! Conflicts: records that were edited in two places at once. All values are kept until the user chooses one.
+//! Conflicts: records that were edited concurrently on two devices. All values are kept until the user chooses one.
+//!
+//! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
 
 pub mod data;
 
@@ -26,7 +28,7 @@ use data::{ConflictCase, ConflictPlace, ConflictValue, ConflictsPage, SettledCon
 
 pub use data::ConflictsDraft;
 
-/// Action of a button.
+/// Button that was pressed on a conflict.
 enum ConflictAction {
     /// Keeps a value by this edit.
     Keep(Edit, SettledConflict),
@@ -75,9 +77,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 fn draw_case(ui: &mut Ui, case: &ConflictCase, read_only: Option<&str>) -> Option<ConflictAction> {
     let mut action = None;
     card(ui, |ui| {
-        text::caption(ui, &case.above);
+        text::caption(ui, &case.location);
         text::heading(ui, &case.question);
-        text::muted(ui, &case.whose);
+        text::muted(ui, &case.explanation);
         let why_not = read_only.or(case.why_not.as_deref());
         for (index, value) in case.values.iter().enumerate() {
             layout::rule(ui);
@@ -195,7 +197,7 @@ fn draw_settled_conflicts(ui: &mut Ui, cx: &PageContext<'_>) {
         tr!("conflicts-settled"),
         |_| {},
         |ui| {
-            let keys = WindowCommand::Undo.label().keys.map(KeyShortcut::words).unwrap_or_default();
+            let keys = WindowCommand::Undo.label().keys.map(KeyShortcut::text).unwrap_or_default();
             text::small(ui, &tr!("conflicts-undo", keys = keys));
             for it in &cx.drafts.conflicts.settled {
                 text::strong(ui, &it.question);

@@ -97,7 +97,7 @@ fn draw_name_dialog(
             tr!("correct-review")
         }
     };
-    // A workspace doesn't know the names of the others.
+    // `NameForm::problem` sees only one workspace, so the names of the other workspaces are checked here.
     let others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
     let mut others = others.map(|it| it.workspace.name.as_str());
     let is_taken = form.target == RenameTarget::Workspace
@@ -124,7 +124,7 @@ fn draw_name_dialog(
     CorrectionDialog::Closed
 }
 
-/// Sends an edit of `workspace`, which may be another one than the one shown.
+/// Sends an edit of `workspace`, which needn't be the workspace shown.
 fn request_edit(cx: &mut PageContext<'_>, workspace: WorkspaceId, edit: Edit) {
     remember_names(cx, &edit);
     if cx.state.workspace == Some(workspace) {
@@ -160,8 +160,8 @@ fn save_or_cancel(
     why_not: Option<&str>,
     fields: &[Response],
 ) -> Option<CorrectionAction> {
-    let is_left = fields.iter().any(Response::lost_focus);
-    let is_entered = is_left && ui.input(|it| it.key_pressed(Key::Enter));
+    let has_lost_focus = fields.iter().any(Response::lost_focus);
+    let is_entered = has_lost_focus && ui.input(|it| it.key_pressed(Key::Enter));
     dialog::buttons(ui, |ui| {
         let save = Button::primary(tr!("correct-save")).why_not(why_not).ui(ui).clicked();
         if save || (is_entered && why_not.is_none()) {

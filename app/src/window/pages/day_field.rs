@@ -9,8 +9,8 @@ use crate::{
     window::widgets::{field, text},
 };
 
-/// Draws the field. A line below it shows the day that was understood, an error, or examples. It is always there, so
-/// that nothing below it moves.
+/// Draws the field. A line below it shows the day that was understood, an error, or examples. The line is always
+/// drawn, so that the layout doesn't shift.
 pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> Response {
     let response = field::field(ui, label, tr!("words-day-hint"), typed);
     let parsed = parse_relative_day(typed, today);
@@ -24,8 +24,8 @@ pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> 
         _ if typed.trim().is_empty() => text::small(ui, tr!("words-day-examples")),
         Some(day) => text::small(ui, &labels::format_day(day)),
         None => {
-            let words = egui::RichText::new(tr!("words-day-wrong")).small().color(ink);
-            ui.label(words)
+            let error = egui::RichText::new(tr!("words-day-wrong")).small().color(ink);
+            ui.label(error)
         }
     };
     response

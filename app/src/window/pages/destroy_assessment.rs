@@ -227,8 +227,8 @@ fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
     }
 }
 
-/// Takes over the chosen folder, and destroys the assessment once its export is written. Returns whether it did that,
-/// so that the dialog closes.
+/// Stores the folder once the user has chosen it, and destroys the assessment once its export is written. Returns
+/// whether the assessment was destroyed, so that the dialog closes.
 fn finish_export(cx: &mut PageContext<'_>, dialog: &mut DestroyDialog) -> bool {
     if let Some(chosen) = dialog.choosing.as_ref().and_then(BackgroundTask::result) {
         dialog.choosing = None;

@@ -1,5 +1,5 @@
 //! The details panel beside a page: the history of the current question, events of the workspace, or the verification
-//! words of each device.
+//! words of each device (a few words that two members compare to check that they mean the same device).
 
 use egui::{ScrollArea, Ui};
 use muster_model::{
@@ -30,7 +30,7 @@ use super::{PageContext, people};
 /// Largest number of events listed.
 const MAX_LISTED: usize = 60;
 
-/// The question whose history was requested last, with its values at that time.
+/// The question whose history was last requested from the node, with the `HistoryKey` at that time.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct DetailsDraft {
     requested: Option<(WorkspaceId, ReviewId, NodeId, HistoryKey)>,
@@ -39,7 +39,7 @@ pub struct DetailsDraft {
 /// Identifies the current values of a question. If they change, its history is requested again.
 #[derive(Debug, PartialEq, Eq)]
 enum HistoryKey {
-    /// Changes that wrote the user's own answers.
+    /// Edits that wrote the user's own answers.
     Own(Vec<EditId>),
     /// Hash of everything that counts in the review, including agreed answers.
     Agreed(String),
@@ -185,7 +185,7 @@ fn draw_agreement_history(
     }
 }
 
-/// Returns the changes that wrote the current answer to `question`, or all conflicting ones.
+/// Returns the edits that wrote the current answer to `question`, or all conflicting ones.
 fn answer_changes(lane: Option<&LaneView>, question: &NodeId) -> Vec<EditId> {
     let answer = lane.and_then(|it| it.answers.get(question));
     let values =

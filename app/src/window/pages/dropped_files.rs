@@ -1,5 +1,8 @@
-//! Files dropped on the window or opened with Muster: a bundle, request or ticket anywhere, evidence on an answer, a
-//! framework where one begins, cards on Sites, and replies of guests elsewhere.
+//! Handles files that are dropped on the window or opened with Muster.
+//!
+//! Bundles, request files and tickets are accepted on every page. The meaning of other files depends on the page:
+//! evidence on Answer, a framework on Home, Frameworks and New review, site cards on Sites, and replies of guests on
+//! most other pages.
 
 use std::path::{Path, PathBuf};
 
@@ -21,10 +24,10 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
     let dropped = ui.ctx().input_mut(|it| std::mem::take(&mut it.raw.dropped_files));
     let paths: Vec<PathBuf> = dropped.iter().map(|it| it.path().to_owned()).collect();
     let Some(path) = paths.first().cloned() else { return };
-    if ask::can_take(screen, &paths) {
+    if ask::accepts_dropped(screen, &paths) {
         return ask::receive_replies(ui.ctx(), cx, paths);
     }
-    if sites::can_take(screen, &paths) {
+    if sites::accepts_dropped(screen, &paths) {
         return sites::import_dropped(cx, paths);
     }
     // Not translated: file extensions.
@@ -55,7 +58,7 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
             | Screen::Settings,
             _,
         ) => {
-            warn_of_no_use(cx, &path, screen);
+            warn_unusable_file(cx, &path, screen);
         }
     }
     if dropped.len() > 1 {
@@ -65,15 +68,15 @@ pub fn handle_dropped(screen: Screen, ui: &Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-/// Opens a file on the page that it belongs to, whichever is shown.
+/// Opens a file according to its extension, regardless of the page shown.
 pub fn open_file(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
     // Not translated: file extensions.
     match extension_of(&path).as_deref() {
         Some("bundle") => bundles::preview_bundle(ctx, cx, path),
         Some("request") => join_file::answer_dropped(ctx, cx, path),
         Some("ticket" | "txt") => open_ticket(ctx, cx, path),
-        // The user has to choose the workspace first, and drop the card on its page Sites.
-        Some("card") => warn_of_no_use(cx, &path, Screen::Sites),
+        // The user has to choose the workspace first, and then drop the card on the page Sites.
+        Some("card") => warn_unusable_file(cx, &path, Screen::Sites),
         Some(_) | None => import_framework(ctx, cx, path),
     }
 }
@@ -94,8 +97,8 @@ fn extension_of(path: &Path) -> Option<String> {
     path.extension().map(|it| it.to_string_lossy().to_lowercase())
 }
 
-/// Shows that the file at `path` can't be used here, and the files that `screen` accepts.
-fn warn_of_no_use(cx: &mut PageContext<'_>, path: &Path, screen: Screen) {
+/// Warns that the file at `path` can't be used here, and names the kinds of files that `screen` accepts.
+fn warn_unusable_file(cx: &mut PageContext<'_>, path: &Path, screen: Screen) {
     let name = path.file_name().map(|it| it.to_string_lossy().into_owned());
     let headline = tr!("dropped-no-use", name = name.unwrap_or_default());
     warn(cx, headline, accepted_files(screen));

@@ -37,9 +37,9 @@ impl EarlyReadingDraft {
     }
 }
 
-/// Draws the question instead of `screen`, if that page shows answers that the user hasn't decided to read. Returns
+/// Draws the confirmation instead of `screen`, if that page shows answers that the user hasn't decided to read. Returns
 /// whether it did.
-pub(super) fn draw_question(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) -> bool {
+pub(super) fn draw_confirmation(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) -> bool {
     let shows_answers = matches!(
         screen,
         Screen::Compare | Screen::Agree | Screen::Results | Screen::Targets | Screen::Report

@@ -34,7 +34,7 @@ use crate::{
 };
 
 use super::{PageContext, keys, rights};
-pub use end::follow_records;
+pub use end::poll_record_tasks;
 
 /// Input and choices on Exercises.
 #[derive(Debug, Default)]
@@ -45,12 +45,14 @@ pub struct ExerciseDraft {
     begin: Option<BeginForm>,
     /// Index of the step shown. The end has the index after the last step.
     step: usize,
-    /// Whether the good reaction to the step is shown, which the scenario suggests.
+    /// Whether the reaction that the scenario recommends for this step is shown.
     shows_reaction: bool,
     /// Decision that isn't added yet.
     decision: String,
-    /// Answers that are ticked as confirmed: the guest, or `None` for the user, and the question.
+    /// Answers that are ticked as confirmed, each as its respondent (a guest, or `None` for the user) and its question.
+    /// They are marked as tested at the end of the exercise.
     confirmed: BTreeSet<(Option<MemberId>, NodeId)>,
+    /// Background tasks that write the record: a document with the decisions and findings of the exercise.
     records: end::RecordTasks,
 }
 

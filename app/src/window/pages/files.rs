@@ -113,7 +113,7 @@ pub fn save_bytes(ctx: &Context, name: &str, bytes: Vec<u8>) -> BackgroundTask<P
     run_in_background(ctx.clone(), move || wait_for_path().map(|path| write_file(&path, &bytes)))
 }
 
-/// Writes a file completely or not at all, and checks it by reading it again. Only its owner can read it.
+/// Writes a file completely or not at all, and checks it by reading it again. Only the current user can read it.
 pub fn write_file(path: &Path, bytes: &[u8]) -> Result<PathBuf, String> {
     let to_sentence = |err: io::Error| not_written(path, &err);
     let target = crate::system::symlink::resolve_links(path).map_err(to_sentence)?;
@@ -250,8 +250,8 @@ pub fn read_within(path: &Path, limit: u64) -> Result<FileContent, String> {
     read_checked(path, limit, |_first| Ok(()))
 }
 
-/// Reads a file of at most `limit` bytes, if `check` accepts its first 64. So a large file of the wrong type is never
-/// read completely.
+/// Reads a file of at most `limit` bytes, if `check` accepts its first 64 bytes. This way a large file of the wrong
+/// type is never read completely.
 pub fn read_checked(
     path: &Path,
     limit: u64,

@@ -8,7 +8,7 @@ use crate::{
     window::widgets::filter,
 };
 
-/// The words typed into the filter of a page. Another page begins without any.
+/// The words typed into the filter of a page. They are cleared when another page is shown.
 #[derive(Debug, Default)]
 pub struct FilterDraft {
     screen: Screen,
@@ -16,7 +16,7 @@ pub struct FilterDraft {
 }
 
 impl FilterDraft {
-    /// Clears the filter if `screen` is another page than before.
+    /// Clears the filter if `screen` differs from the page shown before.
     pub fn enter_page(&mut self, screen: Screen) {
         if self.screen != screen {
             *self = Self { screen, words: String::new() };

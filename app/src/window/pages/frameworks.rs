@@ -168,7 +168,7 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
                 let preview = FrameworkPreview::new(&card.framework);
                 let draft = &mut cx.drafts.frameworks;
                 draft.expanded =
-                    preview.parts.first().map(|it| it.id.clone()).into_iter().collect();
+                    preview.dimensions.first().map(|it| it.id.clone()).into_iter().collect();
                 draft.preview = Some(preview);
             }
         });
@@ -177,12 +177,12 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
 
 /// Returns the reason why no review can be opened with `framework`, if there is one.
 fn why_not<'a>(cx: &PageContext<'a>, framework: &Framework) -> Option<&'a str> {
-    let role = match cx.workspace() {
+    let not_allowed = match cx.workspace() {
         None => Some(tr!("frameworks-why-workspace")),
         Some(it) => super::new_review::data::why_not(it),
     };
     let empty = framework.questions().is_empty().then_some(tr!("frameworks-why-empty"));
-    role.or(cx.read_only()).or(empty)
+    not_allowed.or(cx.read_only()).or(empty)
 }
 
 /// Draws the button that begins a review with a framework. Returns whether it was pressed.
@@ -226,27 +226,27 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, preview: &FrameworkPrevie
 /// Draws dimensions and questions as a tree. A click expands or collapses them.
 pub fn draw_tree(ui: &mut Ui, expanded: &mut BTreeSet<NodeId>, preview: &FrameworkPreview) {
     let mut pressed = None;
-    for part in &preview.parts {
-        let is_expanded = expanded.contains(&part.id);
-        let count = tr!("frameworks-questions", n = part.count);
-        let name = format!("{}: {count}", part.title);
+    for dimension in &preview.dimensions {
+        let is_expanded = expanded.contains(&dimension.id);
+        let count = tr!("frameworks-questions", n = dimension.count);
+        let name = format!("{}: {count}", dimension.title);
         let row = layout::row_button(ui, &name, false, |ui| {
             text::icon(ui, if is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT });
             ui.vertical(|ui| {
                 ui.spacing_mut().item_spacing.y = 0.0;
-                text::strong(ui, &part.title);
+                text::strong(ui, &dimension.title);
                 text::small(ui, &count);
             });
         });
         if row.clicked() {
-            pressed = Some(part.id.clone());
+            pressed = Some(dimension.id.clone());
         }
         if !is_expanded {
             continue;
         }
-        for line in &part.lines {
+        for line in &dimension.lines {
             // A dimension that is also a question is the only line below itself. It is always expanded there.
-            let is_dimension = line.id == part.id;
+            let is_dimension = line.id == dimension.id;
             if draw_line(ui, line, is_dimension || expanded.contains(&line.id)) && !is_dimension {
                 pressed = Some(line.id.clone());
             }

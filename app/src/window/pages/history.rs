@@ -44,7 +44,7 @@ pub struct HistoryDraft {
     after: Option<ReviewId>,
     /// The last comparison, with the reviews and the language that it was computed for.
     page: Option<((ReviewPair, Locale), ComparisonPage)>,
-    /// Groups of questions that are listed completely.
+    /// Groups of questions, such as the improved ones, that are listed completely.
     expanded: BTreeSet<Movement>,
     /// Order of the rows in every table of the comparison.
     order: RowOrder<ComparisonColumn>,
@@ -176,7 +176,7 @@ fn cached_comparison(draft: &mut HistoryDraft, workspace: &Workspace) -> Option<
     Some(page)
 }
 
-/// Draws two lists with the reviews to compare.
+/// Draws two drop-down lists with the reviews to compare.
 fn draw_review_choice(ui: &mut Ui, draft: &mut HistoryDraft, choices: &[(ReviewId, String)]) {
     let half = ui.available_width() / 2.0;
     table::cells(ui, &[half, half], |ui, nth| {
@@ -290,7 +290,7 @@ fn describe_condition(condition: Option<&ConditionResult>) -> String {
     let ConditionResult { value, limit, .. } = condition;
     // A dash stands for a missing figure.
     let is_known = |figure: &str| figure != "–";
-    let mut parts = vec![condition.holds.word().to_owned()];
+    let mut parts = vec![condition.holds.label().to_owned()];
     parts.extend(is_known(value).then(|| tr!("history-value", n = value)));
     parts.extend(is_known(limit).then(|| tr!("history-limit", n = limit)));
     parts.join(", ")

@@ -198,7 +198,7 @@ fn draw_workspace(
             ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
                 let (icon, pair) = status_style(ui, card.status);
                 if card.status != WorkspaceStatus::Empty {
-                    status::chip(ui, icon, card.status.word(), pair);
+                    status::chip(ui, icon, card.status.label(), pair);
                 }
                 if card.is_example {
                     status::chip(ui, icon::EYE, tr!("home-example"), theme::colors(ui).info);

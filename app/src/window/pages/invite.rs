@@ -245,7 +245,7 @@ fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) 
 }
 
 /// Clears the form and the ticket shown.
-fn make_another(cx: &mut PageContext<'_>) {
+fn reset_form(cx: &mut PageContext<'_>) {
     cx.drafts.invite = InviteDraft::default();
     cx.push_intent(Intent::ClearResult(RequestPurpose::Ticket));
 }
@@ -257,7 +257,7 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, new_ticke
         if !new_ticket.is_valid {
             // This ticket can't be used any more.
             if Button::primary(tr!("invite-another")).icon(icon::PLUS).ui(ui).clicked() {
-                make_another(cx);
+                reset_form(cx);
             }
             return;
         }
@@ -287,7 +287,7 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, new_ticke
                         cx.drafts.invite.saving = Some(dialog);
                     }
                     if Button::ghost(tr!("invite-another")).icon(icon::PLUS).ui(ui).clicked() {
-                        make_another(cx);
+                        reset_form(cx);
                     }
                 });
                 text::small(ui, tr!("invite-secret"));

@@ -161,7 +161,7 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, preview:
                 draw_labelled_value(ui, label, value);
             }
         }
-        text::small(ui, preview.compare);
+        text::small(ui, preview.compare_note);
     });
     ui.add_space(theme::M);
     draw_names(ui, &mut cx.drafts.join);
@@ -179,7 +179,7 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, preview:
         if button.why_not(why_not).ui(ui).clicked() {
             send_request(ui, cx, ticket.clone());
         }
-        text::muted(ui, preview.entry);
+        text::muted(ui, preview.admission_note);
     });
     if preview.is_joining {
         feedback::waiting(ui, tr!("join-joining-about"));

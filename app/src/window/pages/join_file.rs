@@ -47,7 +47,7 @@ enum JoinFileStage {
     Opening(BackgroundTask<FileContent>),
     /// The node writes or answers a request.
     Working(JoinSide),
-    /// A file can be saved, or a member has to decide.
+    /// The node is done: a file can be saved, the request has to be accepted first, or there is an error.
     Finished(FinishedFile),
 }
 
@@ -56,7 +56,7 @@ enum JoinFileStage {
 enum JoinSide {
     /// This device asks to join.
     Joiner,
-    /// Another device asks, with this file.
+    /// Another device asks to join. Holds the content of its request file.
     Member(Vec<u8>),
 }
 
@@ -64,7 +64,7 @@ enum JoinSide {
 #[derive(Debug)]
 struct FinishedFile {
     side: JoinSide,
-    /// The file to save; without content while a member has to decide.
+    /// The file to save. It has no content while the request still has to be accepted.
     result: Result<JoinFile, Advice>,
     saving: Option<BackgroundTask<PathBuf>>,
     /// Reason why the last attempt to save the file failed.
@@ -221,8 +221,8 @@ impl JoinSide {
     }
 }
 
-/// Draws the name of the device's owner, and the words to compare. Returns why the user can't accept the request, if
-/// so.
+/// Draws the name of the person who asks to join, and the verification words that both sides compare. Returns the
+/// reason why the user can't accept the request, if there is one.
 fn draw_file(
     ui: &mut Ui,
     cx: &PageContext<'_>,

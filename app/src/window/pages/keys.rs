@@ -8,11 +8,12 @@ use crate::window::{
 };
 
 /// Returns whether single keys are shortcuts now: no text field has the focus, and nothing is open above the page.
-pub fn are_free(ctx: &Context, state: &WindowState) -> bool {
+pub fn are_enabled(ctx: &Context, state: &WindowState) -> bool {
     !ctx.text_edit_focused() && state.overlay == Overlay::None && !dialog::is_any_open(ctx)
 }
 
-/// Returns the digit of a key. Its position on the keyboard counts, whatever it prints (AZERTY).
+/// Returns the digit of a key. The physical key takes precedence, because layouts such as AZERTY print other
+/// characters on the digit keys.
 pub fn digit_of_key(key: Key, physical: Option<Key>) -> Option<usize> {
     let digits = [
         Key::Num0,
@@ -32,7 +33,7 @@ pub fn digit_of_key(key: Key, physical: Option<Key>) -> Option<usize> {
 
 /// Returns the digit that was pressed in this frame, and consumes the event.
 pub fn pressed_digit(ctx: &Context, state: &WindowState) -> Option<usize> {
-    if !are_free(ctx, state) {
+    if !are_enabled(ctx, state) {
         return None;
     }
     let mut pressed = None;
@@ -65,7 +66,7 @@ pub fn drop_printed_text(input: &mut InputState) {
 ///
 /// Arrow keys go to the focused widget, if there is one.
 pub fn pressed_key(ctx: &Context, state: &WindowState, keys: &[Key]) -> Option<Key> {
-    if !are_free(ctx, state) {
+    if !are_enabled(ctx, state) {
         return None;
     }
     let has_focus = ctx.memory(|it| it.focused().is_some());

@@ -133,7 +133,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                     return;
                 }
                 let draft = &cx.drafts.new_review;
-                form::begin(ui, ("new review", draft.form.step.word(), draft.refusals));
+                form::begin(ui, ("new review", draft.form.step.label(), draft.refusals));
                 draw_steps(ui, &mut cx.drafts.new_review.form, &page);
                 ui.add_space(theme::M);
                 draw_refusal(ui, cx);
@@ -161,12 +161,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-/// Opens the review once its assessment was created, and reports when the review is open. Called on every page.
+/// Opens the review once its assessment was created, and reports when the review is open. Called in every frame.
 pub fn continue_opening(ui: &Ui, cx: &mut PageContext<'_>) {
     let (node_state, state) = (cx.node_state, cx.state);
     let draft = &mut cx.drafts.new_review;
     let (opening, Some(id)) = (draft.form.opening, draft.form.workspace) else { return };
-    if opening == OpeningProgress::Not || ui.input(|it| it.time) <= draft.requested_at {
+    if opening == OpeningProgress::Idle || ui.input(|it| it.time) <= draft.requested_at {
         return;
     }
     let Some(workspace) = node_state.workspaces.get(&id).map(|it| it.workspace.as_ref()) else {
@@ -176,7 +176,7 @@ pub fn continue_opening(ui: &Ui, cx: &mut PageContext<'_>) {
     let envelopes = match &state.requests.opened_review {
         RequestState::Waiting => return,
         RequestState::Idle | RequestState::Failed(_) => {
-            draft.form.opening = OpeningProgress::Not;
+            draft.form.opening = OpeningProgress::Idle;
             return;
         }
         RequestState::Ready(envelopes) => envelopes,
@@ -188,11 +188,11 @@ pub fn continue_opening(ui: &Ui, cx: &mut PageContext<'_>) {
     let assessment = data::created_assessment(workspace, envelopes);
     match assessment.and_then(|it| draft.form.open_review_edit(it)) {
         Some(edit) => send_edit(ui, cx, id, OpeningProgress::Review, edit),
-        None => draft.form.opening = OpeningProgress::Not,
+        None => draft.form.opening = OpeningProgress::Idle,
     }
 }
 
-/// Limits the open review to the chosen questions, clears the form, and shows the review if the user has waited here.
+/// Limits the opened review to the chosen baseline, clears the form, and shows the review if this page is still shown.
 fn finish_opening(cx: &mut PageContext<'_>, workspace: &Workspace, review_id: Option<ReviewId>) {
     let form = std::mem::take(&mut cx.drafts.new_review.form);
     let review = review_id.and_then(|it| workspace.reviews.get(&it));
@@ -209,7 +209,7 @@ fn finish_opening(cx: &mut PageContext<'_>, workspace: &Workspace, review_id: Op
     cx.push_intent(Intent::ShowMessage(ToastKind::Done, headline, String::new()));
 }
 
-/// Requests an edit on the way to the open review. `opening` is the progress while the edit is being made.
+/// Sends one of the edits that open the review. `opening` is the state until the node has confirmed it.
 fn send_edit(
     ui: &Ui,
     cx: &mut PageContext<'_>,
@@ -228,14 +228,14 @@ fn send_edit(
 
 /// Draws the four steps. The user can go to every step that was reached before.
 fn draw_steps(ui: &mut Ui, form: &mut data::NewReviewForm, page: &NewReviewPage) {
-    let reached = page.unfinished().unwrap_or(NewReviewStep::Check).max(form.step);
+    let reached = page.first_incomplete_step().unwrap_or(NewReviewStep::Check).max(form.step);
     ui.horizontal_wrapped(|ui| {
         for (number, step) in (1..).zip(NewReviewStep::ALL) {
             if number > 1 {
                 text::icon(ui, icon::CHEVRON_RIGHT);
             }
             let is_complete = step < form.step && page.problems_of(step).is_empty();
-            let title = format!("{number} {}", step.word());
+            let title = format!("{number} {}", step.label());
             let name = tr!("new-review-step", word = &title);
             let why_not = (step > reached).then_some(tr!("new-review-step-before"));
             let mut button = Button::ghost(&title).name(&name).selected(form.step == step);
@@ -290,7 +290,7 @@ fn draw_frameworks(
     let now = cx.now;
     let NewReviewDraft { form, available, .. } = &mut cx.drafts.new_review;
     if let Some(last) = &page.last {
-        let lines = [last.words.as_str(), tr!("new-review-same-about")];
+        let lines = [last.description.as_str(), tr!("new-review-same-about")];
         if draw_shortcut(ui, icon::HISTORY, tr!("new-review-same"), lines)
             && let Some(review) = workspace.reviews.get(&last.id)
         {
@@ -389,7 +389,7 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
     let mut next_step = None;
     let (mut opens, mut is_refused) = (false, false);
     let form = &mut cx.drafts.new_review.form;
-    let is_opening = form.opening != OpeningProgress::Not;
+    let is_opening = form.opening != OpeningProgress::Idle;
     ui.horizontal(|ui| {
         ui.set_min_height(theme::FIELD);
         let busy = is_opening.then_some(tr!("new-review-being-opened"));
@@ -411,7 +411,7 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
                 next_step = is_complete.then_some(next);
             }
         } else {
-            let incomplete = page.unfinished().map(|_| tr!("new-review-incomplete"));
+            let incomplete = page.first_incomplete_step().map(|_| tr!("new-review-incomplete"));
             let button = Button::primary(tr!("new-review-open")).icon(icon::CLIPBOARD_LIST);
             opens = button.why_not(busy.or(incomplete)).ui(ui).clicked();
         }

@@ -41,7 +41,7 @@ const PAGE_WIDTH: f32 = 960.0;
 const CONFIRMATION_WIDTH: f32 = 500.0;
 /// Width below which a row shows fewer people.
 const NARROW_ROW: f32 = 480.0;
-/// Number of due questions that are listed at first.
+/// Number of questions that are listed at first, of those whose activity or evidence has to be repeated.
 const MAX_DUE_LISTED: usize = 3;
 /// Space for people at the end of a row.
 const PEOPLE_WIDTH: f32 = 110.0;
@@ -57,7 +57,7 @@ pub struct OverviewDraft {
 /// An open dialog on Overview.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub enum OverviewDialog {
-    /// None.
+    /// No dialog is open.
     #[default]
     Closed,
     /// Confirmation before the reveal.
@@ -79,7 +79,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let page = cx.drafts.overview.page.get_or_compute(synced, key, compute);
     let head = PageHead { title: &page.title, subtitle: &page.subtitle };
     let read_only = cx.read_only();
-    // Buttons in the head and on the page open dialogs, hence the cell.
+    // The closures for the header and for the page body both open dialogs, so they share the value in a `Cell`.
     let dialog = Cell::new(cx.drafts.overview.dialog);
     let opens_room = Cell::new(false);
     let mut intents = Vec::new();
@@ -155,9 +155,9 @@ fn draw_head_buttons(
     opens_room
 }
 
-/// Returns the button that reveals the answers. In an open review, it only ends answering.
+/// Returns the button that reveals the answers. If the review isn't blind, it only ends answering.
 fn reveal_button(controls: &ReviewControls) -> Button<'static> {
-    if controls.is_open {
+    if controls.has_visible_answers {
         let hint = tr!("overview-end-hint");
         Button::secondary(tr!("overview-end")).icon(icon::CIRCLE_CHECK).hint(hint)
     } else {
@@ -224,7 +224,7 @@ fn draw_next_step(ui: &mut Ui, next: &NextStep) -> bool {
     pressed
 }
 
-/// Draws notes about submitted answers, alarms first.
+/// Draws notes about submitted answers, signs of tampering first.
 fn draw_answer_check(ui: &mut Ui, check: &AnswerCheck) {
     for (headline, remedy) in &check.alarms {
         feedback::error_card(ui, headline, remedy, None);
@@ -436,7 +436,7 @@ fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, controls: &ReviewControls
             correct::open_clearing_dialog(cx, member);
             DialogResult::Dismissed
         }
-        // Another facilitator has done it meanwhile, or another review is shown.
+        // Another facilitator has revealed or closed the review meanwhile, or another review is shown.
         OverviewDialog::Reveal if !controls.can_reveal => DialogResult::Dismissed,
         OverviewDialog::Close if !controls.can_close => DialogResult::Dismissed,
         OverviewDialog::Reveal => draw_reveal_dialog(ui, controls),
@@ -451,9 +451,9 @@ fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, controls: &ReviewControls
     }
 }
 
-/// Draws the question before the answers are revealed. Returns whether the user confirms it.
+/// Draws the dialog that confirms the reveal. Returns whether the user confirms it.
 fn draw_reveal_dialog(ui: &mut Ui, controls: &ReviewControls) -> DialogResult<bool> {
-    let [title, meaning, confirm] = if controls.is_open {
+    let [title, meaning, confirm] = if controls.has_visible_answers {
         [tr!("overview-end-title"), tr!("overview-end-means"), tr!("overview-end-now")]
     } else {
         [tr!("overview-reveal-title"), tr!("overview-reveal-means"), tr!("overview-reveal-now")]
@@ -466,8 +466,8 @@ fn draw_reveal_dialog(ui: &mut Ui, controls: &ReviewControls) -> DialogResult<bo
     })
 }
 
-/// Draws the question before the review is closed, with everything that is still open. Returns whether the user
-/// confirms it.
+/// Draws the dialog that confirms closing the review, with missing respondents and unresolved findings of the X-ray.
+/// Returns whether the user confirms.
 fn draw_close_dialog(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
@@ -495,7 +495,7 @@ fn draw_close_dialog(
     })
 }
 
-/// Draws how many people have submitted, and who hasn't. `dialog` is the question that this is shown for.
+/// Draws how many people have submitted, and who hasn't. `dialog` is the confirmation that shows them.
 fn draw_missing_respondents(ui: &mut Ui, controls: &ReviewControls, dialog: OverviewDialog) {
     text::body(ui, &tr!("overview-have-submitted", n = controls.submitted));
     if let Some(quorum) = controls.quorum {
@@ -506,14 +506,14 @@ fn draw_missing_respondents(ui: &mut Ui, controls: &ReviewControls, dialog: Over
         };
         text::body(ui, &sentence);
     }
-    draw_warning(ui, &controls.absent, tr!("overview-absent-means"), |names| {
+    draw_warning(ui, &controls.unavailable, tr!("overview-absent-means"), |names| {
         tr!("overview-absent", names = names)
     });
     draw_warning(ui, &controls.lost, tr!("overview-lost-answers-means"), |names| {
         tr!("overview-lost-answers", names = names)
     });
     if dialog == OverviewDialog::Reveal {
-        draw_warning(ui, &controls.undecided, tr!("overview-undecided-means"), |names| {
+        draw_warning(ui, &controls.with_conflicts, tr!("overview-undecided-means"), |names| {
             tr!("overview-undecided", names = names)
         });
     }

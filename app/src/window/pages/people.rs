@@ -1,5 +1,8 @@
 //! People & sync: members with their sync status and teams, join requests, the network mode, and the exchanges with
 //! other devices, by network or by file.
+//!
+//! The *verification words* of a device are a few words that two people compare, to check that they mean the same
+//! device.
 
 pub mod data;
 pub mod guest;
@@ -39,7 +42,7 @@ use data::{JoinRequestRow, PeoplePage, PersonRow};
 pub use data::PeopleDraft;
 
 /// Number of people above which the list has a filter.
-const FILTER_FROM: usize = 6;
+const MAX_WITHOUT_FILTER: usize = 6;
 
 /// Draws People & sync.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
@@ -159,11 +162,11 @@ fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
         asks = button.hint(tr!("ask-hint")).ui(ui).clicked();
     };
     section(ui, tr!("people-people"), actions, |ui| {
-        if page.people.len() > FILTER_FROM {
+        if page.people.len() > MAX_WITHOUT_FILTER {
             cx.drafts.filter.ui(ui, 240.0);
         }
         let words = cx.drafts.filter.words();
-        let matches = |it: &&PersonRow| words.are_in([&it.title, &it.below]);
+        let matches = |it: &&PersonRow| words.are_in([&it.title, &it.subtitle]);
         let shown: Vec<&PersonRow> = page.people.iter().filter(matches).collect();
         if shown.is_empty() {
             text::muted(ui, tr!("shell-no-match"));
@@ -178,7 +181,7 @@ fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
             }
         });
         if let Some(offered) = &page.recovery_code {
-            let button = Button::ghost(offered.word).icon(icon::KEY_ROUND).why_not(read_only);
+            let button = Button::ghost(offered.label).icon(icon::KEY_ROUND).why_not(read_only);
             action = button.ui(ui).clicked().then_some(offered.action);
         }
     });
@@ -208,7 +211,7 @@ fn draw_invalid_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, page: &People
                     text::icon(ui, icon::CIRCLE_SLASH);
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                         let renew = &invitation.renew;
-                        let name = format!("{}: {}", renew.word, invitation.audience);
+                        let name = format!("{}: {}", renew.label, invitation.audience);
                         person::draw_action_button(ui, cx, renew, icon::ROTATE_CCW, &name);
                         ui.with_layout(Layout::top_down(Align::Min), |ui| {
                             ui.spacing_mut().item_spacing.y = 0.0;

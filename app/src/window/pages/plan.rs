@@ -1,6 +1,8 @@
 //! Plan: the actions as a list or a board, and a chart of effort and impact.
 //!
 //! The form for an action can also be opened above other pages, such as Targets, where an action comes from a gap.
+//!
+//! *Board* here means a Kanban board with a column for each status, not the shared document of an assessment.
 
 mod board;
 mod comments;
@@ -56,7 +58,8 @@ pub struct PlanDraft {
     forms: BTreeMap<WorkspaceId, ActionForm>,
     /// The page above which the form was opened, unless it was Plan.
     opened_on: Option<Screen>,
-    /// An action that was just closed: its node and title. A dialog asks whether the answer to the node changes.
+    /// An action that was just closed: the question or dimension that it is about, and the action's title. A dialog
+    /// then asks whether the answer has changed.
     closed: Option<(NodeId, String)>,
     next_goals: next_goals::NextGoalsSearch,
     export: export::PlanExportDraft,
@@ -277,7 +280,7 @@ fn draw_no_match(ui: &mut Ui, drafts: &mut PageDrafts) {
 fn draw_controls(ui: &mut Ui, drafts: &mut PageDrafts) {
     let PageDrafts { plan: draft, filter, .. } = drafts;
     ui.horizontal_wrapped(|ui| {
-        let names = ActionSelection::ALL.map(ActionSelection::word);
+        let names = ActionSelection::ALL.map(ActionSelection::label);
         let chosen = ActionSelection::ALL.iter().position(|it| *it == draft.filter.selection);
         let pressed = picker::segmented(ui, tr!("plan-which"), &names, chosen);
         if let Some(selection) = pressed.and_then(|it| ActionSelection::ALL.get(it)) {

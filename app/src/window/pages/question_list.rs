@@ -24,11 +24,11 @@ pub struct QuestionRows<'a> {
 /// Scroll position of a list.
 #[derive(Debug, Default)]
 pub struct QuestionScroll {
-    /// Position of the first visible point.
+    /// Scroll offset: the distance from the top of the list to the top of its visible part.
     top: f32,
     /// Height of the visible part.
     height: f32,
-    /// Question that was the current one in the last frame.
+    /// Index and id of the question that was the current one in the last frame.
     current: Option<(usize, NodeId)>,
 }
 

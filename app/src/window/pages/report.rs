@@ -168,6 +168,7 @@ fn draw_export_state(ui: &mut Ui, draft: &ReportDraft, intents: &mut Intents) {
     match &draft.result {
         Some(Ok((path, report))) => {
             let mut sentence = tr!("report-whole", counts = data::describe_counts(&report.counts));
+            // An anonymous report lists the words that it kept although they may identify a person.
             if !report.doubtful.is_empty() {
                 sentence.push(' ');
                 sentence.push_str(&tr!("report-doubtful", words = report.doubtful.join(", ")));

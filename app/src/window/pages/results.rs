@@ -40,7 +40,7 @@ use crate::{
 
 use super::{PageContext, compare, page_memo::PageMemo, rights};
 
-/// Expanded sections on Results.
+/// Expanded sections, input and caches of Results.
 #[derive(Debug, Default)]
 pub struct ResultsDraft {
     /// Order of the dimensions.
@@ -66,7 +66,7 @@ pub struct ResultsDraft {
 }
 
 /// Width from which tier and fingerprint are beside each other, and the radar chart beside the dimensions.
-const MIN_WIDTH_FOR_TWO: f32 = 860.0;
+const MIN_TWO_COLUMN_WIDTH: f32 = 860.0;
 
 /// Number of entries that a list shows at first.
 const MAX_LISTED: usize = 6;
@@ -158,7 +158,7 @@ fn draw_benchmarks(ui: &mut Ui, benchmarks: &[PeerFigure]) {
     );
 }
 
-/// Returns the findings that can't be fixed after the review is closed, without missing respondents.
+/// Returns the findings of the X-ray that can't be fixed once the review is closed. Missing respondents are left out.
 pub fn open_findings(cx: &mut PageContext<'_>) -> Vec<XrayFinding> {
     let (Some(workspace), Some(review), Some(framework)) =
         (cx.workspace(), cx.review(), cx.framework())
@@ -167,7 +167,7 @@ pub fn open_findings(cx: &mut PageContext<'_>) -> Vec<XrayFinding> {
     };
     let today = local_time::local_day(cx.now);
     let findings = cx.drafts.results.xray.update(workspace, framework, review, today);
-    // The others can still be fixed in a closed review, or are shown elsewhere.
+    // Gaps and overdue items can still be fixed in a closed review. The dialog lists missing respondents separately.
     let is_permanent = |it: &&XrayFinding| {
         !matches!(it.check, XrayCheck::NotSubmitted | XrayCheck::BelowTarget | XrayCheck::Overdue)
     };
@@ -190,7 +190,7 @@ fn draw_result(
     shown: ShownReview<'_>,
 ) {
     let ShownReview { workspace, review, framework } = shown;
-    if ui.available_width() > MIN_WIDTH_FOR_TWO {
+    if ui.available_width() > MIN_TWO_COLUMN_WIDTH {
         ui.columns(2, |columns| {
             let [left, right] = columns else { return };
             let card_height = draw_tier(left, result);

@@ -40,15 +40,15 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const MIN_QR_WIDTH: f32 = 180.0;
 /// Largest width of the QR code.
 const MAX_QR_WIDTH: f32 = 380.0;
-/// Height of the window that the heading above the QR code and the address below it need.
-const HEIGHT_BESIDE_QR: f32 = 210.0;
+/// Height reserved for the heading above the QR code and the address below it.
+const HEIGHT_AROUND_QR: f32 = 210.0;
 
 /// State of the room.
 #[derive(Debug, Default)]
 pub enum RoomDraft {
     #[default]
     Closed,
-    /// The network and the key are being prepared for a workspace.
+    /// The room of this workspace waits for a network address, and for the key that decrypts the guests' answers.
     Starting(WorkspaceId),
     Open(Box<OpenRoom>),
     /// The server didn't start, for this reason.
@@ -129,7 +129,7 @@ enum RoomEnd {
 /// Draws the QR code, and the guests who have submitted. Returns the button that closes the room, if it was pressed.
 fn draw_open_room(ui: &mut Ui, room: &OpenRoom, mode: NetworkMode) -> Option<RoomEnd> {
     let mut end = None;
-    let free_height = ui.ctx().content_rect().height() - HEIGHT_BESIDE_QR;
+    let free_height = ui.ctx().content_rect().height() - HEIGHT_AROUND_QR;
     let qr_width = free_height.clamp(MIN_QR_WIDTH, MAX_QR_WIDTH);
     ui.horizontal_top(|ui| {
         ui.vertical(|ui| {

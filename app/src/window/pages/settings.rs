@@ -141,8 +141,8 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
     }
 }
 
-/// Returns the intent that opens the file with third-party licences. Only packages contain it; without it, a message
-/// says so.
+/// Returns the intent that opens the file with third-party licences. Only release packages contain that file; if it
+/// is missing, the intent shows a message instead.
 fn show_licences() -> Intent {
     if let Some(file) = installation::licence_file() {
         return Intent::OpenFile(file);

@@ -1,6 +1,7 @@
-//! Sites: the results of many sites side by side, from the card of each, and the card of this workspace.
+//! Sites: compares the results in imported site cards, and exports the site card of this workspace.
 //!
 //! A site is a part of the organisation with a workspace of its own, such as a plant. Headquarters collects the cards.
+//! It gives the sites a *code*, its public key, for which they encrypt their cards.
 
 use std::path::{Path, PathBuf};
 
@@ -52,7 +53,7 @@ pub struct SitesDraft {
     is_reading_requested: bool,
     reading: Option<BackgroundTask<ReceivedCards>>,
     /// Files that were dropped on the window, to import.
-    chosen: Vec<PathBuf>,
+    dropped_paths: Vec<PathBuf>,
     importing: Option<BackgroundTask<ImportedCards>>,
     last_import: ImportedCards,
     form: CardForm,
@@ -61,24 +62,26 @@ pub struct SitesDraft {
 /// The form for the card of this workspace.
 #[derive(Debug, Default)]
 struct CardForm {
+    /// The code of headquarters, as typed.
     code: String,
+    /// Name of this site, as typed; empty for the name of the workspace.
     site: String,
     /// Card that waits for its signature.
     unsigned: Option<SiteCard>,
     saving: Option<BackgroundTask<PathBuf>>,
-    /// Words to compare with headquarters.
+    /// Verification words of the saved card, which headquarters compares to check its sender.
     words: String,
 }
 
 /// Returns whether files that are dropped on `screen` are cards or folders with cards.
-pub fn can_take(screen: Screen, paths: &[PathBuf]) -> bool {
+pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
     let is_card = |it: &PathBuf| it.is_dir() || it.extension().is_some_and(|it| it == EXTENSION);
     screen == Screen::Sites && paths.iter().all(is_card)
 }
 
 /// Imports files that were dropped on the window.
 pub fn import_dropped(cx: &mut PageContext<'_>, paths: Vec<PathBuf>) {
-    cx.drafts.sites.chosen.extend(paths);
+    cx.drafts.sites.dropped_paths.extend(paths);
 }
 
 /// Draws Sites.
@@ -107,14 +110,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-/// Requests the key that opens the cards, reads them, and imports the chosen ones.
+/// Requests the key that opens the cards, reads them, and imports dropped files.
 fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_>, workspace: &Workspace) {
     let folder = cx.state.workspace_folder();
     let draft = &mut cx.drafts.sites;
     if draft.folder != folder {
         // Another workspace has its own cards.
-        let chosen = std::mem::take(&mut draft.chosen);
-        *draft = SitesDraft { folder, chosen, ..SitesDraft::default() };
+        let dropped_paths = std::mem::take(&mut draft.dropped_paths);
+        *draft = SitesDraft { folder, dropped_paths, ..SitesDraft::default() };
     }
     if draft.opener.is_none() {
         let opener = cx.state.requests.answer_opener.result();
@@ -128,13 +131,13 @@ fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_>, workspace: &Works
         }
         return;
     };
-    draft.import_chosen(ctx, &folder, &opener);
+    draft.import_dropped_paths(ctx, &folder, &opener);
     draft.read_cards(ctx, folder, opener);
 }
 
 impl SitesDraft {
     /// Stores the result of a finished import, and starts another one if files were dropped.
-    fn import_chosen(&mut self, ctx: &egui::Context, folder: &Path, opener: &AnswerOpener) {
+    fn import_dropped_paths(&mut self, ctx: &egui::Context, folder: &Path, opener: &AnswerOpener) {
         if let Some(result) = self.importing.as_ref().and_then(BackgroundTask::result) {
             self.importing = None;
             self.is_reading_requested = false;
@@ -144,8 +147,8 @@ impl SitesDraft {
                 None => {}
             }
         }
-        if !self.chosen.is_empty() && self.importing.is_none() {
-            let paths = std::mem::take(&mut self.chosen);
+        if !self.dropped_paths.is_empty() && self.importing.is_none() {
+            let paths = std::mem::take(&mut self.dropped_paths);
             let (folder, opener) = (folder.to_owned(), opener.clone());
             let import = move || Some(Ok(site_cards::import_cards(&folder, &paths, &opener)));
             self.importing = Some(files::run_in_background(ctx.clone(), import));
@@ -284,7 +287,7 @@ fn draw_site(ui: &mut Ui, overview: &EditionOverview, site: &SiteRow, column: f3
     Button::icon_only(icon::TRASH_2, &name).ui(ui).clicked()
 }
 
-/// Draws a score on the colour of its height.
+/// Draws a score on a background whose colour deepens with the score.
 fn draw_score(ui: &mut Ui, score: &SiteScore, name: &str) {
     let colors = theme::colors(ui);
     let pair = match score.step {

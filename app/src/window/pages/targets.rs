@@ -41,9 +41,9 @@ pub struct TargetsDraft {
     review: Option<ReviewId>,
     /// Gaps, with the inputs they were computed from.
     gaps: Option<(GapsKey, Gaps)>,
-    /// Numbers, as typed.
+    /// Typed values of the numbers that the score needs besides the answers.
     facts: BTreeMap<Name, String>,
-    /// Dimensions with visible questions.
+    /// Dimensions that are expanded to show their questions.
     expanded: BTreeSet<NodeId>,
     /// Whether all questions below their target are listed.
     shows_all: bool,
@@ -51,7 +51,7 @@ pub struct TargetsDraft {
 
 /// Number of questions below their target that are listed at first.
 const MAX_LISTED: usize = 12;
-/// Most questions named below the next rung of a ladder.
+/// Largest number of questions named below the next rung of a ladder.
 const MAX_RUNG_QUESTIONS: usize = 24;
 /// Width of the drop-down list of targets.
 const TARGET_WIDTH: f32 = 168.0;
@@ -203,7 +203,7 @@ fn draw_dimension(
     table::cells(ui, &[title_width, target_width, gap_width], |ui, column| match column {
         0 => {
             text::strong(ui, &row.title);
-            text::small(ui, &row.now);
+            text::small(ui, &row.current);
             let is_expanded = draft.expanded.contains(&row.id);
             let label = if is_expanded { tr!("targets-hide") } else { tr!("targets-per-question") };
             let name = format!("{label}: {}", row.title);
@@ -218,8 +218,8 @@ fn draw_dimension(
         }
         1 => requests.settings.extend(draw_target_choice(ui, row)),
         _ => {
-            if !row.figure.is_empty() {
-                text::small(ui, &tr!("targets-aimed-at", figure = &row.figure));
+            if !row.target_score.is_empty() {
+                text::small(ui, &tr!("targets-aimed-at", figure = &row.target_score));
             }
             text::body(ui, &row.gap);
         }
@@ -243,7 +243,7 @@ fn draw_target_choice(ui: &mut Ui, row: &TargetRow) -> Option<Setting> {
     let current = row.levels.iter().find(|it| Some(&it.0) == row.target_level.as_ref());
     let inherited = tr!("targets-as-above", level = &row.inherited);
     let none = if row.inherited.is_empty() { tr!("targets-none") } else { &inherited };
-    // The inner `None` removes the target.
+    // `None`: nothing was chosen. `Some(None)`: the user removes the target.
     let mut changed: Option<Option<TargetLevel>> = None;
     let combo = ComboBox::from_id_salt(("target", row.id.as_str()))
         .width(TARGET_WIDTH.min(ui.available_width()))
@@ -294,7 +294,7 @@ fn draw_questions(
 ) {
     let has_targets =
         page.dimensions.iter().any(|it| it.target_level.is_some()) || !page.questions.is_empty();
-    if !has_targets && page.rest.is_empty() {
+    if !has_targets && page.unlisted_summary.is_empty() {
         return;
     }
     let PageDrafts { targets: draft, filter, .. } = drafts;
@@ -323,8 +323,8 @@ fn draw_questions(
         {
             draft.shows_all = true;
         }
-        if !page.rest.is_empty() {
-            text::muted(ui, &page.rest);
+        if !page.unlisted_summary.is_empty() {
+            text::muted(ui, &page.unlisted_summary);
         }
     });
 }
@@ -339,18 +339,18 @@ fn draw_question(
     let name = tr!(
         "targets-row",
         question = &question.title,
-        now = &question.now,
+        now = &question.current,
         target = &question.target
     );
     let pressed = layout::row_button(ui, &name, false, |ui| {
         ui.vertical(|ui| {
             ui.spacing_mut().item_spacing.y = 2.0;
             text::body(ui, &question.title);
-            let (now, target, gap) = (&question.now, &question.target, &question.gap);
+            let (current, target, gap) = (&question.current, &question.target, &question.gap);
             let sentence = if gap.is_empty() {
-                tr!("targets-now-aims", now = now, target = target)
+                tr!("targets-now-aims", now = current, target = target)
             } else {
-                tr!("targets-now-aims-gap", now = now, target = target, gap = gap)
+                tr!("targets-now-aims-gap", now = current, target = target, gap = gap)
             };
             text::small(ui, &sentence);
             if !question.meaning.is_empty() {

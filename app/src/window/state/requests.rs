@@ -85,7 +85,7 @@ pub enum RequestPurpose {
     OpenFile,
     /// Reads the draft of a workspace.
     Draft,
-    /// Reads the keys that open answers and site cards.
+    /// Reads the keys that decrypt guests' replies and site cards.
     AnswerOpener,
     /// Any other request. Only a failure is shown.
     Quiet,
@@ -135,7 +135,7 @@ impl<T> RequestState<T> {
     }
 }
 
-/// State of a request without a result, whatever the type of its result.
+/// The states of [`RequestState`] that hold no result. They can be assigned to a request of any result type.
 enum UnfinishedState {
     Idle,
     Waiting,
@@ -196,18 +196,18 @@ pub enum JoinProgress {
     Waiting {
         /// The workspace joined.
         workspace: WorkspaceId,
-        /// Words to compare with the owner.
+        /// Verification words, which the user compares with those that the owner sees.
         words: String,
     },
 }
 
 /// State or result of each kind of request to the node. [`Self::store_reply`] sets most results; `opened_review`,
-/// `example` and `final_export` are set where the window performs the command.
+/// `example` and `final_export` are set in `App::handle_success`.
 #[derive(Debug, Default)]
 pub struct RequestResults {
     /// A new recovery code with its workspace. It is shown until the user has saved it.
     pub recovery_code: RequestState<(WorkspaceId, String)>,
-    /// Changes that opened a review.
+    /// Envelopes that were written to open a review.
     pub opened_review: RequestState<Vec<EnvelopeId>>,
     /// The new ticket.
     pub ticket: RequestState<Ticket>,
@@ -237,7 +237,7 @@ pub struct RequestResults {
     pub bundle_result: RequestState<(WorkspaceId, BundleSummary)>,
     /// Keys that open the encrypted answers of guests, with their workspace.
     pub answer_opener: RequestState<(WorkspaceId, AnswerOpener)>,
-    /// The last signature under a file.
+    /// The most recent signature of an exported file.
     pub signature: Option<SignedStatement>,
     /// Answers that were recorded for guests.
     pub guest_history: RequestState<Arc<GuestHistory>>,
@@ -275,7 +275,7 @@ impl RequestResults {
         is_stored && is_shown
     }
 
-    /// Sets the state of the request with this purpose. Returns `false` if there is none: its result isn't kept.
+    /// Sets the state of the request with this purpose. Returns `false` if no state is kept for this purpose.
     fn set_unfinished(&mut self, purpose: &RequestPurpose, state: &UnfinishedState) -> bool {
         match purpose {
             RequestPurpose::Create => self.recovery_code = state.to_request_state(),

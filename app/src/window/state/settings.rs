@@ -1,4 +1,4 @@
-//! Settings that are kept between sessions. They hold no work.
+//! Settings that are kept between sessions. They contain no data of a workspace.
 
 use std::{collections::BTreeSet, fs, io::Write as _, path::Path};
 
@@ -11,7 +11,7 @@ use crate::{
 
 /// Size of the largest settings file that is read, in bytes.
 const MAX_LENGTH: u64 = 64 * 1024;
-/// Most closed hints that are read; there are fewer pages.
+/// Most entries of `hints_closed` that are read. It is more than the number of pages.
 const MAX_HINTS: usize = 64;
 /// Smallest size of text, in percent.
 pub const MIN_TEXT_PERCENT: u16 = 70;
@@ -40,9 +40,9 @@ pub struct WindowSettings {
     pub device: String,
     /// Name of the user, as entered last.
     pub me: String,
-    /// Whether the user has confirmed to know what public relays learn.
+    /// Whether the user has confirmed the notice about the data that public relays can see.
     pub public_relays_known: bool,
-    /// Pages with a closed hint, by their stored name.
+    /// Pages whose hint the user has closed, by [`Screen::stored_name`].
     pub hints_closed: BTreeSet<String>,
 }
 
@@ -98,7 +98,7 @@ pub enum SettingsError {
     /// The disk failed.
     #[error("the settings file can't be used: {0}")]
     Disk(#[source] std::io::Error),
-    /// The file is longer than any settings.
+    /// The file is larger than the size limit.
     #[error("the settings file is too long")]
     TooLong,
 }
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reset_keeps_names_and_the_window_and_nothing_else() {
+    fn a_reset_keeps_only_the_names_and_the_window_size() {
         let mut settings = WindowSettings { me: "Mara".to_owned(), ..WindowSettings::default() };
         settings.size = Some((900.0, 700.0));
         let expected = settings.clone();

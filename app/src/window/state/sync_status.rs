@@ -14,6 +14,7 @@ use crate::{
 };
 
 /// Returns the status line: whether changes are saved here, which people have them, and how many are still to be sent.
+/// `saving` is the number of changes that are not on disk yet.
 pub fn status_line(
     workspace: &Workspace,
     sync: &SyncState,
@@ -46,7 +47,7 @@ pub fn status_line(
     parts.join(" · ")
 }
 
-/// One other person, over all their devices.
+/// Sync status of another member, combined over all their devices.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OtherPerson {
     /// Name.
@@ -55,7 +56,7 @@ pub struct OtherPerson {
     pub online: bool,
     /// Last connection of any of their devices.
     pub last_seen: Option<Timestamp>,
-    /// Whether any device has everything that is here.
+    /// Whether any of their devices has reported having all of this device's changes.
     pub has_everything: bool,
 }
 
@@ -191,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn alone_means_alone_and_not_offline() {
+    fn a_sole_member_is_not_told_that_the_network_is_off() {
         check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · nobody else here yet"]);
     }
 
@@ -215,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn offline_is_said_without_alarm() {
+    fn offline_the_line_counts_the_changes_to_send_later() {
         let names = ["Me", "Mara", "Jonas"];
         check(
             &names,
@@ -234,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn having_everything_is_what_a_peer_said_and_not_that_it_is_connected() {
+    fn a_connected_peer_is_not_up_to_date_until_it_reports_so() {
         check(
             &["Me", "Mara"],
             "o",

@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn at_most_three_messages_are_in_sight_and_none_is_lost() {
+    fn at_most_three_messages_are_visible_and_all_stay_listed() {
         let mut toasts = ToastList::default();
         for headline in ["one", "two", "three", "four"] {
             toasts.show(ToastKind::Done, headline, "", 0.0);
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_message_is_not_shown_twice_at_once() {
+    fn a_visible_message_is_not_shown_a_second_time() {
         let mut toasts = ToastList::default();
         toasts.show(ToastKind::Error, "not saved", "", 0.0);
         toasts.show(ToastKind::Error, "not saved", "", 1.0);

@@ -69,8 +69,8 @@ pub enum UndoSubject {
 }
 
 impl UndoSubject {
-    /// Returns the name of the subject.
-    pub fn words(&self) -> String {
+    /// Describes the subject for the message after an undo or redo.
+    pub fn describe(&self) -> String {
         let plain = match self {
             Self::Answers(1) => tr!("state-undo-my-answer"),
             Self::Answers(n) => return tr!("state-undo-my-answers", n = *n),
@@ -123,9 +123,9 @@ pub struct UndoHistory {
     redo_steps: VecDeque<UndoStep>,
     /// Changes that are being saved, oldest first.
     pending_edits: VecDeque<PendingEdit>,
-    /// Number of changes confirmed to be on disk.
-    confirmed: usize,
-    /// Undo and redo requests made while changes were being saved, each with the number of changes to wait for.
+    /// Number of changes that the node has saved or refused in this session.
+    completed: usize,
+    /// Postponed undo and redo requests, each with the value that `completed` must reach before it runs.
     waiting: VecDeque<(UndoDirection, usize)>,
 }
 
@@ -210,7 +210,7 @@ impl UndoHistory {
         Some(UndoStep { workspace: workspace.id, edit, subject })
     }
 
-    /// Returns `edit` with the answers that it replaces.
+    /// Returns an edit that restores the answers which `edit` overwrites.
     fn previous_answers(&self, workspace: &Workspace, edit: &Edit) -> Option<Edit> {
         let changed = written_answers(edit)?;
         let with_current = |(question, _): &(NodeId, Option<Answer>)| {
@@ -260,7 +260,7 @@ impl UndoHistory {
     /// Records that the node has saved or refused the oldest pending change.
     pub fn handle_reply(&mut self) {
         if self.pending_edits.pop_front().is_some() {
-            self.confirmed = self.confirmed.saturating_add(1);
+            self.completed = self.completed.saturating_add(1);
         }
     }
 
@@ -276,8 +276,8 @@ impl UndoHistory {
 
     /// Returns the next undo or redo that no longer has to wait.
     pub fn next_ready(&mut self) -> Option<UndoDirection> {
-        let (_, after) = self.waiting.front()?;
-        if *after > self.confirmed {
+        let (_, required) = self.waiting.front()?;
+        if *required > self.completed {
             return None;
         }
         self.waiting.pop_front().map(|(direction, _)| direction)
@@ -287,11 +287,11 @@ impl UndoHistory {
     /// sent: it is a change, too, and the next request has to follow it.
     pub fn extend_wait(&mut self) {
         let sent = self.sent_count();
-        self.waiting.iter_mut().for_each(|(_, after)| *after = sent);
+        self.waiting.iter_mut().for_each(|(_, required)| *required = sent);
     }
 
     fn sent_count(&self) -> usize {
-        self.confirmed.saturating_add(self.pending_edits.len())
+        self.completed.saturating_add(self.pending_edits.len())
     }
 
     /// Records the step that undoes a new change. Nothing can be redone after it.
@@ -390,10 +390,10 @@ fn undo_correction(workspace: &Workspace, edit: &Edit) -> Option<(Edit, UndoSubj
     }
 }
 
-/// Returns the current name of `of`.
-fn current_name(workspace: &Workspace, of: RenameTarget) -> Option<String> {
+/// Returns the current name of `target`.
+fn current_name(workspace: &Workspace, target: RenameTarget) -> Option<String> {
     let assessment = |id: AssessmentId| workspace.assessments.get(&id);
-    let name = match of {
+    let name = match target {
         RenameTarget::Workspace => &workspace.name,
         RenameTarget::Member(id) => &workspace.members.get(&id)?.name,
         RenameTarget::Device(id) => {
@@ -442,23 +442,24 @@ fn undo_settings(
     (restored, subject)
 }
 
-/// Returns the current values of the fields that `entries` set, and the subject of the change. A new action is removed.
+/// Returns the entries that undo `entries`, and the subject of the change. They restore the current value of each
+/// field, and remove each action that `entries` create.
 fn undo_plan(
     plan: Option<&Arc<ActionPlan>>,
     entries: &[(ActionId, ActionEntry)],
 ) -> (Vec<(ActionId, ActionEntry)>, UndoSubject) {
     let action = |id: &ActionId| plan.and_then(|it| it.actions.get(id));
-    let mut new = 0_usize;
+    let mut new_actions = 0_usize;
     let restored = entries.iter().filter_map(|(id, it)| match action(id) {
         Some(action) => Some((*id, action.current_entry(it.field()))),
         None if it.field() == ActionField::Title => {
-            new = new.saturating_add(1);
+            new_actions = new_actions.saturating_add(1);
             Some((*id, ActionEntry::Removed))
         }
         None => None,
     });
     let restored: Vec<(ActionId, ActionEntry)> = restored.collect();
-    let subject = match (new, entries) {
+    let subject = match (new_actions, entries) {
         (0, [(_, one)]) => UndoSubject::Field(one.field()),
         (0, _) => UndoSubject::Plan,
         (n, _) => UndoSubject::Actions(n),

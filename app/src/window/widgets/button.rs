@@ -35,7 +35,7 @@ pub struct Button<'a> {
 }
 
 impl<'a> Button<'a> {
-    /// The next step. Enter in a field above it presses it.
+    /// The main action of a page or dialog. Pressing Enter in a field above the button activates it.
     pub fn primary(text: &'a str) -> Self {
         Self { tall: true, ..Self::new(ButtonKind::Primary, text) }
     }
@@ -86,7 +86,7 @@ impl<'a> Button<'a> {
         Self { hint, ..self }
     }
 
-    /// Adds the key that does the same to the tooltip.
+    /// Adds the name of the button's keyboard shortcut to the tooltip.
     pub fn key(self, key: &'a str) -> Self {
         Self { key, ..self }
     }
@@ -147,8 +147,8 @@ impl<'a> Button<'a> {
         if tooltip.is_empty() { response } else { response.on_hover_text(tooltip) }
     }
 
-    /// Begins a new row if rows wrap and this one is too short for the button. egui doesn't do that for disabled
-    /// buttons.
+    /// In a wrapping layout, begins a new row if the button doesn't fit into the current one. egui doesn't do that for
+    /// disabled buttons.
     fn begin_row(&self, ui: &mut Ui) {
         let layout = *ui.layout();
         let wraps = layout.is_horizontal() && layout.main_wrap() && !layout.prefer_right_to_left();

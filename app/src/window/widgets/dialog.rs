@@ -1,4 +1,6 @@
 //! Dialogs, which block the page until they are closed.
+//!
+//! A *pass* is one run of the drawing code. egui may run several passes for one frame.
 
 use egui::{Align, Context, Frame, Id, Layout, Margin, Modal, Popup, Role, Ui, WidgetInfo};
 
@@ -13,7 +15,7 @@ pub enum DialogResult<R> {
     Open,
     /// The user pressed Escape or clicked beside the dialog.
     Dismissed,
-    /// A button was pressed, with this meaning.
+    /// A button was pressed; the content of the dialog returned this value for it.
     With(R),
 }
 
@@ -30,7 +32,7 @@ struct DialogState {
     asks_to_discard: bool,
 }
 
-/// Draws a dialog of `width`. `content` returns the meaning of a pressed button.
+/// Draws a dialog of `width`. `content` returns a value once one of its buttons is pressed.
 ///
 /// If its text was changed, Escape and a click beside it ask before the text is discarded.
 pub fn show<R>(
@@ -80,13 +82,13 @@ pub fn show<R>(
     result
 }
 
-/// Returns whether a dialog, a drop-down list or a menu was open in the last pass, and takes the keys.
+/// Returns whether a dialog, a drop-down list or a menu is open. Keys then go to it and not to the page.
 pub fn is_any_open(ctx: &Context) -> bool {
     Popup::is_any_open(ctx) || ctx.memory(|it| it.top_modal_layer().is_some())
 }
 
-/// The widget that gets the focus back after a dialog, and the pass in which the dialog was closed. egui's memory holds
-/// one, under `Id::NULL`.
+/// The widget that gets the focus back after a dialog, and the pass in which the dialog was closed. It is stored in
+/// egui's memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy)]
 struct ReturningFocus {
     widget: Id,

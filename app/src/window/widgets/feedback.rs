@@ -9,7 +9,7 @@ use crate::{
 
 use super::{Button, layout, paint, status, text};
 
-/// An error with its remedy, in a box. Returns whether the button `next` was pressed.
+/// An error with its remedy, in a box. `next` labels an optional button; returns whether it was pressed.
 pub fn error_card(ui: &mut Ui, headline: &str, remedy: &str, next: Option<&str>) -> bool {
     let mut pressed = false;
     layout::callout(ui, theme::colors(ui).bad, icon::CIRCLE_ALERT, |ui| {
@@ -64,29 +64,30 @@ pub fn conflict(ui: &mut Ui, n: usize) -> Response {
     response.on_hover_text(tr!("widgets-values-means"))
 }
 
-/// A warning across the top of the window. Returns whether the button `next` was pressed.
-pub fn banner(ui: &mut Ui, words: &str, next: Option<&str>) -> bool {
-    draw_banner(ui, theme::colors(ui).warn, icon::LOCK, words, next)
+/// A warning across the top of the window. `next` labels an optional button; returns whether it was pressed.
+pub fn banner(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
+    draw_banner(ui, theme::colors(ui).warn, icon::LOCK, message, next)
 }
 
-/// Information across the top of the window. Returns whether the button `next` was pressed.
-pub fn notice(ui: &mut Ui, words: &str, next: Option<&str>) -> bool {
-    draw_banner(ui, theme::colors(ui).info, icon::INFO, words, next)
+/// Information across the top of the window. `next` labels an optional button; returns whether it was pressed.
+pub fn notice(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
+    draw_banner(ui, theme::colors(ui).info, icon::INFO, message, next)
 }
 
 fn draw_banner(
     ui: &mut Ui,
     pair: theme::ColorPair,
     icon: icon::Icon,
-    words: &str,
+    message: &str,
     next: Option<&str>,
 ) -> bool {
     let frame = egui::Frame::new().fill(pair.fill).inner_margin(egui::Margin::symmetric(16, 6));
     let draw_text = |ui: &mut Ui| {
         text::icon_in(ui, icon, 15.0, pair.ink);
-        ui.add(egui::Label::new(egui::RichText::new(words).color(pair.ink)).wrap());
+        ui.add(egui::Label::new(egui::RichText::new(message).color(pair.ink)).wrap());
     };
-    let width = |ui: &Ui, words: &str, style| paint::line(ui, words, style, f32::INFINITY).size().x;
+    let width =
+        |ui: &Ui, message: &str, style| paint::line(ui, message, style, f32::INFINITY).size().x;
     frame
         .show(ui, |ui| {
             ui.set_width(ui.available_width());
@@ -94,8 +95,8 @@ fn draw_banner(
                 ui.horizontal(draw_text);
                 return false;
             };
-            let content_width =
-                width(ui, words, egui::TextStyle::Body) + width(ui, next, egui::TextStyle::Button);
+            let content_width = width(ui, message, egui::TextStyle::Body)
+                + width(ui, next, egui::TextStyle::Button);
             if content_width + 4.0 * theme::XL <= ui.available_width() {
                 ui.horizontal(|ui| {
                     draw_text(ui);
@@ -112,7 +113,7 @@ fn draw_banner(
 }
 
 /// A hint in one line across the top of a page. Returns whether the user closed it.
-pub fn hint(ui: &mut Ui, words: &str) -> bool {
+pub fn hint(ui: &mut Ui, message: &str) -> bool {
     let colors = theme::colors(ui);
     let frame = egui::Frame::new().fill(colors.side).inner_margin(egui::Margin::symmetric(16, 4));
     frame
@@ -122,8 +123,8 @@ pub fn hint(ui: &mut Ui, words: &str) -> bool {
                 let closed = Button::icon_only(icon::X, tr!("widgets-close-hint")).ui(ui).clicked();
                 ui.with_layout(egui::Layout::left_to_right(egui::Align::Center), |ui| {
                     text::icon_in(ui, icon::LIGHTBULB, 15.0, colors.accent);
-                    let response = text::small(ui, words);
-                    response.widget_info(|| WidgetInfo::labeled(Role::Note, true, words));
+                    let response = text::small(ui, message);
+                    response.widget_info(|| WidgetInfo::labeled(Role::Note, true, message));
                 });
                 closed
             })
@@ -132,12 +133,12 @@ pub fn hint(ui: &mut Ui, words: &str) -> bool {
         .inner
 }
 
-/// A sentence that is shown while the user has to wait. Nothing moves.
-pub fn waiting(ui: &mut Ui, words: &str) -> Response {
+/// A sentence that is shown while the user has to wait. Its icon isn't animated.
+pub fn waiting(ui: &mut Ui, message: &str) -> Response {
     ui.horizontal(|ui| {
         text::icon(ui, icon::LOADER);
-        let response = text::muted(ui, words);
-        response.widget_info(|| WidgetInfo::labeled(Role::Status, true, words));
+        let response = text::muted(ui, message);
+        response.widget_info(|| WidgetInfo::labeled(Role::Status, true, message));
         response
     })
     .inner

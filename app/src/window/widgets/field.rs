@@ -35,7 +35,7 @@ pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut Str
     labelled(ui, label, |ui| {
         let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(20_000);
         let response = add_wide(ui, label, edit.desired_rows(rows).return_key(None));
-        form::follow_plain_enter(ui, &response);
+        form::track_plain_enter(ui, &response);
         response
     })
 }
@@ -55,7 +55,7 @@ fn add_to_form(ui: &mut Ui, label: &str, edit: TextEdit<'_>) -> Response {
         ui.memory_mut(|it| it.request_focus(id));
     }
     let response = ui.add(edit.id(id));
-    form::follow(ui, &response);
+    form::track_field(ui, &response);
     response
 }
 

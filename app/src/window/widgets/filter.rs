@@ -12,8 +12,8 @@ pub fn id() -> Id {
 }
 
 /// Draws the field, `width` wide. Escape clears it.
-pub fn field(ui: &mut Ui, width: f32, words: &mut String) -> Response {
-    let edit = TextEdit::singleline(words)
+pub fn field(ui: &mut Ui, width: f32, query: &mut String) -> Response {
+    let edit = TextEdit::singleline(query)
         .id(id())
         .hint_text(text::hint(ui, tr!("widgets-filter-hint")))
         .margin(Margin::symmetric(10, 5))
@@ -21,7 +21,7 @@ pub fn field(ui: &mut Ui, width: f32, words: &mut String) -> Response {
         .char_limit(200);
     let response = ui.add(edit).accessible_name(tr!("widgets-filter"));
     if response.lost_focus() && ui.input(|it| it.key_pressed(Key::Escape)) {
-        words.clear();
+        query.clear();
     }
     response
 }

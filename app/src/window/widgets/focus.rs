@@ -5,8 +5,8 @@ use egui::{
     accesskit::{Action, ActionRequest, TreeId},
 };
 
-/// The focused widget that the window scrolled to last, and the pass in which it did. egui's memory holds one, under
-/// `Id::NULL`.
+/// The focused widget that the window scrolled to last, and the egui pass in which it did. It is stored in egui's
+/// memory under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct FollowedFocus {
     widget: Id,
@@ -24,10 +24,10 @@ const MIN_VISIBLE_WIDTH: f32 = 24.0;
 
 /// Scrolls to the widget that has just got the focus by a key. Called at the beginning of each pass.
 ///
-/// It sends the same requests as a screen reader. egui handles them when it draws the widget, so that pages don't have
-/// to.
+/// It sends the same scroll requests as a screen reader. egui handles them when it draws the widget, so pages need no
+/// scrolling code of their own.
 pub fn scroll_to_focus(ctx: &Context) {
-    let Some(widget) = moved_focus(ctx) else { return };
+    let Some(widget) = newly_focused(ctx) else { return };
     // The position is known once the widget was drawn.
     let Some(response) = ctx.read_response(widget) else { return };
     let followed = FollowedFocus { widget, pass: ctx.cumulative_pass_nr() };
@@ -36,11 +36,12 @@ pub fn scroll_to_focus(ctx: &Context) {
         return;
     }
     let (whole, visible) = (response.rect, response.interact_rect);
-    let (above, below) = (visible.top() - whole.top(), whole.bottom() - visible.bottom());
-    if above > TOLERANCE {
-        request_steps(ctx, widget, Action::ScrollUp, above);
-    } else if below > TOLERANCE {
-        request_steps(ctx, widget, Action::ScrollDown, below);
+    let hidden_above = visible.top() - whole.top();
+    let hidden_below = whole.bottom() - visible.bottom();
+    if hidden_above > TOLERANCE {
+        request_steps(ctx, widget, Action::ScrollUp, hidden_above);
+    } else if hidden_below > TOLERANCE {
+        request_steps(ctx, widget, Action::ScrollDown, hidden_below);
     }
 }
 
@@ -59,9 +60,9 @@ fn request_steps(ctx: &Context, widget: Id, action: Action, hidden: f32) {
     }
 }
 
-/// Requests another pass if another widget has the focus now. Called at the end of each pass.
+/// Requests a repaint if the focus has moved, so that [`scroll_to_focus`] runs again. Called at the end of each pass.
 pub fn follow_next_pass(ctx: &Context) {
-    if moved_focus(ctx).is_some() {
+    if newly_focused(ctx).is_some() {
         ctx.request_repaint();
     }
 }
@@ -71,7 +72,7 @@ fn followed_focus(ctx: &Context) -> Option<FollowedFocus> {
 }
 
 /// Returns the focused widget if it isn't the one that the window scrolled to last.
-fn moved_focus(ctx: &Context) -> Option<Id> {
+fn newly_focused(ctx: &Context) -> Option<Id> {
     let focused = ctx.memory(Memory::focused);
     let followed = followed_focus(ctx).map(|it| it.widget);
     if focused.is_none() && followed.is_some() {

@@ -65,13 +65,13 @@ pub fn begin(ui: &Ui, name: impl Hash + Debug) -> bool {
     let appeared = before.is_none_or(|it| it + 1 < now);
     let layer = ui.layer_id();
     let is_in_front = ui.memory(|it| it.top_modal_layer().is_none_or(|modal| modal == layer));
-    let is_free = is_in_front
+    let no_widget_takes_enter = is_in_front
         && ui.memory(|it| it.focused().is_none())
         && !egui::Popup::is_any_open(ui.ctx());
     if appeared {
         ui.data_mut(|it| it.insert_temp(Id::NULL, NewForm(now)));
         focus_next_field(ui);
-    } else if is_free && is_enter_pressed(ui) {
+    } else if no_widget_takes_enter && is_enter_pressed(ui) {
         note_enter(ui, None);
     }
     appeared
@@ -88,7 +88,8 @@ pub(super) fn is_next_focused(ui: &Ui) -> bool {
     ui.is_enabled() && ui.data(|it| it.get_temp(Id::NULL)) == Some(FocusNext(pass(ui)))
 }
 
-/// Returns the same as [`is_next_focused`], but only once: the focus request is consumed.
+/// Consumes the focus request, and returns whether the next field gets the focus. In a form that has just appeared, a
+/// field that is scrolled out of view doesn't get it.
 pub(super) fn takes_focus(ui: &Ui) -> bool {
     let wanted = is_next_focused(ui);
     if wanted {
@@ -108,13 +109,14 @@ fn is_out_of_sight(ui: &Ui) -> bool {
 }
 
 /// Notes whether the text of a field was changed, and whether Enter ended the input.
-pub(super) fn follow(ui: &Ui, field: &Response) {
+pub(super) fn track_field(ui: &Ui, field: &Response) {
     if field.changed() {
         note_change(ui);
     }
-    let (is_left, is_in_use) = (field.lost_focus(), field.has_focus());
+    // Enter takes the focus from a field of one line. A field of several lines keeps it, and needs Ctrl+Enter.
+    let (lost_focus, has_focus) = (field.lost_focus(), field.has_focus());
     let is_ending = |event: &Event| {
-        enter_modifiers(event).is_some_and(|it| is_left || (it.command && is_in_use))
+        enter_modifiers(event).is_some_and(|it| lost_focus || (it.command && has_focus))
     };
     if ui.input(|it| it.events.iter().any(is_ending)) {
         note_enter(ui, Some(field.id));
@@ -133,8 +135,8 @@ pub(super) fn is_changed(ui: &Ui) -> bool {
     ui.data(|it| it.get_temp(Id::NULL)) == Some(now)
 }
 
-/// Notes an Enter without Ctrl in a field of several lines that submits it.
-pub(super) fn follow_plain_enter(ui: &Ui, field: &Response) {
+/// Lets Enter without Ctrl submit the form from `field`, although the field has several lines.
+pub(super) fn track_plain_enter(ui: &Ui, field: &Response) {
     if field.has_focus() && is_enter_pressed(ui) {
         note_enter(ui, Some(field.id));
     }
@@ -168,7 +170,7 @@ fn take_enter(ui: &Ui) -> Option<SubmittingEnter> {
     Some(entered)
 }
 
-/// Returns whether Enter ended `field` in this pass. If so, the Enter presses no button.
+/// Returns whether Enter ended the input in `field` in this pass. If so, the Enter is consumed and presses no button.
 pub fn is_entered(ui: &Ui, field: &Response) -> bool {
     let entered = ui.data(|it| it.get_temp::<SubmittingEnter>(Id::NULL));
     let is_this_field = entered.is_some_and(|it| it.field == Some(field.id) && it.pass == pass(ui));
@@ -185,8 +187,8 @@ pub(super) fn is_pressed_by_enter(ui: &Ui) -> bool {
     entered.is_some()
 }
 
-/// Returns the focus to the field in which Enter pressed a button in this pass, because the action isn't possible yet.
-/// Returns whether there is such a field.
+/// Gives the focus back to the field from which Enter submitted the form in this pass, and returns whether there is
+/// one. Pages call it if they reject the input.
 pub fn return_to_field(ui: &Ui) -> bool {
     let submitted = ui.data(|it| it.get_temp::<SubmittedField>(Id::NULL));
     let submitted = submitted.filter(|it| it.pass == pass(ui));

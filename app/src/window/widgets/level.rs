@@ -15,7 +15,7 @@ pub struct LevelOption<'a> {
     pub key: &'a str,
     /// Its short label; may be empty.
     pub label: &'a str,
-    /// Its anchor: an observable description, to compare with one's own organisation.
+    /// Description of the level, which respondents compare with their organisation; may be empty.
     pub sentence: &'a str,
     /// Note at the right, such as “last time”; may be empty.
     pub note: &'a str,
@@ -86,8 +86,8 @@ fn draw_level(
     }
     let enabled = ui.is_enabled();
     response.widget_info(|| {
-        let words = [level.key, level.label, level.sentence, level.note];
-        let name: Vec<&str> = words.into_iter().filter(|it| !it.is_empty()).collect();
+        let parts = [level.key, level.label, level.sentence, level.note];
+        let name: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         WidgetInfo::selected(Role::RadioButton, enabled, on, name.join(" · "))
     });
     response.on_hover_cursor(egui::CursorIcon::PointingHand)

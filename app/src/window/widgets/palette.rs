@@ -16,13 +16,13 @@ pub struct PaletteEntry<'a> {
     pub icon: Icon,
     /// Title of the entry.
     pub title: &'a str,
-    /// Other words that find the entry, such as the page it opens; may be empty.
+    /// Further search terms for the entry, such as the page it opens; may be empty.
     pub synonyms: &'a str,
     /// Text at the right, such as the keyboard shortcut; may be empty.
     pub hint: &'a str,
     /// Reason why the entry is disabled, if it is.
     pub why_not: Option<&'a str>,
-    /// Whether the entry is a command, which is also found by a few of its letters in the right order.
+    /// Whether the entry is a command. Commands also match fuzzily: by some of their letters in the right order.
     pub is_command: bool,
 }
 
@@ -129,7 +129,7 @@ fn draw_entry(ui: &mut Ui, entry: &PaletteEntry<'_>, selected: ToggleState) -> R
 }
 
 /// Returns the indices of the entries that `query` finds, best first. `MatchRank` defines the order; equally good
-/// entries keep theirs.
+/// entries stay in their original order.
 pub fn search(query: &str, entries: &[PaletteEntry<'_>]) -> Vec<usize> {
     let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
     let letters: Vec<char> = words.iter().flat_map(|it| it.chars()).collect();

@@ -26,8 +26,8 @@ pub fn initials(name: &str) -> String {
     first.into_iter().chain(last).flat_map(char::to_uppercase).collect()
 }
 
-/// A row about one person: the circle, the name with the line `below`, and `at_right`.
-pub fn row(ui: &mut Ui, person: PersonBadge<'_>, below: &str, at_right: impl FnOnce(&mut Ui)) {
+/// A row about one person: the circle, the name with `subtitle` below it, and the widgets `at_right`.
+pub fn row(ui: &mut Ui, person: PersonBadge<'_>, subtitle: &str, at_right: impl FnOnce(&mut Ui)) {
     ui.horizontal(|ui| {
         avatar(ui, person, 26.0);
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
@@ -35,8 +35,8 @@ pub fn row(ui: &mut Ui, person: PersonBadge<'_>, below: &str, at_right: impl FnO
             ui.with_layout(Layout::top_down(Align::Min), |ui| {
                 ui.spacing_mut().item_spacing.y = 0.0;
                 text::body(ui, person.name);
-                if !below.is_empty() {
-                    text::small_line(ui, below);
+                if !subtitle.is_empty() {
+                    text::small_line(ui, subtitle);
                 }
             });
         });

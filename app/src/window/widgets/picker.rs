@@ -80,7 +80,8 @@ fn draw_segment(ui: &mut Ui, text: &str, on: ToggleState) -> Response {
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }
 
-/// Pass in which an entry of a drop-down list was chosen with the keyboard. egui's memory holds one, under `Id::NULL`.
+/// The egui pass in which an entry of a drop-down list was chosen with the keyboard. It is stored in egui's memory
+/// under `Id::NULL`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct ChosenByKey(u64);
 
@@ -140,7 +141,7 @@ pub fn chip_width(ui: &Ui, icon: Option<Icon>, text: &str, key: &str) -> f32 {
     2.0f32.mul_add(10.0, icon_width + text_width + key_width)
 }
 
-/// A small button that is on or off, such as a filter or “don’t know”. `key` is the key that does the same.
+/// A small button that is on or off, such as a filter or “don’t know”. `key` names its keyboard shortcut.
 pub fn chip(
     ui: &mut Ui,
     icon: Option<Icon>,

@@ -6,10 +6,10 @@ use crate::{text::i18n::tr, theme};
 
 use super::paint;
 
-/// A progress bar with the numbers `n / of` beside it. `name` is for screen readers and the tooltip.
-pub fn bar(ui: &mut Ui, name: &str, n: usize, of: usize) -> Response {
+/// A progress bar with the numbers `done / total` beside it. `name` is for screen readers and the tooltip.
+pub fn bar(ui: &mut Ui, name: &str, done: usize, total: usize) -> Response {
     let colors = theme::colors(ui);
-    let figures = format!("{n} / {of}");
+    let figures = format!("{done} / {total}");
     let galley = paint::line(ui, &figures, TextStyle::Small, f32::INFINITY);
     let available = ui.available_width().clamp(60.0, 320.0);
     let (rect, response) = ui.allocate_exact_size(Vec2::new(available, 20.0), Sense::hover());
@@ -20,18 +20,18 @@ pub fn bar(ui: &mut Ui, name: &str, n: usize, of: usize) -> Response {
         egui::pos2(rect.left(), rect.center().y - 3.0),
         Vec2::new(track_width, 6.0),
     );
-    fill(ui, track, fraction(n, of));
+    fill(ui, track, fraction(done, total));
     let beside = egui::pos2(track.right() + theme::S, rect.center().y);
     paint::start_at(ui.painter(), beside, galley, colors.muted);
-    describe_bar(response, name, n, of)
+    describe_bar(response, name, done, total)
 }
 
 /// A progress bar of `width` without numbers. `name` is for screen readers and the tooltip.
-pub fn track(ui: &mut Ui, name: &str, n: usize, of: usize, width: f32) -> Response {
+pub fn track(ui: &mut Ui, name: &str, done: usize, total: usize, width: f32) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::new(width, 20.0), Sense::hover());
     let track = egui::Rect::from_center_size(rect.center(), Vec2::new(width, 6.0));
-    fill(ui, track, fraction(n, of));
-    describe_bar(response, name, n, of)
+    fill(ui, track, fraction(done, total));
+    describe_bar(response, name, done, total)
 }
 
 fn fill(ui: &Ui, track: egui::Rect, share: f32) {
@@ -45,22 +45,23 @@ fn fill(ui: &Ui, track: egui::Rect, share: f32) {
     }
 }
 
-fn describe_bar(response: Response, name: &str, n: usize, of: usize) -> Response {
-    let share = fraction(n, of);
+fn describe_bar(response: Response, name: &str, done: usize, total: usize) -> Response {
+    let share = fraction(done, total);
     response.widget_info(|| {
-        let mut info = WidgetInfo::labeled(Role::ProgressIndicator, true, describe(name, n, of));
+        let mut info =
+            WidgetInfo::labeled(Role::ProgressIndicator, true, describe(name, done, total));
         info.value = Some(f64::from(share));
         info
     });
-    response.on_hover_text(describe(name, n, of))
+    response.on_hover_text(describe(name, done, total))
 }
 
-fn describe(name: &str, n: usize, of: usize) -> String {
-    tr!("widgets-progress", name = name, n = n, of = of)
+fn describe(name: &str, done: usize, total: usize) -> String {
+    tr!("widgets-progress", name = name, n = done, of = total)
 }
 
-/// Returns `n / of` as a number from 0 to 1.
+/// Returns `done / total` as a number from 0 to 1.
 #[expect(clippy::cast_precision_loss, reason = "a bar has fewer than 2^24 steps")]
-pub(super) fn fraction(n: usize, of: usize) -> f32 {
-    if of == 0 { 0.0 } else { n.min(of) as f32 / of as f32 }
+pub(super) fn fraction(done: usize, total: usize) -> f32 {
+    if total == 0 { 0.0 } else { done.min(total) as f32 / total as f32 }
 }

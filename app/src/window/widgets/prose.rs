@@ -25,22 +25,22 @@ impl ComputerMut<&str, Arc<FormattedText>> for FormattedTextCache {
     }
 }
 
-/// Returns whether anything in `words` looks different from plain text.
-pub fn has_formatting(ui: &Ui, words: &str) -> bool {
-    !words.is_empty() && parse(ui, words).as_plain_text().is_none()
+/// Returns whether anything in `source` looks different from plain text.
+pub fn has_formatting(ui: &Ui, source: &str) -> bool {
+    !source.is_empty() && parse(ui, source).as_plain_text().is_none()
 }
 
-fn parse(ui: &Ui, words: &str) -> Arc<FormattedText> {
+fn parse(ui: &Ui, source: &str) -> Arc<FormattedText> {
     ui.ctx().memory_mut(|it| {
         Arc::clone(
-            it.caches.cache::<FrameCache<Arc<FormattedText>, FormattedTextCache>>().get(words),
+            it.caches.cache::<FrameCache<Arc<FormattedText>, FormattedTextCache>>().get(source),
         )
     })
 }
 
 /// Draws a comment or note. A link shows its target and opens only on a click.
-pub fn prose(ui: &mut Ui, words: &str) {
-    let prose = parse(ui, words);
+pub fn prose(ui: &mut Ui, source: &str) {
+    let prose = parse(ui, source);
     if let Some(plain) = prose.as_plain_text() {
         text::body(ui, plain);
         return;
@@ -95,9 +95,9 @@ fn draw_spans(ui: &mut Ui, spans: &[TextSpan]) {
     });
 }
 
-fn draw_link(ui: &mut Ui, words: &str, address: &str) {
-    ui.hyperlink_to(words, address).on_hover_text(address);
-    if words != address {
+fn draw_link(ui: &mut Ui, label: &str, address: &str) {
+    ui.hyperlink_to(label, address).on_hover_text(address);
+    if label != address {
         let ink = theme::colors(ui).muted;
         ui.add(Label::new(RichText::new(format!(" ({address})")).small().color(ink)).wrap());
     }
@@ -111,14 +111,14 @@ fn layout_spans(ui: &Ui, spans: &[TextSpan]) -> LayoutJob {
     job
 }
 
-fn format_of(ui: &Ui, look: SpanStyle) -> TextFormat {
+fn format_of(ui: &Ui, span_style: SpanStyle) -> TextFormat {
     let colors = theme::colors(ui);
-    let style = match (look.code, look.strong) {
+    let style = match (span_style.code, span_style.strong) {
         (true, _) => egui::TextStyle::Monospace,
         (false, true) => theme::strong(),
         (false, false) => egui::TextStyle::Body,
     };
     let font = style.resolve(ui.style());
-    let background = if look.code { colors.well } else { egui::Color32::TRANSPARENT };
-    TextFormat { italics: look.italic, background, ..TextFormat::simple(font, colors.ink) }
+    let background = if span_style.code { colors.well } else { egui::Color32::TRANSPARENT };
+    TextFormat { italics: span_style.italic, background, ..TextFormat::simple(font, colors.ink) }
 }

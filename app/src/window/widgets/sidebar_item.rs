@@ -12,7 +12,7 @@ pub struct SidebarItem<'a> {
     /// Icon of the page.
     pub icon: Icon,
     /// Name of the page.
-    pub word: &'a str,
+    pub label: &'a str,
     /// Keyboard shortcut of the page, shown in the tooltip; may be empty.
     pub keys: &'a str,
     /// Whether the page is shown now.
@@ -26,9 +26,9 @@ pub struct SidebarItem<'a> {
 /// Draws the entry.
 pub fn show(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
     let tooltip = match (item.why_not, item.keys) {
-        (Some(reason), _) => format!("{}: {reason}", item.word),
-        (None, "") => item.word.to_owned(),
-        (None, keys) => format!("{}   {keys}", item.word),
+        (Some(reason), _) => format!("{}: {reason}", item.label),
+        (None, "") => item.label.to_owned(),
+        (None, keys) => format!("{}   {keys}", item.label),
     };
     let response = ui.add_enabled_ui(item.why_not.is_none(), |ui| paint_item(ui, item)).inner;
     if let Some(reason) = item.why_not {
@@ -55,11 +55,11 @@ fn paint_item(ui: &mut Ui, item: &SidebarItem<'_>) -> Response {
     let icon_ink = if item.is_selected || !ui.is_enabled() { ink } else { colors.muted };
     paint::icon(painter, egui::pos2(icon_x, rect.center().y), item.icon, 16.0, icon_ink);
     if !item.narrow {
-        let galley = paint::line(ui, item.word, style, rect.width() - 44.0);
+        let galley = paint::line(ui, item.label, style, rect.width() - 44.0);
         paint::start_at(ui.painter(), egui::pos2(rect.left() + 36.0, rect.center().y), galley, ink);
     }
     paint::focus(ui, &response, colors);
     let enabled = ui.is_enabled();
-    response.widget_info(|| WidgetInfo::selected(Role::Tab, enabled, item.is_selected, item.word));
+    response.widget_info(|| WidgetInfo::selected(Role::Tab, enabled, item.is_selected, item.label));
     response.on_hover_cursor(egui::CursorIcon::PointingHand)
 }

@@ -109,8 +109,8 @@ pub fn heading<C: Copy + PartialEq>(ui: &mut Ui, order: &mut RowOrder<C>, column
     let name = tr!("widgets-sort-by", column = title);
     let enabled = ui.is_enabled();
     response.widget_info(|| WidgetInfo::labeled(Role::Button, enabled, &name));
-    if let Some((_, words)) = direction {
-        ui.ctx().accesskit_node_builder(response.id, |it| it.set_description(words));
+    if let Some((_, description)) = direction {
+        ui.ctx().accesskit_node_builder(response.id, |it| it.set_description(description));
     }
     if response.clicked() {
         *order = order.after_click(column);

@@ -112,8 +112,8 @@ pub fn upright(ui: &mut Ui, text: &str, size: egui::Vec2) -> Response {
 /// A label above a group.
 pub fn caption(ui: &mut Ui, text: &str) -> Response {
     let ink = theme::colors(ui).muted;
-    let words = RichText::new(text).text_style(theme::caption()).color(ink);
-    ui.add(Label::new(words).truncate().selectable(false))
+    let styled = RichText::new(text).text_style(theme::caption()).color(ink);
+    ui.add(Label::new(styled).truncate().selectable(false))
 }
 
 /// Text that can be selected and copied: codes, tickets, fingerprints.
@@ -130,8 +130,8 @@ pub fn code(ui: &mut Ui, text: &str) -> Response {
 /// A code to write down or read to each other, in big letters; it can be selected and copied.
 pub fn big_code(ui: &mut Ui, text: &str) -> Response {
     let ink = theme::colors(ui).ink;
-    let words = RichText::new(text).monospace().size(22.0).color(ink);
-    ui.add(Label::new(words).selectable(true).wrap().halign(egui::Align::LEFT))
+    let styled = RichText::new(text).monospace().size(22.0).color(ink);
+    ui.add(Label::new(styled).selectable(true).wrap().halign(egui::Align::LEFT))
 }
 
 /// An icon in muted colour, beside a text that says the same.

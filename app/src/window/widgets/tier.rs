@@ -6,19 +6,19 @@ use crate::{text::i18n::tr, theme};
 
 use super::paint;
 
-/// Draws the tier with this `rank`, counted from 0, of `of` tiers. The steps up to the tier are filled.
-pub fn badge(ui: &mut Ui, tier: &str, rank: usize, of: usize) -> Response {
-    draw(ui, tier, Some(rank), of, TierSize::Line)
+/// Draws the tier with this `rank`, counted from 0, among `tier_count` tiers. The steps up to the tier are filled.
+pub fn badge(ui: &mut Ui, tier: &str, rank: usize, tier_count: usize) -> Response {
+    draw(ui, tier, Some(rank), tier_count, TierSize::Line)
 }
 
 /// Draws a tier as [`badge`] does, but large, for the head of a result.
-pub fn big(ui: &mut Ui, tier: &str, rank: usize, of: usize) -> Response {
-    draw(ui, tier, Some(rank), of, TierSize::Head)
+pub fn big(ui: &mut Ui, tier: &str, rank: usize, tier_count: usize) -> Response {
+    draw(ui, tier, Some(rank), tier_count, TierSize::Head)
 }
 
 /// Draws a placeholder for a tier that isn't determined yet.
-pub fn unknown(ui: &mut Ui, words: &str, of: usize) -> Response {
-    draw(ui, words, None, of, TierSize::Line)
+pub fn unknown(ui: &mut Ui, label: &str, tier_count: usize) -> Response {
+    draw(ui, label, None, tier_count, TierSize::Line)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,24 +27,32 @@ enum TierSize {
     Head,
 }
 
-fn draw(ui: &mut Ui, words: &str, rank: Option<usize>, of: usize, size: TierSize) -> Response {
+fn draw(
+    ui: &mut Ui,
+    label: &str,
+    rank: Option<usize>,
+    tier_count: usize,
+    size: TierSize,
+) -> Response {
     let colors = theme::colors(ui);
-    let (style, step, gap, lowest) = if size == TierSize::Head {
+    let (style, step, gap, lowest_height) = if size == TierSize::Head {
         (theme::display(), 12.0, 4.0, 12.0)
     } else {
         (theme::strong(), 5.0, 2.0, 5.0)
     };
-    let steps = of.clamp(1, 7);
-    let galley = paint::line(ui, words, style, ui.available_width().max(40.0));
-    let stairs =
-        Vec2::new(to_f32(steps) * (step + gap) - gap, lowest + to_f32(steps - 1) * step * 0.8);
+    let steps = tier_count.clamp(1, 7);
+    let galley = paint::line(ui, label, style, ui.available_width().max(40.0));
+    let stairs = Vec2::new(
+        to_f32(steps) * (step + gap) - gap,
+        lowest_height + to_f32(steps - 1) * step * 0.8,
+    );
     let available = Vec2::new(stairs.x + theme::S + galley.size().x, stairs.y.max(galley.size().y));
     let (rect, response) = ui.allocate_exact_size(available, Sense::hover());
     let painter = ui.painter();
     let bottom = rect.center().y + stairs.y / 2.0;
     for index in 0..steps {
         let left = rect.left() + to_f32(index) * (step + gap);
-        let height = lowest + to_f32(index) * step * 0.8;
+        let height = lowest_height + to_f32(index) * step * 0.8;
         let block = egui::Rect::from_min_max(
             egui::pos2(left, bottom - height),
             egui::pos2(left + step, bottom),
@@ -61,8 +69,8 @@ fn draw(ui: &mut Ui, words: &str, rank: Option<usize>, of: usize, size: TierSize
     let at = egui::pos2(rect.left() + stairs.x + theme::S, rect.center().y);
     paint::start_at(painter, at, galley, ink);
     let name = match rank {
-        Some(rank) => tr!("widgets-tier", tier = words, n = rank + 1, of = of),
-        None => words.to_owned(),
+        Some(rank) => tr!("widgets-tier", tier = label, n = rank + 1, of = tier_count),
+        None => label.to_owned(),
     };
     response.widget_info(|| WidgetInfo::labeled(Role::Label, true, &name));
     response.on_hover_text(name)

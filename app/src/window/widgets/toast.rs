@@ -90,8 +90,8 @@ fn draw_toast(ui: &mut Ui, toast: &Toast<'_>) -> Option<ToastAction> {
                 }
             });
         });
-    let words = format!("{} {}", toast.headline, toast.remedy);
-    shown.response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, words.trim()));
+    let announcement = format!("{} {}", toast.headline, toast.remedy);
+    shown.response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, announcement.trim()));
     pressed
 }
 
@@ -101,7 +101,7 @@ fn draw_offers(ui: &mut Ui, toast: &Toast<'_>) -> Option<usize> {
         return None;
     }
     ui.add_space(theme::XS);
-    let button = |ui: &mut Ui, word: &str| Button::secondary(word).ui(ui).clicked();
+    let button = |ui: &mut Ui, label: &str| Button::secondary(label).ui(ui).clicked();
     ui.horizontal_wrapped(|ui| {
         let pressed: Vec<bool> = toast.offers.iter().map(|it| button(ui, it)).collect();
         pressed.into_iter().position(|it| it)

@@ -104,7 +104,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn what_came_after_what_is_as_a_walk_over_all_parents_finds(
+        fn the_index_agrees_with_a_walk_over_all_parents(
             picks in prop::collection::vec(prop::collection::vec(any::<prop::sample::Index>(), 0..3), 1..14)
         ) {
             let mut parents: Vec<Vec<usize>> = Vec::new();

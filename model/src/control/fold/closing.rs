@@ -1,4 +1,4 @@
-//! Closed reviews: which of several concurrent closings takes effect, and which operations still count.
+//! Decides which of several concurrent closings of a review takes effect, and which operations still count.
 //!
 //! An operation counts in a closed review if the author of the closing, or that of the reveal, had seen it. That is only
 //! known after the whole history was read once, so a history with operations concurrent with a closing is read again.
@@ -32,7 +32,7 @@ pub struct ReviewClosing {
     pub by: MemberId,
     /// Heads of the board.
     pub board: Vec<EditId>,
-    /// Role and team of each member, as the closing knew them.
+    /// Role and team of each member, as the author of the closing knew them.
     pub people: BTreeMap<MemberId, (Role, Option<String>)>,
 }
 
@@ -51,7 +51,7 @@ pub(super) struct ReviewOps {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct EffectiveClosing {
     closing: EnvelopeId,
-    /// Concurrent reveals that count all the same, and confirmations of what had been submitted before.
+    /// Concurrent operations that count too, with their ancestors: reveals, and confirmations of earlier submissions.
     additional_ops: Vec<EnvelopeId>,
 }
 
@@ -85,11 +85,14 @@ impl ClosedReview<'_> {
         self.ops.reveals.iter().any(|it| self.past.includes(closing, it.op))
     }
 
-    /// Chooses the closing that most others signed; of equals one that had seen a reveal, then one whose author signed. A
-    /// result that has spread for weeks thus stays when an owner who hadn't synced closes the review again.
+    /// Chooses the closing that takes effect. A signed result must stay when an owner who hadn't synced closes the
+    /// review again, so the criteria are, in this order:
     ///
-    /// Of equal closings without a signature, the earliest stands. Authors can claim any time, so that doesn't decide
-    /// between signed ones: of these, the first in the order of the history stands, which is the more senior author's.
+    /// 1. More members besides its author signed it.
+    /// 2. Its author had seen a reveal.
+    /// 3. Its author signed it.
+    /// 4. It has the earlier time. This applies only to unsigned closings, because authors can claim any time.
+    /// 5. It comes first in the order of the history, which prefers the more senior author.
     fn choose_closing(&self) -> Option<&AuthoredOperation> {
         let rank = |closing: &&AuthoredOperation| {
             let mut by_author = self.record.signed.iter().filter(|it| it.by == closing.by);
@@ -99,7 +102,7 @@ impl ClosedReview<'_> {
             let time = (!is_signed).then_some(Reverse(closing.at));
             (self.count_signers(closing), self.knows_reveal(closing.op), is_signed, time)
         };
-        // Of equals `max_by_key` takes the last one, which is the first of the history here.
+        // On a tie `max_by_key` takes the last item, so `rev` makes it the first in the history.
         self.ops.closings.iter().rev().max_by_key(rank)
     }
 
@@ -112,7 +115,8 @@ impl ClosedReview<'_> {
         let mut concurrent =
             self.ops.reveals.iter().filter(|it| !self.past.includes(it.op, closing.op));
         if !self.knows_reveal(closing.op) {
-            // What was sealed must become readable. What was open is revealed only if others signed the revealed result.
+            // In a blind or strict review the first concurrent reveal counts, so that the answers become readable.
+            // In an open review a reveal counts only if its result has more signatures than the closing's.
             let counts = |it: &&AuthoredOperation| {
                 self.record.secrecy != Secrecy::Open || self.count_signers(it) > signature_count
             };

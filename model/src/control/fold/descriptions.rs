@@ -195,14 +195,14 @@ impl EventDescriber<'_> {
     }
 
     fn assessment_title(&self, assessment: AssessmentId) -> Option<String> {
-        let gone = || self.control.destroyed.get(&assessment).map(|it| &it.assessment);
-        let found = self.control.assessments.get(&assessment).or_else(gone);
+        let destroyed = || self.control.destroyed.get(&assessment).map(|it| &it.assessment);
+        let found = self.control.assessments.get(&assessment).or_else(destroyed);
         found.map(|it| it.title.clone())
     }
 
     fn review_title(&self, review: ReviewId) -> Option<String> {
-        let gone = || self.control.destroyed.values().find_map(|it| it.reviews.get(&review));
-        let review = self.control.reviews.get(&review).or_else(gone);
+        let destroyed = || self.control.destroyed.values().find_map(|it| it.reviews.get(&review));
+        let review = self.control.reviews.get(&review).or_else(destroyed);
         review.map(|it| it.title.clone())
     }
 }

@@ -22,7 +22,7 @@ pub(super) struct WaitingOperations {
 }
 
 impl WaitingOperations {
-    /// Lines up `entries`, and returns those without parents.
+    /// Makes each of `entries` wait for its parents. Also returns the operations without parents, which are ready.
     pub(super) fn new(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> (Self, Vec<EnvelopeId>) {
         let (mut waiting, mut ready) = (Self::default(), Vec::new());
         for (id, entry) in entries {
@@ -82,8 +82,8 @@ enum AuthorPlace {
 }
 
 impl<'a> OperationQueue<'a> {
-    /// Lines up `entries`. The beginning of `workspace` comes before everything, and a revocation after the confirmations
-    /// in `receipts`.
+    /// Queues `entries`. The genesis operation of `workspace` comes first, and a revocation after its confirmations in
+    /// `receipts`.
     pub(super) fn new(
         workspace: WorkspaceId,
         entries: &'a BTreeMap<EnvelopeId, ControlEntry>,
@@ -96,8 +96,8 @@ impl<'a> OperationQueue<'a> {
             }
         }
         let place = |it: EnvelopeId| {
-            let is_beginning = it.as_bytes() == workspace.as_bytes();
-            if is_beginning { AuthorPlace::Member(0) } else { AuthorPlace::NotAdmitted }
+            let is_genesis = it.as_bytes() == workspace.as_bytes();
+            if is_genesis { AuthorPlace::Member(0) } else { AuthorPlace::NotAdmitted }
         };
         let ready = without_parents.into_iter().map(|it| (place(it), it)).collect();
         Self { entries, waiting, ready }

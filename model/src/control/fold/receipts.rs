@@ -1,29 +1,30 @@
 //! Operations of former members that others had received before they learned of the removal.
 //!
-//! A removal, a revoked device or a lower role voids what its target did unknown to its author. That protects against
-//! operations that a former member writes afterwards and dates back. The author may just not have synced, though, while
-//! others had worked with those operations for weeks. The rule:
+//! A removal, a revoked device or a lower role is a *revocation*. It voids all operations of its target that its
+//! author hadn't seen. That protects against operations that a former member writes afterwards and backdates. But the
+//! author may simply not have synced, while others had worked with those operations for weeks. The rule:
 //!
 //! 1. Such an operation counts if an owner or a facilitator, or another device of the same member, had applied it before
 //!    they learned of the revocation.
 //! 2. Their device says so once, with a [`ControlOp::ConfirmLogs`] that follows from everything it had applied until
 //!    then, and not from the revocation.
-//! 3. The revocation is then read after the confirmation, as if its author had received the same.
+//! 3. The revocation is then read after that *confirmation*, as if its author had received the same operations.
 //!
-//! A former member can't date anything back: an operation counts only if a device confirms it whose own rights don't
-//! depend on this rule, and which received it before the revocation. Demoted members don't confirm their own operations.
+//! A former member can't backdate anything: the confirming device must have received the operation before the
+//! revocation, and its own rights must not depend on this rule. Demoted members can't confirm their own operations.
 //! A thief can still reach such a device until it learns of the revocation: what arrives by then counts, as it would if the
 //! author of the revocation had received it.
 //!
-//! Two kinds of operations are never saved: new recovery codes, and those that take rights from the author of the revocation.
-//! The thief of an owner's laptop thus can't shut out the owner who revokes it by reaching a facilitator first; seniority
-//! decides between them. Other removals are saved, so that no removed member comes back and receives keys.
+//! A confirmation never keeps a new recovery code, or an operation that takes rights from the author of the revocation.
+//! So a thief who steals an owner's laptop and reaches a facilitator first can't shut out the owner who revokes it;
+//! seniority decides between the two. Other removals are kept, so that no removed member comes back and receives keys.
 //!
-//! Reveals and closings follow the same rule: they are read after a confirmation of submissions that their authors hadn't
-//! received, which are therefore in time. That ends when another member signs the result without them, and when a signed
-//! review is closed without them.
+//! Reveals and closings follow the same rule. If a facilitator confirms submissions that the author of a reveal or
+//! closing hadn't received, these submissions are in time. This no longer applies once another member has signed the
+//! result without these submissions, or once the review was signed and closed without them.
 //!
-//! Operations about answers also count if a reveal or closing of their review had seen them and not the revocation.
+//! A reveal or closing is a receipt too: lane keys and submissions count if its author had seen them, but not the
+//! revocation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,7 +49,7 @@ pub(super) struct LogConfirmation {
 }
 
 impl LogConfirmation {
-    /// Returns whether it saves operations from `revocation`.
+    /// Returns whether it confirms operations that `revocation` would void.
     fn is_about(&self, control: &ControlState, revocation: &Revocation) -> bool {
         // Demoted members don't confirm their own operations.
         let is_own = matches!(revocation.kind, RevocationKind::Role(it, _) if it == self.by);
@@ -112,7 +113,7 @@ impl Receipts {
         if confirmations.is_empty() {
             return;
         }
-        let later = self.operations_from(past, id);
+        let later = self.operations_read_after(past, id);
         confirmations.retain(|confirmation| {
             !past.includes(id, *confirmation)
                 && !later.iter().any(|it| past.includes(*confirmation, *it))
@@ -123,7 +124,7 @@ impl Receipts {
     }
 
     /// Returns `first` and the operations that can only be read after it, because of the confirmations found so far.
-    fn operations_from(&self, past: &CausalIndex, first: EnvelopeId) -> BTreeSet<EnvelopeId> {
+    fn operations_read_after(&self, past: &CausalIndex, first: EnvelopeId) -> BTreeSet<EnvelopeId> {
         let (mut later, mut to_visit) = (BTreeSet::from([first]), vec![first]);
         while let Some(earlier) = to_visit.pop() {
             for (other, confirmations) in &self.confirmations {

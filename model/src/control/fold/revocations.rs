@@ -19,7 +19,7 @@ use crate::{
 pub(super) struct AuthorRank {
     /// False for a device admitted with the recovery code: it is more senior than all others.
     pub(super) lacks_code: bool,
-    /// The member's place in the order of admission.
+    /// The member's position in the order in which members joined.
     pub(super) seniority: usize,
     /// The device's place in the order of admission.
     pub(super) admitted: usize,
@@ -72,7 +72,7 @@ impl Revocations {
         Self { applied: BTreeMap::new(), readings_left }
     }
 
-    /// Returns the same revocations, for readings under other conditions.
+    /// Returns the same revocations with `readings_left` reset, to settle them again once receipts are known.
     pub(super) fn restart(&self, entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
         Self { applied: self.applied.clone(), ..Self::initial(entries) }
     }
@@ -80,7 +80,8 @@ impl Revocations {
     /// Returns the revocations for the next reading, given those that had effect in this one; `None` if they are the
     /// same.
     ///
-    /// If revocations alternate without end, those that dropped out stay out.
+    /// Hostile revocations can switch each other on and off forever. Once `readings_left` is used up, revocations are
+    /// therefore only dropped, never added, so that the loop ends.
     pub(super) fn next_reading(&self, effective: BTreeMap<EnvelopeId, Revocation>) -> Option<Self> {
         if effective == self.applied {
             return None;

@@ -225,7 +225,7 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Returns the author with their role. Refuses members and devices that were removed before or at the same time.
+    /// Returns the author with their role. Refuses members and devices that were removed before or concurrently.
     fn author(&self) -> Result<OperationAuthor, RejectReason> {
         self.check_root()?;
         let device = self.entry.author;
@@ -243,8 +243,8 @@ impl PendingOperation<'_> {
             let has_receipt =
                 || self.context.receipts.cover_answers(self.context.past, self.entry, id);
             match revocation.kind {
-                RevocationKind::Role(_, less) if !self.follows_from(self.id, id) => {
-                    role = role.min(less);
+                RevocationKind::Role(_, new_role) if !self.follows_from(self.id, id) => {
+                    role = role.min(new_role);
                 }
                 RevocationKind::Remove(_) if self.is_removed_with(device, id) && !has_receipt() => {
                     return Err(RejectReason::AuthorRemoved);
@@ -260,13 +260,10 @@ impl PendingOperation<'_> {
         Ok(OperationAuthor { member: member.id, role })
     }
 
+    /// Refuses an operation that doesn't descend from the genesis operation, whose id is that of the workspace.
     fn check_root(&self) -> Result<(), RejectReason> {
-        let beginning = EnvelopeId::from_bytes(*self.context.workspace.as_bytes());
-        if self.follows_from(self.id, beginning) {
-            Ok(())
-        } else {
-            Err(RejectReason::OtherWorkspace)
-        }
+        let genesis = EnvelopeId::from_bytes(*self.context.workspace.as_bytes());
+        if self.follows_from(self.id, genesis) { Ok(()) } else { Err(RejectReason::OtherWorkspace) }
     }
 
     /// Returns whether `later` is `earlier` or follows from it.
@@ -331,12 +328,12 @@ impl PendingOperation<'_> {
         Some(AuthorRank { lacks_code, seniority, admitted: admission.order })
     }
 
-    /// Returns whether `removal` of its owner also removes `device`. Devices that were admitted afterwards stay, and so
-    /// do those admitted with the recovery code that the removal didn't know of.
+    /// Returns whether `removal`, which removes the member of `device`, also removes the device. A device stays if it
+    /// was admitted after the removal, or by a recovery that the author of the removal hadn't seen.
     fn is_removed_with(&self, device: DeviceId, removal: EnvelopeId) -> bool {
         self.control.admissions.get(&device).is_none_or(|it| {
-            let saved = it.by_code.is_some_and(|code| !self.follows_from(removal, code));
-            !saved && !self.follows_from(it.op, removal)
+            let is_recovered = it.by_code.is_some_and(|op| !self.follows_from(removal, op));
+            !is_recovered && !self.follows_from(it.op, removal)
         })
     }
 

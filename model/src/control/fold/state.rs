@@ -29,12 +29,12 @@ pub struct ControlState {
     /// Name of the workspace; empty until its first operation is here.
     pub name: String,
     pub founder: Option<MemberId>,
-    /// Public signing keys of the recovery codes with the operations that named them, the present one last.
+    /// Public signing keys of the recovery codes with the operations that named them, the current one last.
     pub recovery_codes: Vec<(EnvelopeId, DeviceId)>,
     /// All members, by id.
     pub members: BTreeMap<MemberId, Member>,
     pub devices: BTreeMap<DeviceId, MemberId>,
-    /// Devices that were members' once: revoked, or gone with their owner. They never come back.
+    /// Former devices: revoked, or removed with their member. They can never be admitted again.
     pub former: BTreeMap<DeviceId, FormerDevice>,
     /// Roles of each member over time.
     pub role_histories: BTreeMap<MemberId, RoleHistory>,
@@ -43,9 +43,9 @@ pub struct ControlState {
     pub requests: BTreeMap<DeviceId, JoinRequest>,
     pub assessments: BTreeMap<AssessmentId, Assessment>,
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
-    /// Assessments whose content is destroyed, with their reviews. They aren't among those above.
+    /// Assessments whose content is destroyed, with their reviews. They aren't in `assessments` and `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
-    /// Control keys, which seal the control history and the boards; the present one last.
+    /// Control keys, which seal the control history and the boards; the current one last.
     pub control_keys: Vec<KeyId>,
     /// Keys that were named by members without the right to do so. Part of the history was encrypted with them.
     pub unauthorised_keys: BTreeSet<KeyId>,
@@ -55,7 +55,7 @@ pub struct ControlState {
     pub needs_new_key: bool,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
-    /// Operations nothing follows yet: the parents of the next one.
+    /// Operations without descendants: the parents of the next one.
     pub heads: BTreeSet<EnvelopeId>,
     /// Number of operations that wait for others, which are not here.
     pub waiting_count: usize,
@@ -65,9 +65,9 @@ pub struct ControlState {
     pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
     /// Admission of each device.
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
-    /// Operations that took devices out.
+    /// Operations that removed or revoked devices.
     pub(super) device_removals: BTreeSet<EnvelopeId>,
-    /// The operation that named the present control key.
+    /// The operation that named the current control key.
     pub(super) key_change: Option<EnvelopeId>,
     /// Confirmations of what had arrived from former members, in the order of the history.
     pub(super) confirmations: Vec<LogConfirmation>,
@@ -82,13 +82,13 @@ pub struct ControlState {
 /// Whether a recovery code still works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryCode {
-    /// It does.
+    /// It is the current code, and works.
     Present,
     /// An owner made a new one since.
     Replaced,
 }
 
-/// A device that was a member's once.
+/// A device that was revoked, or removed with its member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FormerDevice {
     pub member: MemberId,
@@ -97,14 +97,14 @@ pub struct FormerDevice {
     /// Last envelopes that count, as each operation that removed the device named them. An envelope counts if all of
     /// them include it, or if others confirmed it.
     pub cutoffs: Vec<Vec<EnvelopeId>>,
-    /// The operation that took it out first.
+    /// The first operation that removed or revoked it.
     pub by: EnvelopeId,
 }
 
 /// Roles of a member over time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleHistory {
-    /// The role they came with.
+    /// The role with which the member joined.
     pub first: Role,
     /// Every later role, in the order of the history.
     pub later: Vec<RoleChange>,
@@ -145,7 +145,7 @@ pub struct ReviewRecord {
     pub opened: Timestamp,
     /// Position among all reviews.
     pub ordinal: usize,
-    /// Day of the reveal, else of the opening. Closing does not change it.
+    /// Day on which the age of evidence is judged: that of the reveal, else of the opening. Closing doesn't change it.
     pub as_of: Date,
     /// Assigned dimensions or questions, by member.
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
@@ -161,7 +161,7 @@ pub struct ReviewRecord {
     pub asked: BTreeMap<MemberId, AuthoredOperation>,
     /// Signatures, in the order of the history.
     pub signed: Vec<SignatureRecord>,
-    /// Set while the review is removed. It keeps its place here, so that later reviews keep their settings.
+    /// Set while the review is removed. The record is kept, so that later reviews keep their settings.
     pub removed: Option<AuthoredOperation>,
 }
 
@@ -178,7 +178,7 @@ pub struct DestroyedAssessment {
 }
 
 impl DestroyedAssessment {
-    /// Returns its reviews but those that had been removed before, the earliest first.
+    /// Returns its reviews, the earliest first. Reviews that had been removed are left out.
     pub fn remaining_reviews(&self) -> Vec<&ReviewRecord> {
         let reviews = self.reviews.values().map(AsRef::as_ref);
         let mut reviews: Vec<&ReviewRecord> = reviews.filter(|it| it.removed.is_none()).collect();
@@ -202,27 +202,27 @@ pub struct SignatureRecord {
     pub proof: Vec<u8>,
 }
 
-/// Entries of the control history about a lane: one member's answers in a review.
+/// State of a lane according to the control history: its keys, its submissions, and the edits that count.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct LaneRecord {
     /// Keys announced by the member, in the order of the history. Their answers may be encrypted with any of them.
     pub keys: Vec<KeyId>,
     /// Keys sealed to single devices. Any member may pass a key on, so one of several may be invalid.
     pub wraps: BTreeMap<(KeyId, DeviceId), BTreeSet<Vec<u8>>>,
-    /// Keys with the devices to which the member sealed them. Copies that others passed on may be invalid.
+    /// Keys in `wraps` that the lane's own member sealed, with the receiving device. Only these are sure to be valid.
     pub sealed_by_owner: BTreeSet<(KeyId, DeviceId)>,
-    /// Published keys. They aren't checked: one that is none of `keys` opens nothing.
+    /// Published keys. They aren't checked; a key that doesn't match an id in `keys` decrypts nothing.
     pub open: BTreeSet<[u8; 32]>,
     /// Submissions, in the order of the history.
     pub submissions: Vec<LaneSubmission>,
-    /// Submissions that count together.
+    /// Submissions that no later one replaces. They count together.
     pub(super) latest: Vec<LaneSubmission>,
     /// The heads that count since the reveal or the closing, sorted; `None` before it, or if the lane takes no part in the
     /// review.
     pub pinned: Option<Vec<EditId>>,
     /// Submitted edits that can't be read any more: only devices that were removed had their keys.
     pub unreadable: BTreeSet<EditId>,
-    /// Problem with the reveal and the submissions.
+    /// Mismatch between the edits that were submitted and those that the reveal names.
     pub alarm: Option<ReviewAlarm>,
 }
 
@@ -250,16 +250,16 @@ impl LaneSubmission {
 }
 
 impl ControlState {
-    /// Most parents that an operation should name: far more than honest histories need, far fewer than fit.
+    /// Maximum number of parents of a new operation: far more than honest histories need, and fits into an envelope.
     pub const MAX_PARENTS: usize = 256;
 
     /// Returns whether `key` is that of the current recovery code or of a replaced one; `None` if it is neither.
     pub fn recovery_code(&self, key: &[u8; 32]) -> Option<RecoveryCode> {
-        let is_it = |it: &&(EnvelopeId, DeviceId)| it.1.as_bytes() == key;
-        if self.recovery_codes.last().as_ref().is_some_and(is_it) {
+        let has_key = |it: &&(EnvelopeId, DeviceId)| it.1.as_bytes() == key;
+        if self.recovery_codes.last().as_ref().is_some_and(has_key) {
             return Some(RecoveryCode::Present);
         }
-        self.recovery_codes.iter().find(is_it).map(|_| RecoveryCode::Replaced)
+        self.recovery_codes.iter().find(has_key).map(|_| RecoveryCode::Replaced)
     }
 
     /// Returns whether operations have no effect because their authors or devices were removed.
@@ -278,7 +278,7 @@ impl ControlState {
         self.members.get(self.devices.get(device)?)
     }
 
-    /// Returns the present or former owner of a device.
+    /// Returns the current or former owner of a device.
     pub fn owner_of_device(&self, device: &DeviceId) -> Option<MemberId> {
         let former = || self.former.get(device).map(|it| it.member);
         self.devices.get(device).copied().or_else(former)
@@ -299,8 +299,8 @@ impl ControlState {
         self.member_of(device).map(|it| it.role)
     }
 
-    /// Returns the devices that receive keys. Those of guests do as long as their recorder is a facilitator: a removed one
-    /// still has the keys of these devices.
+    /// Returns the devices that receive new keys. A guest's stand-in device is included only while its recorder is a
+    /// facilitator or an owner, because a removed or demoted recorder still has its secret keys.
     pub fn cards_for_keys(&self) -> impl Iterator<Item = &DeviceCard> {
         let is_recorded = |recorder: DeviceId| self.role_of(&recorder) >= Some(Role::Facilitator);
         let cards = self.device_cards().map(|(_, card)| card);
@@ -356,7 +356,7 @@ impl ControlState {
         lane.map(|it| it.keys.as_slice()).unwrap_or_default()
     }
 
-    /// Returns the present control key.
+    /// Returns the current control key.
     pub fn current_key(&self) -> Option<KeyId> {
         self.control_keys.last().copied()
     }
@@ -368,7 +368,7 @@ impl ControlState {
 
     /// Returns whether all members will be able to read `entry`: it is encrypted with a key that it names itself, or
     /// that was named before it.
-    pub(super) fn is_for_all(&self, past: &CausalIndex, entry: &ControlEntry) -> bool {
+    pub(super) fn is_readable_by_all(&self, past: &CausalIndex, entry: &ControlEntry) -> bool {
         let Some(sealing_key) = &entry.sealing_key else { return true };
         let before = || self.named_by.get(sealing_key).into_iter().flatten();
         entry.named_key() == Some(*sealing_key) || before().any(|it| past.includes(entry.id, *it))
@@ -378,13 +378,13 @@ impl ControlState {
         Some(self.members.get(&self.owner_of_device(device)?)?.seniority)
     }
 
-    /// Checks whether a device was removed after the last key change, so that a former member knows the present key.
+    /// Checks whether a device was removed after the last key change, so that a former member knows the current key.
     pub(super) fn check_key_age(&mut self, past: &CausalIndex) {
         let Some(key_change) = self.key_change else { return };
         self.needs_new_key = self.device_removals.iter().any(|it| !past.includes(key_change, *it));
     }
 
-    /// Finds submitted answers that no present device can decrypt.
+    /// Finds submitted answers that no current device can decrypt.
     pub(super) fn find_unreadable_answers(&mut self) {
         let reviews = self.reviews.values_mut().map(Arc::make_mut);
         for lane in reviews.flat_map(|it| it.lanes.values_mut()).map(Arc::make_mut) {
@@ -414,7 +414,7 @@ impl ReviewRecord {
         self.reveal.is_some() || self.closing.is_some()
     }
 
-    /// Returns whether `member` was asked to answer or prepared to.
+    /// Returns whether `member` has assigned questions or has announced a lane key.
     pub fn has_lane(&self, member: MemberId) -> bool {
         self.assignments.contains_key(&member)
             || self.lanes.get(&member).is_some_and(|it| !it.keys.is_empty())
@@ -442,7 +442,7 @@ impl LaneRecord {
         &self.latest
     }
 
-    /// Returns the heads that were submitted as the authors of `ops` together knew it.
+    /// Returns the submitted heads, considering only submissions that are ancestors of one of `ops`.
     pub(super) fn submitted_before(
         &self,
         past: &CausalIndex,
@@ -458,8 +458,8 @@ impl LaneRecord {
         unite_submissions(latest).map(|(_, heads)| heads)
     }
 
-    /// Returns whether `key` is lost: none of the present `devices` has a copy. Only copies that the lane's own member sealed
-    /// are sure to open.
+    /// Returns whether `key` is lost: none of the current `devices` has a copy. Only copies that the lane's own
+    /// member sealed are sure to open.
     pub fn is_key_lost(&self, key: KeyId, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
         let mut copies = self.sealed_by_owner.iter().filter(|it| it.0 == key).peekable();
         copies.peek().is_some()

@@ -44,11 +44,12 @@ const DAY: u64 = 86_400_000;
 /// - `founds NAME`, `makes MEMBER ROLE`, `removes MEMBER`, `revokes DEVICE [LAST_OPERATION…]`, `teams MEMBER TEAM`
 /// - `invites INVITATION ROLE [for MEMBER] [to QUESTIONS] [uses N] [until DAY] [auto] [note WORD]`; `auto` lets any member admit
 /// - `uninvites INVITATION`, `renews INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`, `refuses DEVICE`
-/// - `recovers DEVICE [with CODE]`, `replaces-code CODE`, `rekeys KEY`, `confirms DEVICE LAST_OPERATION…`
+/// - `recovers DEVICE [with CODE]`, `replaces-code CODE`, `rekeys KEY`
+/// - `confirms DEVICE LAST_OPERATION…`: the author had received these operations before they knew of a revocation
 ///
 /// Assessments and reviews, each called by the label of the operation that began it:
 /// - `begins TITLE`, `opens ASSESSMENT open|blind|strict [MEMBER=QUESTIONS…]`, `assigns REVIEW MEMBER ADDED [REMOVED]`
-/// - `keys REVIEW MEMBER KEY [openly] [DEVICE…]` passes on the key of the member's lane: to these devices, or to all
+/// - `keys REVIEW MEMBER KEY [openly] [DEVICE…]` passes on the member's lane key: to these devices, or `openly` to all
 /// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member submitted before
 /// - `reveals REVIEW MEMBER=EDITS…`, `publishes REVIEW KEY`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
 /// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`

@@ -208,7 +208,7 @@ fn the_bytes_of_corrections_stay_the_same() {
 }
 
 #[test]
-fn what_only_a_newer_version_knows_keeps_its_place_in_the_history() {
+fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
     let known = bodies_of(sign_off_ops()).pop().unwrap();
     let mut bytes = postcard::to_stdvec(&(&known.parents, known.at, ControlOp::KNOWN)).unwrap();
     bytes.extend([7; 9]);
@@ -217,8 +217,8 @@ fn what_only_a_newer_version_knows_keeps_its_place_in_the_history() {
         Ok(ControlBody { op: ControlOp::Newer, ..known.clone() })
     );
     // A known operation with missing bytes is damaged, not from a newer version.
-    let torn = postcard::to_stdvec(&(&known.parents, known.at, ControlOp::KNOWN - 1)).unwrap();
-    assert_eq!(ControlBody::decode(&torn), Err(ControlBodyError));
+    let truncated = postcard::to_stdvec(&(&known.parents, known.at, ControlOp::KNOWN - 1)).unwrap();
+    assert_eq!(ControlBody::decode(&truncated), Err(ControlBodyError));
     assert!(postcard::to_stdvec(&ControlBody { op: ControlOp::Newer, ..known }).is_err());
 }
 

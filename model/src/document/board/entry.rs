@@ -25,24 +25,26 @@ pub(super) enum BoardKey {
     Action(ActionId, String),
 }
 
-/// Names a comment after the edit that writes it.
+/// Id of a comment, derived from the edit that writes it, so that no later edit can overwrite the comment.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct CommentId {
-    /// Start of the edit. Everything that its author had seen has a lower one.
+    /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
-    /// Number within the edit.
+    /// Index among the entries that the edit was asked to write.
     pub(super) number: u32,
 }
 
-/// A comment with its place in the conversation.
+/// A comment with its position in the conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct StoredComment {
-    /// Place after all comments that the author had seen. Edits don't follow the comments of others, so it is stored.
-    pub(super) place: u64,
+    /// Higher than the sort key of every comment that the author had seen. It is stored because comments by others
+    /// aren't among the parents of an edit, so [`CommentId::start`] can't order them.
+    #[serde(rename = "place")]
+    pub(super) sort_key: u64,
     pub(super) text: String,
 }
 
-/// Status of an action as reported by a member without the right to plan. It counts if the action was assigned to them.
+/// Status of an action as reported by a member who isn't a facilitator. It counts if the action was assigned to them.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum StatusReport {
@@ -71,7 +73,7 @@ impl BoardKey {
     /// Reads a key; `None` if this version doesn't know such a key.
     pub(super) fn parse(key: &str) -> Option<Self> {
         let parsed: Self = from_json(key)?;
-        // There is one way to write each key.
+        // Only the canonical spelling is accepted, so that two different texts never stand for the same key.
         (parsed.to_text() == key).then_some(parsed)
     }
 
@@ -89,12 +91,12 @@ impl BoardKey {
     }
 }
 
-/// Returns the text that `edit` puts under its key; `place` is its place in the conversation if it is a comment.
-pub(super) fn entry_text(edit: &BoardEdit, place: u64) -> String {
+/// Returns the text that `edit` puts under its key; `sort_key` is used only for a comment.
+pub(super) fn entry_text(edit: &BoardEdit, sort_key: u64) -> String {
     match edit {
         BoardEdit::Agree { agreed, .. } => to_json(agreed),
         BoardEdit::Comment { text, .. } | BoardEdit::CommentAction { text, .. } => {
-            to_json(&StoredComment { place, text: text.clone() })
+            to_json(&StoredComment { sort_key, text: text.clone() })
         }
         BoardEdit::Set { setting, .. } => to_json(setting),
         BoardEdit::Plan { entry, .. } => to_json(entry),
@@ -113,7 +115,7 @@ pub(super) fn read_action_entry(field: &str, text: &str) -> Option<ActionEntry> 
     entry.filter(|it| it.field().name() == field)
 }
 
-/// Reads the status of an action that a member without the right to plan reported; `None` for other texts.
+/// Reads the status of an action from a [`StatusReport`]; `None` for other texts.
 pub(super) fn read_report(text: &str) -> Option<ActionState> {
     let StatusReport::Reported(status) = from_json(text)?;
     Some(status)

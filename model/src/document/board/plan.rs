@@ -60,7 +60,7 @@ impl ActionFields {
 
     /// Returns the action called `id`; `None` if it has no title or was removed.
     fn into_action(mut self, id: ActionId) -> Option<Action> {
-        // An edit sorts after all that it follows.
+        // The id of an edit sorts after those of all its ancestors.
         self.history.sort_by_key(|(edit, _)| *edit);
         let history = self.history.into_iter().map(|(_, step)| step).collect();
         let action = Action::from_entries(id, self.current, history)?;
@@ -71,7 +71,7 @@ impl ActionFields {
 impl Board<'_> {
     /// Returns the actions. `owner_of` returns the member to whom a device belongs.
     ///
-    /// Members without the right to plan may report the status of actions that were assigned to them. Other reports are
+    /// Members who aren't facilitators may report the status of actions that were assigned to them. Other reports are
     /// dropped.
     pub fn plan(self, owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
         let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
@@ -130,15 +130,16 @@ fn drop_values(
     is_dropped: impl Fn(&AuthoredValue<String>) -> bool,
 ) -> Vec<AuthoredValue<String>> {
     // Values that each dropped one replaced.
-    let mut before: BTreeMap<EditId, Vec<AuthoredValue<String>>> = BTreeMap::new();
+    let mut replaced_by_dropped: BTreeMap<EditId, Vec<AuthoredValue<String>>> = BTreeMap::new();
     // Every value comes after those that it replaced.
     history.retain_mut(|past| {
         let replaced = std::mem::take(&mut past.replaced).into_iter();
-        let replaced = replaced.flat_map(|it| before.get(&it.edit).cloned().unwrap_or(vec![it]));
+        let replaced =
+            replaced.flat_map(|it| replaced_by_dropped.get(&it.edit).cloned().unwrap_or(vec![it]));
         past.replaced = replaced.collect();
         let is_kept = !is_dropped(&past.written);
         if !is_kept {
-            before.insert(past.written.edit, past.replaced.clone());
+            replaced_by_dropped.insert(past.written.edit, past.replaced.clone());
         }
         is_kept
     });

@@ -108,7 +108,7 @@ fn replies_follow_what_they_reply_to_even_if_a_clock_is_wrong() {
 }
 
 #[test]
-fn an_edit_follows_only_its_author_and_what_it_replaces() {
+fn the_parents_of_an_edit_are_its_authors_last_edit_and_those_it_replaces() {
     let mut board = new_board();
     let first = write(&mut board, A, &[agree("settled", "two")]);
     write(&mut board, C, &[comment("fine by me")]);
@@ -128,14 +128,14 @@ fn a_comment_can_not_be_replaced() {
     let bytes = board.prepare_edit(Timestamp(1), vec![original.id], entries.clone()).unwrap();
     let refused = board.apply_edits([&decode(B, &bytes)]);
     assert_eq!(refused.into_values().collect::<Vec<_>>(), [EditError::Misplaced]);
-    // Under the same number, but without having seen it, it is one comment more.
+    // A concurrent edit with the same comment id adds a second comment.
     let bytes = board.prepare_edit(Timestamp(1), Vec::new(), entries).unwrap();
     assert_eq!(board.apply_edits([&decode(B, &bytes)]), BTreeMap::new());
     assert_eq!(page(&board, REVIEW).comments.len(), 2);
 }
 
 #[test]
-fn comments_are_told_from_decisions() {
+fn edits_with_only_comments_are_distinguished_from_decisions() {
     let board = new_board();
     let about_action = BoardEdit::CommentAction { action: ACTION, text: "who pays?".into() };
     let edit = |edits: &[BoardEdit]| {
@@ -222,7 +222,7 @@ fn every_field_of_an_action_is_read_as_it_was_written() {
 }
 
 #[test]
-fn an_action_has_its_comments_and_what_a_later_version_wrote_is_noted() {
+fn an_action_lists_its_comments_and_notes_fields_of_a_newer_version() {
     let mut board = new_board();
     write(&mut board, A, &[plan(ActionEntry::Title("Test the backups".into()))]);
     write(&mut board, B, &[BoardEdit::CommentAction { action: ACTION, text: "who pays?".into() }]);

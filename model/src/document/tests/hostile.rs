@@ -1,4 +1,6 @@
-//! Tests with hostile edits: none breaks the document, and honest edits are still applied. `MUSTER_HOSTILE=N` tries `N`.
+//! Tests with hostile edits: none breaks the document, and honest edits are still applied.
+//!
+//! Set `MUSTER_HOSTILE=N` to try `N` edits instead of 8,000.
 
 use super::*;
 use crate::document::{
@@ -9,7 +11,7 @@ use crate::document::{
 /// Number of edits tried on one lane.
 const EDITS_PER_LANE: usize = 200;
 
-/// A small generator of numbers, so that many tries stay quick and the same.
+/// A fast pseudo-random generator (xorshift) with a fixed seed, so that failures can be reproduced.
 struct RandomNumbers(u64);
 
 impl RandomNumbers {
@@ -78,10 +80,10 @@ fn hostile_edit(random: &mut RandomNumbers, lane: &SharedDocument, known: &[Edit
 
 #[test]
 fn hostile_edits_break_nothing() {
-    let many = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
+    let edit_count = std::env::var("MUSTER_HOSTILE").ok().and_then(|it| it.parse().ok());
     let mut random = RandomNumbers(0x9e37_79b9_7f4a_7c15);
     let (mut applied, mut refused) = (0, 0);
-    for _ in 0..many.unwrap_or(8_000_usize).div_ceil(EDITS_PER_LANE) {
+    for _ in 0..edit_count.unwrap_or(8_000_usize).div_ceil(EDITS_PER_LANE) {
         let mut lane = new_lane();
         let mut known = Vec::new();
         for _ in 0..EDITS_PER_LANE {

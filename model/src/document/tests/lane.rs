@@ -85,15 +85,15 @@ fn concurrent_answers_are_a_conflict_until_a_later_answer_settles_it() {
 
 #[test]
 fn a_restored_backup_loses_no_answer() {
-    let mut now = new_lane();
-    answer(&mut now, A, "gov", "one");
-    let mut backup = now.clone();
-    let here = answer(&mut now, A, "gov", "two");
+    let mut live = new_lane();
+    answer(&mut live, A, "gov", "one");
+    let mut backup = live.clone();
+    let here = answer(&mut live, A, "gov", "two");
     let there = answer(&mut backup, A, "gov", "three");
-    now.apply_edits([&there]);
+    live.apply_edits([&there]);
     backup.apply_edits([&here]);
-    assert_eq!(lane_text(&now), lane_text(&backup));
-    assert_eq!(Lane(&now).answers()[&question("gov")].conflicting_values.len(), 1);
+    assert_eq!(lane_text(&live), lane_text(&backup));
+    assert_eq!(Lane(&live).answers()[&question("gov")].conflicting_values.len(), 1);
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn an_older_state_can_be_read_again() {
 }
 
 #[test]
-fn an_edit_waits_for_those_that_it_follows() {
+fn an_edit_waits_for_its_parents() {
     let mut from = new_lane();
     let edits = ["one", "two", "three"].map(|it| answer(&mut from, A, "gov", it));
     let mut to = new_lane();
@@ -124,7 +124,7 @@ fn an_edit_waits_for_those_that_it_follows() {
 }
 
 #[test]
-fn a_draft_that_makes_no_sense_is_refused() {
+fn empty_duplicate_and_oversized_drafts_are_refused() {
     let lane = new_lane();
     let draft = |answers: Vec<_>| Lane(&lane).prepare_edit(Timestamp(1), &answers).map(drop);
     let twice = vec![(question("gov"), None), (question("gov"), Some(option("one")))];

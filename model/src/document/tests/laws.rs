@@ -119,15 +119,15 @@ proptest! {
     }
 
     #[test]
-    fn an_older_state_is_that_of_its_past_alone(steps in steps()) {
+    fn the_state_at_an_edit_equals_a_lane_with_only_its_ancestors(steps in steps()) {
         let edits = take_steps(&steps);
         let mut lane = new_lane();
         lane.apply_edits(&edits);
         let by_id: BTreeMap<EditId, &DocumentEdit> = edits.iter().map(|it| (it.id, it)).collect();
         for edit in &edits {
-            let (mut open, mut past) = (vec![edit.id], BTreeMap::new());
-            while let Some(id) = open.pop() {
-                open.extend(&by_id[&id].parents);
+            let (mut to_visit, mut past) = (vec![edit.id], BTreeMap::new());
+            while let Some(id) = to_visit.pop() {
+                to_visit.extend(&by_id[&id].parents);
                 past.insert(id, by_id[&id]);
             }
             let mut alone = new_lane();
@@ -144,7 +144,7 @@ proptest! {
     }
 
     #[test]
-    fn any_entries_on_a_board_are_read_as_something_or_nothing(
+    fn a_board_with_arbitrary_entries_can_still_be_read_and_written(
         entries in prop::collection::btree_map(
             prop_oneof![
                 ".{1,40}",

@@ -1,4 +1,7 @@
 //! Checks of a pack's ladders: rungs and their conditions.
+//!
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
+//! keys of conditions are explained in `framework/rules/ladders.rs`.
 
 use super::PackChecker;
 use crate::{
@@ -52,36 +55,38 @@ impl<'a> PackChecker<'a, '_, '_> {
     fn check_conditions(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         conditions: &[Condition],
     ) {
         for (index, condition) in conditions.iter().enumerate() {
-            self.check_condition(&path.with_index(index), here, condition);
+            self.check_condition(&path.with_index(index), current, condition);
         }
     }
 
     fn check_condition(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         condition: &Condition,
     ) {
         match condition {
-            Condition::Measure(it) => self.check_measure_condition(path, here, it),
+            Condition::Measure(it) => self.check_measure_condition(path, current, it),
             Condition::Each(it) => {
                 let path = path.with_key("each");
                 self.check_number(&path.with_key("min"), &it.min);
-                self.check_measure_below(&path.with_key("measure"), here, &it.measure);
+                self.check_measure_below(&path.with_key("measure"), current, &it.measure);
             }
             Condition::AllMet(it) => {
-                self.check_selection(&path.with_key("all_met"), here, &it.filter);
+                self.check_selection(&path.with_key("all_met"), current, &it.filter);
             }
             Condition::ShareMet(it) => {
                 let path = path.with_key("share_met");
                 self.check_range(&path.with_key("min"), &it.min, 0, 1);
-                self.check_selection(&path, here, &it.filter);
+                self.check_selection(&path, current, &it.filter);
             }
-            Condition::UnmetLimit(it) => self.check_unmet_limit(&path.with_key("open"), here, it),
+            Condition::UnmetLimit(it) => {
+                self.check_unmet_limit(&path.with_key("open"), current, it)
+            }
             Condition::Evidence(it) => self.check_evidence(&path.with_key("evidence"), it),
             Condition::Answered(it) => {
                 self.check_range(&path.with_key("answered").with_key("share"), &it.share, 0, 1);
@@ -91,9 +96,9 @@ impl<'a> PackChecker<'a, '_, '_> {
             }
             Condition::Ladder(it) => {
                 let path = path.with_key("ladder");
-                if let Some(other) = self.ladder_above(&path.with_key("id"), here, &it.id) {
+                if let Some(other) = self.earlier_ladder(&path.with_key("id"), current, &it.id) {
                     self.check_rung(&path.with_key("min"), other, &it.min);
-                    let places = self.flat.nodes_of(&here.ladder.at);
+                    let places = self.flat.nodes_of(&current.ladder.at);
                     if !places.iter().all(|node_index| self.flat.is_at(&other.at, *node_index)) {
                         let what = format!("the ladder “{}” is not computed there", it.id);
                         self.add_problem(
@@ -106,9 +111,11 @@ impl<'a> PackChecker<'a, '_, '_> {
             }
             Condition::EachLadder(it) => {
                 let path = path.with_key("each_ladder");
-                if let Some(other) = self.ladder_above(&path.with_key("ladder"), here, &it.ladder) {
+                if let Some(other) =
+                    self.earlier_ladder(&path.with_key("ladder"), current, &it.ladder)
+                {
                     self.check_rung(&path.with_key("min"), other, &it.min);
-                    self.check_places_below(&path.with_key("ladder"), here, &other.at);
+                    self.check_places_below(&path.with_key("ladder"), current, &other.at);
                 }
             }
             Condition::AnyOf(inner) => {
@@ -120,7 +127,7 @@ impl<'a> PackChecker<'a, '_, '_> {
                         "list at least one",
                     );
                 }
-                self.check_conditions(&path, here, inner);
+                self.check_conditions(&path, current, inner);
             }
         }
     }
@@ -142,13 +149,13 @@ impl<'a> PackChecker<'a, '_, '_> {
     fn check_measure_condition(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         it: &MeasureCondition,
     ) {
         if it.min.is_none() && it.below.is_none() {
             self.add_problem(path, "the condition has no limit", "give “min” or “below”");
         }
-        self.check_measure_here(&path.with_key("measure"), here, &it.measure);
+        self.check_measure_at_ladder(&path.with_key("measure"), current, &it.measure);
         for (key, limit) in [("min", &it.min), ("below", &it.below)] {
             let path = path.with_key(key);
             match limit {
@@ -156,7 +163,7 @@ impl<'a> PackChecker<'a, '_, '_> {
                 Some(ConditionLimit::Number(number)) => self.check_number(&path, number),
                 Some(ConditionLimit::Measure { measure, times }) => {
                     self.check_number(&path.with_key("times"), times);
-                    self.check_measure_here(&path.with_key("measure"), here, measure);
+                    self.check_measure_at_ladder(&path.with_key("measure"), current, measure);
                 }
             }
         }
@@ -173,14 +180,14 @@ impl<'a> PackChecker<'a, '_, '_> {
     }
 
     /// Checks that `measure` is computed at every place of the ladder.
-    fn check_measure_here(
+    fn check_measure_at_ladder(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         measure: &MeasureId,
     ) {
         let Some(place) = self.places_of_measure(path, measure) else { return };
-        let places = self.flat.nodes_of(&here.ladder.at);
+        let places = self.flat.nodes_of(&current.ladder.at);
         if !places.iter().all(|node_index| self.flat.is_at(&place, *node_index)) {
             let what = format!("the measure “{measure}” is not computed where this ladder stands");
             self.add_problem(
@@ -194,38 +201,39 @@ impl<'a> PackChecker<'a, '_, '_> {
     fn check_measure_below(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         measure: &MeasureId,
     ) {
         if let Some(place) = self.places_of_measure(path, measure) {
-            self.check_places_below(path, here, &place);
+            self.check_places_below(path, current, &place);
         }
     }
 
-    /// Checks that there are such places below every place of the ladder.
+    /// Checks that `place` selects a node below every place of the ladder, unless the ladder has a rule for empty
+    /// conditions.
     fn check_places_below(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         place: &RulePlace,
     ) {
-        let places = self.flat.nodes_of(&here.ladder.at);
+        let places = self.flat.nodes_of(&current.ladder.at);
         let is_missing =
             places.iter().any(|node_index| self.flat.nearest_below(place, *node_index).is_empty());
-        if is_missing && here.ladder.empty.is_none() {
+        if is_missing && current.ladder.empty.is_none() {
             let hint = "look at other places, or say “empty: pass” or “fail” on the ladder";
             self.add_problem(path, "there is no such place below some places of this ladder", hint);
         }
     }
 
     /// Returns the ladder called `id` if it is listed before this one, else reports a problem.
-    fn ladder_above(
+    fn earlier_ladder(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         id: &LadderId,
     ) -> Option<&'a Ladder> {
-        let ladders = self.pack().ladders.get(..here.index).unwrap_or_default();
+        let ladders = self.pack().ladders.get(..current.index).unwrap_or_default();
         let found = ladders.iter().find(|it| it.id == *id);
         if found.is_none() {
             self.report_unknown(path, "ladder above this one called", id);
@@ -244,7 +252,7 @@ impl<'a> PackChecker<'a, '_, '_> {
     fn check_selection(
         &mut self,
         path: &ValuePath,
-        here: &LadderPosition<'_>,
+        current: &LadderPosition<'_>,
         filter: &InputFilter,
     ) {
         self.check_filter(path, filter);
@@ -252,7 +260,7 @@ impl<'a> PackChecker<'a, '_, '_> {
         let mut is_empty = false;
         // First question whose scale doesn't say which options are met.
         let mut question_without_met = None;
-        for node_index in self.flat.nodes_of(&here.ladder.at) {
+        for node_index in self.flat.nodes_of(&current.ladder.at) {
             let questions = self.flat.selected_questions(filter, node_index);
             is_empty |= questions.is_empty();
             let nodes = questions.iter().filter_map(|it| self.flat.node(*it));
@@ -270,29 +278,34 @@ impl<'a> PackChecker<'a, '_, '_> {
             let what = format!("the scale of “{node}” does not say which options are met");
             self.add_problem(path, what, "give each option “met: true” or “met: false”");
         }
-        if may_be_na && here.ladder.na.is_none() {
+        if may_be_na && current.ladder.na.is_none() {
             let hint = "say “na: exclude” or “na: deny” on the ladder";
             self.add_problem(path, "the ladder does not say what “not applicable” does", hint);
         }
-        if is_empty && here.ladder.empty.is_none() {
+        if is_empty && current.ladder.empty.is_none() {
             let hint = "say “empty: pass” or “empty: fail” on the ladder";
             self.add_problem(path, "at some place this selects no question at all", hint);
         }
     }
 
-    fn check_unmet_limit(&mut self, path: &ValuePath, here: &LadderPosition<'_>, it: &UnmetLimit) {
+    fn check_unmet_limit(
+        &mut self,
+        path: &ValuePath,
+        current: &LadderPosition<'_>,
+        it: &UnmetLimit,
+    ) {
         self.check_not_negative(&path.with_key("points_max"), &it.points_max);
-        let but: Vec<&NodeId> = it.but.iter().map(UnmetException::node).collect();
-        let never: Vec<&NodeId> = it.never.iter().collect();
-        for (key, nodes) in [("but", but), ("never", never)] {
+        let excused: Vec<&NodeId> = it.but.iter().map(UnmetException::node).collect();
+        let always_required: Vec<&NodeId> = it.never.iter().collect();
+        for (key, nodes) in [("but", excused), ("never", always_required)] {
             for (index, id) in nodes.into_iter().enumerate() {
                 if self.flat.node_index(id).is_none() {
                     self.report_unknown(&path.with_key(key).with_index(index), "node", id);
                 }
             }
         }
-        for (index, but) in it.but.iter().enumerate() {
-            let UnmetException::From { node, at_least } = but else { continue };
+        for (index, exception) in it.but.iter().enumerate() {
+            let UnmetException::From { node, at_least } = exception else { continue };
             let scale =
                 self.flat.node_index(node).and_then(|node_index| self.flat.scale_at(node_index));
             if scale.is_some_and(|it| it.scale.option(at_least).is_none()) {
@@ -300,7 +313,7 @@ impl<'a> PackChecker<'a, '_, '_> {
                 self.report_unknown(&path, "option of that question called", at_least);
             }
         }
-        let places = self.flat.nodes_of(&here.ladder.at);
+        let places = self.flat.nodes_of(&current.ladder.at);
         let questions = places.iter().flat_map(|node_index| self.flat.questions_at(*node_index));
         let mut nodes = questions.filter_map(|node_index| self.flat.node(*node_index));
         if let Some(node) = nodes.find(|it| it.points.is_none()) {

@@ -1,4 +1,7 @@
 //! Checks of a pack's measures: their inputs exist, and their rules cover missing and “not applicable” answers.
+//!
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
+//! keys of measures are explained in `framework/rules/measures.rs`.
 
 use super::{PackChecker, shorten};
 use crate::{
@@ -19,7 +22,8 @@ impl<'a> PackChecker<'a, '_, '_> {
             &top,
             measures.iter().enumerate().map(|(index, it)| (index, it.id.as_str())),
         );
-        // Whether each measure so far can have no value because nothing applies.
+        // For each measure checked so far: whether it can be without a value because all its inputs are “not
+        // applicable”.
         let mut may_not_apply = Vec::new();
         for (index, measure) in measures.iter().enumerate() {
             let path = top.with_index(index);
@@ -53,7 +57,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks the inputs of a measure. Returns whether any of them can be “not applicable”.
+    /// Checks the inputs of a measure. Returns whether any of them can be “not applicable”. `may_not_apply` tells that
+    /// for each earlier measure.
     fn check_sources(
         &mut self,
         path: &ValuePath,
@@ -96,7 +101,8 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks that `measure` finds the measure at position `other` at its places or below.
+    /// Checks that the measure at position `other`, which `measure` reads, is computed at or below the places of
+    /// `measure`.
     fn check_reachable(&mut self, path: &ValuePath, measure: &Measure, other: usize) {
         let Some(other) = self.pack().measures.get(other) else { return };
         let reads_same_place = matches!(measure.of, MeasureSource::Many(_));
@@ -327,7 +333,7 @@ impl<'a> PackChecker<'a, '_, '_> {
         }
     }
 
-    /// Checks depth and rounding, and refuses inputs that make no sense.
+    /// Checks depth and rounding. Refuses a measure that reads itself, nothing, or `children` at the root.
     fn check_limits(&mut self, path: &ValuePath, measure: &Measure) {
         if measure.select.as_ref().is_some_and(|it| it.depth == 0) {
             self.add_problem(

@@ -171,7 +171,7 @@ impl PackChecker<'_, '_, '_> {
                     None => break,
                 }
             }
-            // The walk ended at a question that it had visited before.
+            // It is a cycle if the walk ended at a question that this same walk had visited before.
             let is_cycle = !checked.contains(&current) && dependencies.contains_key(&current);
             checked.extend(visited);
             if is_cycle {

@@ -1,4 +1,7 @@
 //! Conversion of one part of a pack from the tree to its type. All mistakes of the part are reported.
+//!
+//! The *tree* is the parsed file (`LocatedValue`). A *part* is a table in it that serde reads as one type, such as a
+//! node or a measure.
 
 use std::collections::BTreeMap;
 
@@ -129,9 +132,9 @@ pub(crate) fn read_part<T: DeserializeOwned>(
         |key: &&String| !separate_keys.contains(&key.as_str()) && value.get(key).is_none();
     for key in defaults.keys().filter(is_missing) {
         // A key is optional if `T` can be read without it.
-        let mut without = defaults.clone();
-        without.remove(key);
-        if T::deserialize(Value::Object(without)).is_err() {
+        let mut without_key = defaults.clone();
+        without_key.remove(key);
+        if T::deserialize(Value::Object(without_key)).is_err() {
             let hint = "every part of this sort needs it";
             problems.add_problem(path, format!("the key “{key}” is missing"), hint);
         }

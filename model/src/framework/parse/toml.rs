@@ -10,7 +10,8 @@ use toml::{
 use super::tree::{LocatedValue, MAX_DEPTH, TableEntry, TreeBudget, ValueData, too_deep};
 use crate::framework::problem::PackProblem;
 
-/// Largest TOML file, in bytes. It is lower than for other notations because the parser keeps all tokens in memory.
+/// Largest TOML file, in bytes. The limit is lower than for other notations because the parser keeps all tokens in
+/// memory.
 const MAX_BYTES: usize = 2 << 20;
 
 /// Reads one TOML document.

@@ -67,7 +67,8 @@ impl LocatedValue {
         }
     }
 
-    /// Returns the line of the value at the path `steps`. If the path ends early, the line of its last existing value.
+    /// Returns the line of the value at the path `steps`. If that value doesn't exist, returns the line of the last
+    /// value on the path that does.
     pub(crate) fn line_at(&self, steps: &[PathStep]) -> u32 {
         let mut current = self;
         let mut line = self.line;

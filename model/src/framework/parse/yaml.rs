@@ -202,7 +202,8 @@ impl TreeBuilder {
     fn add_alias(&mut self, anchor: usize, line: u32) -> Result<(), PackProblem> {
         let Some((value, size)) = self.anchors.get(&anchor) else {
             if self.is_merging() {
-                // A table merged with itself doesn't change. This happens if an anchor's name is used again.
+                // The alias refers to the table that is still being read, which happens if a file reuses an anchor's
+                // name. Merging a table into itself changes nothing, so the alias becomes null.
                 return self.place_value(
                     LocatedValue { line, data: ValueData::Null },
                     0,

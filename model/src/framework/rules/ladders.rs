@@ -1,4 +1,7 @@
 //! Ladders as they are written in a pack: rungs, such as the tiers of a result, and the conditions for reaching them.
+//!
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. A
+//! question is *met* if the option of its answer is marked `met` on its scale.
 
 use std::collections::BTreeMap;
 
@@ -37,9 +40,9 @@ pub struct Ladder {
 word_enum!(
     /// Order in which rungs are reached.
     LadderMode {
-        /// The rung below the first one whose conditions fail.
+        /// Rungs are reached in order: the result is the rung below the first one whose conditions fail.
         Cumulative,
-        /// The highest rung whose conditions hold, even if a lower one fails.
+        /// The result is the highest rung whose conditions hold, even if a lower one fails.
         Highest,
     }
 );
@@ -107,7 +110,7 @@ pub enum Condition {
     Evidence(EvidenceCondition),
     /// A share of the questions is answered.
     Answered(AnsweredCondition),
-    /// A fact, counted outside the questions, stays within a limit.
+    /// A fact (a number entered outside the questions, such as the number of incidents) stays within a limit.
     Facts(FactCondition),
     /// Another ladder at the same place reaches a rung.
     Ladder(LadderCondition),
@@ -201,9 +204,9 @@ pub struct UnmetLimit {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged, deny_unknown_fields)]
 pub enum UnmetException {
-    /// With any answer.
+    /// The question may be unmet with any answer.
     Always(NodeId),
-    /// With an answer from this option upwards.
+    /// The question may be unmet if its answer is the option `at_least` or a higher one.
     From {
         node: NodeId,
         /// Lowest accepted option.
@@ -227,6 +230,7 @@ pub struct EvidenceCondition {
     pub kind: String,
     /// Greatest age, in days before the day of the result.
     pub max_age_days: u32,
+    /// Minimum number of dated pieces of evidence.
     #[serde(default = "EvidenceCondition::one")]
     pub at_least: u32,
 }

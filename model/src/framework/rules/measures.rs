@@ -1,4 +1,8 @@
 //! Measures as they are written in a pack: numbers computed from answers or other measures.
+//!
+//! A *place* is where a rule is computed: the root (the whole framework) or a node, as its key `at` selects them. The
+//! option of an answer says whether the question is *met*, and its *credit* is the share of the requirement that it
+//! fulfils, from 0 to 1.
 
 use std::collections::BTreeMap;
 
@@ -30,7 +34,8 @@ word_enum!(
         Count,
         /// A start value minus the points of unmet questions.
         Deduct,
-        /// Sum of completed levels. A level counts in part only if all levels below it are complete.
+        /// Number of complete maturity levels (`level` of the questions) from the lowest upwards, plus the met share of
+        /// the first incomplete one.
         Stack,
     }
 );
@@ -74,7 +79,7 @@ word_enum!(
 );
 
 word_enum!(
-    /// Number of an option that a measure uses.
+    /// Field of an option that a measure uses as its number.
     OptionField {
         /// Its value.
         Value,
@@ -184,7 +189,7 @@ pub struct Measure {
     /// Maps the scale's range onto 0 to 1 before computing.
     #[serde(default)]
     pub normalise: bool,
-    /// Maps 0 to 1 back onto this scale's range afterwards.
+    /// Maps the result from 0 to 1 back onto the range of `scale`.
     #[serde(default)]
     pub denormalise: bool,
     /// The scale meant by `denormalise`.
@@ -205,7 +210,7 @@ pub struct Measure {
     /// Upper limit of the result while answers are missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub incomplete_cap: Option<Exact>,
-    /// Number of each option that is used; its value if omitted.
+    /// Field of the chosen option that is used as input; its value if omitted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub field: Option<OptionField>,
     /// Depth below the place from which inputs are read.

@@ -1,4 +1,5 @@
-//! Implementation groups of a library, as baselines.
+//! Conversion of the implementation groups of a CISO Assistant library, named subsets of its requirements, to
+//! baselines.
 //!
 //! Libraries don't say whether a group includes the groups before it. The import decides by the requirements of the
 //! groups and notes the reason, unless the user has chosen a [`GroupMode`].
@@ -24,7 +25,8 @@ pub(super) fn group_baselines(
     mode: GroupMode,
 ) -> BTreeMap<Name, Baseline> {
     let definitions = framework.list_at("implementation_groups_definition");
-    // Positions of the requirements in each group. A group that only sections name has none.
+    // Positions of the requirements in each group. A group has none if all its nodes are sections, which can't be
+    // assessed.
     let mut members: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
     for (position, unattached) in unattached_nodes.iter().enumerate() {
         for tag in &unattached.node.tags {
@@ -45,10 +47,10 @@ pub(super) fn group_baselines(
             .count();
         builder.count_many(&format!("group {}", shorten_name(name)), count);
     }
-    let adds_up = match mode {
-        GroupMode::AddUp => true,
+    let is_cumulative = match mode {
+        GroupMode::Cumulative => true,
         GroupMode::AsWritten => false,
-        GroupMode::Detect => groups_add_up(builder, &names, &members),
+        GroupMode::Detect => are_groups_cumulative(builder, &names, &members),
     };
     let mut out = BTreeMap::new();
     let mut tags_so_far = Vec::new();
@@ -61,14 +63,14 @@ pub(super) fn group_baselines(
         let language = builder.pack.languages.first().cloned().and_then(|it| language_tag(&it));
         builder.add_text(&mut title, language.as_deref().unwrap_or("en"), group.text_at("name"));
         tags_so_far.push((*name).to_owned());
-        let tags = if adds_up { tags_so_far.clone() } else { vec![(*name).to_owned()] };
+        let tags = if is_cumulative { tags_so_far.clone() } else { vec![(*name).to_owned()] };
         out.insert(Name::nearest(name), Baseline { title, tags });
     }
     out
 }
 
 /// Decides whether each group includes those before it, and notes the reason.
-fn groups_add_up(
+fn are_groups_cumulative(
     builder: &mut PackBuilder,
     names: &[&str],
     members: &BTreeMap<&str, BTreeSet<usize>>,
@@ -85,7 +87,7 @@ fn groups_add_up(
     let numbers: Vec<u32> = names.iter().filter_map(|it| number_at_end(it)).collect();
     let are_numbered =
         numbers.len() == names.len() && numbers.is_sorted_by(|number, next| number < next);
-    let (adds_up, reason) = if are_nested {
+    let (is_cumulative, reason) = if are_nested {
         (false, "each group is written out with all groups before it: taken as written")
     } else if are_disjoint && are_numbered {
         (
@@ -97,10 +99,10 @@ fn groups_add_up(
         (false, "the groups overlap or are no steps: each is taken as written")
     };
     builder.notes.add_note("implementation_groups", reason);
-    adds_up
+    is_cumulative
 }
 
 fn number_at_end(name: &str) -> Option<u32> {
-    let before = name.trim_end_matches(|it: char| it.is_ascii_digit());
-    name.strip_prefix(before)?.parse().ok()
+    let prefix = name.trim_end_matches(|it: char| it.is_ascii_digit());
+    name.strip_prefix(prefix)?.parse().ok()
 }

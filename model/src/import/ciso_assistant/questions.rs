@@ -1,8 +1,10 @@
 //! Questions that a library, the file format of CISO Assistant, asks about its requirements.
 //!
 //! - A question is kept if a score or another question depends on its answer, or if it isn't a single choice.
-//! - A single choice that is the only question of its requirement is answered there. Other questions become nodes below it.
-//! - If none of its questions is kept, they become guidance, and the requirement is answered as a whole.
+//! - If the only question of a requirement is a single choice, the requirement itself takes its choices. Other
+//!   questions become nodes below it.
+//! - If none of a requirement's questions is kept, they become its guidance, and the requirement is answered as a
+//!   whole.
 //! - A requirement without a text takes that of its question.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -138,9 +140,9 @@ impl<'a> LibraryQuestions<'a> {
             if has_no_text {
                 node.text = text;
             } else {
-                for (language, words) in text {
+                for (language, translation) in text {
                     let guidance = node.guidance.get(&language).cloned().unwrap_or_default();
-                    let joined = format!("{words}\n\n{guidance}");
+                    let joined = format!("{translation}\n\n{guidance}");
                     builder.add_text(&mut node.guidance, &language, &joined);
                 }
             }
@@ -178,8 +180,8 @@ impl<'a> LibraryQuestions<'a> {
     ) {
         let mut lines: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for question in questions {
-            for (language, words) in self.read_text(builder, question.value, "text") {
-                lines.entry(language).or_default().push(words);
+            for (language, text) in self.read_text(builder, question.value, "text") {
+                lines.entry(language).or_default().push(text);
             }
         }
         for (language, lines) in lines {
@@ -204,8 +206,8 @@ impl<'a> LibraryQuestions<'a> {
         self.add_dependency(&node, question);
         node.text = self.read_text(builder, question.value, "text");
         if node.text.is_empty() {
-            let words = format!("Question {}", shorten_name(question.urn));
-            node.text = LocalizedText::from([(self.language.clone(), words)]);
+            let text = format!("Question {}", shorten_name(question.urn));
+            node.text = LocalizedText::from([(self.language.clone(), text)]);
         }
         node.tags.clone_from(&parent.tags);
         node.assessable = true;
@@ -273,8 +275,8 @@ impl<'a> LibraryQuestions<'a> {
             for choice in question.choices() {
                 let option = Name::nearest(choice.text_at("add_score"));
                 self.options.insert(choice.text_at("urn"), option.clone());
-                let words = self.read_text(builder, choice, "value");
-                node.anchors.insert(option, words);
+                let text = self.read_text(builder, choice, "value");
+                node.anchors.insert(option, text);
             }
             node.anchors.retain(|_, it| !it.is_empty());
             node.scale = Some(scale);
@@ -342,7 +344,7 @@ impl<'a> LibraryQuestions<'a> {
                 let unattached = positions.get(*it).and_then(|it| unattached_nodes.get(*it));
                 unattached.is_some_and(|it| it.node.scale.is_some())
             });
-            // Packs can't ask for several options at once.
+            // A respondent chooses one option, so packs can't require several of them.
             let needs_several = dependency.needs_all && options.len() > 1;
             let is_supported = !options.is_empty() && !needs_several;
             let position = positions.get(&dependency.node).copied();

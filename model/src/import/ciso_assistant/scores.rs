@@ -1,4 +1,5 @@
-//! Score scales of a library: the framework's default, its named alternatives, and those of single requirements.
+//! Score scales of a CISO Assistant library: the framework's default, its named alternatives, and those of single
+//! requirements.
 
 use std::collections::{BTreeMap, BTreeSet};
 

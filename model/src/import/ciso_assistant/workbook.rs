@@ -44,7 +44,8 @@ pub(in crate::import) fn library_tree(sheets: &[SourceTable]) -> LocatedValue {
             let framework = content.map(|content| framework_tree(sheets, meta, content));
             objects.entry("frameworks").or_default().extend(framework);
         } else if !["answers", "implementation_groups", "scores", "urn_prefix"].contains(&kind) {
-            // Only the number of these objects is used. Matrices and mapping sets have several rows, others have one.
+            // These objects aren't imported, only counted for a note. A sheet holds one matrix or mapping set, or else
+            // one object in each row.
             let count = if ["risk_matrix", "requirement_mapping_set"].contains(&kind) {
                 1
             } else {
@@ -148,7 +149,8 @@ fn node_list(
     out
 }
 
-/// Returns the questions of a row, one a line. A cell for the kinds of answers has one line for all, or one for each.
+/// Returns the questions of a row, whose cell `questions` has one on each line. The cells `answer`, `depends_on` and
+/// `condition` have either one line for each question, or a single line for all of them.
 fn question_list(
     urn: &str,
     record: &WorkbookRecord<'_>,
@@ -255,9 +257,10 @@ fn find_sheet<'a>(sheets: &'a [SourceTable], name: &str) -> Option<&'a SourceTab
     sheets.iter().find(|it| has_name(it, name))
 }
 
-/// Lists the objects, each as its sheet with keys and values and its sheet with rows.
+/// Lists the objects, each as its meta sheet and its content sheet.
 ///
-/// Excel cuts off names after 31 characters. In that case, the rows are in the sheet that follows.
+/// Excel truncates the names of sheets to 31 characters. If the suffix is lost that way, the content sheet is the one
+/// after the meta sheet.
 fn list_objects(
     sheets: &[SourceTable],
 ) -> impl Iterator<Item = (&SourceTable, Option<&SourceTable>)> {
@@ -272,7 +275,7 @@ fn list_objects(
     })
 }
 
-/// Returns the sheet with the rows of an object, by the name in its sheet with keys.
+/// Returns the content sheet of the object whose meta sheet has this `name`.
 fn object_rows<'a>(sheets: &'a [SourceTable], name: &str) -> Option<&'a SourceTable> {
     let mut objects = list_objects(sheets).filter(|_| !name.is_empty());
     objects.find(|(meta, _)| value_of_key(meta, "name") == name)?.1

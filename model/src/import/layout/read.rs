@@ -1,8 +1,13 @@
 //! Conversion of a framework's spreadsheet back to the tree of a pack, with the line of each value.
+//!
+//! The parent module describes the rows and columns. The tree is what the parsers of packs return, so the same checks
+//! apply.
 
 use std::collections::BTreeMap;
 
-use super::{ColumnLayout, LISTS, NODE, OPTION, OverflowRule, SCALE, has_column, has_rows};
+use super::{
+    ColumnLayout, LISTS, NODE, OPTION, OverflowRule, SCALE, has_column, has_row_and_id_columns,
+};
 use crate::{
     framework::{
         check::MAX_TREE_DEPTH,
@@ -18,18 +23,19 @@ use crate::{
     },
 };
 
-/// Offset between the line numbers of two sheets, so that one number tells sheet and line. It is more than a sheet can
-/// have.
+/// Factor that packs sheet and line into one number: `sheet_index * LINES_PER_SHEET + line`. No sheet has this many
+/// lines.
 const LINES_PER_SHEET: u32 = 1 << 21;
 
-/// Builds the tree of a pack from the rows of all sheets. Lines contain the sheet, see [`LINES_PER_SHEET`].
+/// Builds the tree of a pack from the rows of all sheets. Its line numbers also encode the sheet, see
+/// [`LINES_PER_SHEET`].
 pub(in crate::import) fn parse_tree(
     path: &str,
     tables: &[SourceTable],
 ) -> Result<LocatedValue, ImportError> {
     let mut reader = LayoutReader { path, ..LayoutReader::default() };
     let mut problems = Vec::new();
-    for (table, sheet_index) in tables.iter().filter(|it| has_rows(it)).zip(0_u32..) {
+    for (table, sheet_index) in tables.iter().filter(|it| has_row_and_id_columns(it)).zip(0_u32..) {
         reader.line_offset = sheet_index.saturating_mul(LINES_PER_SHEET);
         for faulty in &table.faulty {
             let (what, hint) = faulty.fault_and_hint();
@@ -48,7 +54,7 @@ pub(in crate::import) fn parse_tree(
 /// Replaces the line numbers of problems by the sheet and the line in it, if there are several sheets.
 pub(in crate::import) fn name_sheets(err: ImportError, tables: &[SourceTable]) -> ImportError {
     let sheets: Vec<&str> =
-        tables.iter().filter(|it| has_rows(it)).map(|it| it.name.as_str()).collect();
+        tables.iter().filter(|it| has_row_and_id_columns(it)).map(|it| it.name.as_str()).collect();
     if sheets.len() < 2 {
         return err;
     }
@@ -97,8 +103,8 @@ impl RowCells<'_> {
         self.by_column.iter().find(|(name, _)| *name == column).map_or("", |(_, written)| written)
     }
 
-    fn text_value(&self, words: &str) -> LocatedValue {
-        LocatedValue { line: self.line, data: ValueData::Text(words.to_owned()) }
+    fn text_value(&self, text: &str) -> LocatedValue {
+        LocatedValue { line: self.line, data: ValueData::Text(text.to_owned()) }
     }
 
     fn table_entry(&self, key: &str, value: LocatedValue) -> TableEntry {
@@ -126,7 +132,7 @@ impl LayoutReader<'_> {
             "" => Ok(()),
             "framework" => {
                 let value = match texts_by_language(&cells, "text") {
-                    Some(words) => words,
+                    Some(text) => text,
                     None => self.decode_cell(&cells, cells.get("data"))?,
                 };
                 self.top.push(cells.table_entry(cells.get("id"), value));
@@ -243,8 +249,8 @@ impl LayoutReader<'_> {
         if written.starts_with('[') {
             return self.decode_cell(cells, written);
         }
-        let words = cell::split_items(written).iter().map(|it| cells.text_value(it)).collect();
-        Ok(LocatedValue { line: cells.line, data: ValueData::List(words) })
+        let tags = cell::split_items(written).iter().map(|it| cells.text_value(it)).collect();
+        Ok(LocatedValue { line: cells.line, data: ValueData::List(tags) })
     }
 
     /// Combines all parts to the tree of the pack.
@@ -366,11 +372,11 @@ fn texts_by_option(cells: &RowCells<'_>, column: &str) -> Option<LocatedValue> {
     for (name, written) in &cells.by_column {
         let rest = name.strip_prefix(column).and_then(|it| it.strip_prefix(':'));
         let Some((language, option)) = rest.and_then(|it| it.split_once(':')) else { continue };
-        let words = cells.table_entry(language, cells.text_value(written));
+        let text = cells.table_entry(language, cells.text_value(written));
         let found = options.iter_mut().find(|it| it.key == option);
         match found.map(|it| &mut it.value.data) {
-            Some(ValueData::Table(texts)) => texts.push(words),
-            _ => options.push(cells.table_entry(option, cells.table_value(vec![words]))),
+            Some(ValueData::Table(texts)) => texts.push(text),
+            _ => options.push(cells.table_entry(option, cells.table_value(vec![text]))),
         }
     }
     (!options.is_empty()).then(|| cells.table_value(options))

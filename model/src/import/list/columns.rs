@@ -216,7 +216,7 @@ const DATA_WORDS: [&str; 30] = [
     "profile",
 ];
 
-/// Cells that only mark something.
+/// Texts of cells that are only a tick mark.
 const TICKS: [&str; 11] = ["x", "✓", "✔", "✗", "•", "●", "o", "y", "yes", "j", "ja"];
 
 fn split_words(name: &str) -> Vec<String> {
@@ -301,8 +301,10 @@ pub(super) fn guess_roles(table: &SourceTable) -> Vec<ColumnRole> {
     roles
 }
 
-/// Returns the columns that each describe a level of the scale. There are none if only one column has a level number,
-/// if their cells are ticks, or if columns with other roles have numbers too, as when all columns are numbered.
+/// Returns the columns that each describe a level of the scale. Their headings have a level number, such as “Level 1”.
+///
+/// Returns none if there is only one such column, if the cells are only ticks, or if headings of columns with other
+/// roles have numbers too, as in “1. Question”.
 fn find_level_columns(table: &SourceTable, roles: &[ColumnRole]) -> Vec<usize> {
     let has_number =
         |it: &usize| table.header.get(*it).is_some_and(|it| LevelHeading::parse(it).is_some());
@@ -389,7 +391,7 @@ fn is_named_id(table: &SourceTable, column: usize) -> bool {
         && full_rows(table).all(|it| !it.cell(column).trim().is_empty())
 }
 
-/// Returns the rows with more than one filled cell.
+/// Returns the rows with more than one filled cell, or all rows if the table has only one column.
 fn full_rows(table: &SourceTable) -> impl Iterator<Item = &TableRow> {
     table.rows.iter().filter(|it| it.single_cell().is_none() || table.header.len() < 2)
 }

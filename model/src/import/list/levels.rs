@@ -27,8 +27,10 @@ struct LevelColumn {
     label: String,
 }
 
-/// Returns the columns that describe a level, lowest first. Levels keep the numbers and names of their headings. If a
-/// heading has no number or the same as another one, the levels are numbered by their order.
+/// Returns the columns that describe a level, lowest first.
+///
+/// Levels keep the numbers and names of their headings. If a heading has no number, or two have the same number, the
+/// levels are numbered by their order.
 fn level_columns(roles: &[ColumnRole], table: &SourceTable) -> Vec<LevelColumn> {
     let columns = table.header.iter().zip(roles).enumerate();
     let headings: Vec<(usize, &str)> = columns

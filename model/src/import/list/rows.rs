@@ -28,7 +28,7 @@ const NOT_ASSESSABLE: [&str; 6] = ["", "no", "false", "0", "nein", "-"];
 /// A heading above a row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct RowHeading {
-    words: String,
+    title: String,
     /// Kind of heading: the name of its column.
     kind: String,
 }
@@ -39,14 +39,14 @@ pub(super) struct ListReader<'a> {
     builder: PackBuilder,
     /// Path of the file, without the name of the current sheet.
     path: String,
-    /// Nodes of headings that were already added, by the headings from the top down.
+    /// Node ids of the headings that were already added. The key is the path of headings, the outermost first.
     heading_ids: BTreeMap<Vec<RowHeading>, NodeId>,
     /// Positions of headings in `unattached`.
     headings: BTreeMap<NodeId, usize>,
-    /// Number of questions with the same generated id, and the line of the first.
+    /// For each generated id, the number of questions that got it, and the line of the first of them.
     repeated: BTreeMap<String, (usize, u32)>,
     /// Lines of ids that are decimal numbers.
-    number_lines: BTreeMap<String, u32>,
+    decimal_id_lines: BTreeMap<String, u32>,
     /// Number of questions read so far.
     questions: usize,
     /// Headings without a question so far, with their lines and texts.
@@ -69,15 +69,16 @@ struct RowContext {
     heading_cells: Vec<String>,
     /// Ancestors of the next row, with their depths.
     ancestors: Vec<(u32, NodeId)>,
-    /// Last heading from the column [`ColumnRole::Assessable`].
+    /// Last row that was read as a heading. It is the parent of the next questions if the list has a column
+    /// [`ColumnRole::Assessable`].
     last_heading: Option<NodeId>,
     /// Whether most questions have an id.
     has_ids: bool,
 }
 
 impl RowHeading {
-    fn new(words: &str, kind: &str) -> Self {
-        Self { words: words.to_owned(), kind: kind.to_owned() }
+    fn new(title: &str, kind: &str) -> Self {
+        Self { title: title.to_owned(), kind: kind.to_owned() }
     }
 }
 
@@ -90,7 +91,7 @@ impl<'a> ListReader<'a> {
             heading_ids: BTreeMap::new(),
             headings: BTreeMap::new(),
             repeated: BTreeMap::new(),
-            number_lines: BTreeMap::new(),
+            decimal_id_lines: BTreeMap::new(),
             questions: 0,
             empty_headings: BTreeMap::new(),
             unattached: Vec::new(),
@@ -176,22 +177,22 @@ impl<'a> ListReader<'a> {
         row: &TableRow,
         cell: (usize, &str),
     ) -> Result<(), ImportError> {
-        let (column, words) = cell;
+        let (column, title) = cell;
         match self.roles.get(column) {
             // Without ids, a heading can't be distinguished from a question whose other cells are empty.
-            Some(ColumnRole::Text) if words.ends_with('?') || !context.has_ids => {
+            Some(ColumnRole::Text) if title.ends_with('?') || !context.has_ids => {
                 self.read_row(table, &BTreeSet::new(), context, row)
             }
-            Some(ColumnRole::Id) if is_code(words) && self.has_role(ColumnRole::Text) => {
-                self.refuse_missing_text(table, row, words)
+            Some(ColumnRole::Id) if is_code(title) && self.has_role(ColumnRole::Text) => {
+                self.refuse_missing_text(table, row, title)
             }
             _ => {
-                context.section = Some(RowHeading::new(words, "section"));
+                context.section = Some(RowHeading::new(title, "section"));
                 context.heading_cells.clear();
                 let path = headings_above(context, &[]);
                 let heading = self.find_or_add_heading(&path, row.line)?;
                 if let Some(id) = heading {
-                    self.empty_headings.insert(id, (row.line, words.to_owned()));
+                    self.empty_headings.insert(id, (row.line, title.to_owned()));
                 }
                 Ok(())
             }
@@ -202,9 +203,9 @@ impl<'a> ListReader<'a> {
     fn has_ids(&self, table: &SourceTable) -> bool {
         let has = |row: &TableRow, role| !self.first_cell(row, role).is_empty();
         let texts = table.rows.iter().filter(|it| has(it, ColumnRole::Text));
-        let (with, without): (Vec<&TableRow>, Vec<&TableRow>) =
+        let (with_id, without_id): (Vec<&TableRow>, Vec<&TableRow>) =
             texts.partition(|it| has(it, ColumnRole::Id));
-        with.len() > without.len()
+        with_id.len() > without_id.len()
     }
 
     fn refuse_missing_text(
@@ -234,13 +235,13 @@ impl<'a> ListReader<'a> {
         let (mut cells, mut headings) = (Vec::new(), Vec::new());
         for (index, column) in columns.enumerate() {
             let cell = row.cell(column).trim();
-            let above = context.heading_cells.get(index).map_or("", String::as_str);
-            let words = if cell.is_empty() && !changed { above } else { cell };
-            changed |= words != above;
-            cells.push(words.to_owned());
-            if !words.is_empty() {
+            let cell_above = context.heading_cells.get(index).map_or("", String::as_str);
+            let title = if cell.is_empty() && !changed { cell_above } else { cell };
+            changed |= title != cell_above;
+            cells.push(title.to_owned());
+            if !title.is_empty() {
                 let kind = table.header.get(column).map_or_else(String::new, |it| plain_header(it));
-                headings.push(RowHeading::new(words, &kind));
+                headings.push(RowHeading::new(title, &kind));
             }
         }
         context.heading_cells = cells;
@@ -274,13 +275,13 @@ impl<'a> ListReader<'a> {
         let path = headings_above(context, &headings);
         if id.is_empty()
             && self.has_role(ColumnRole::Id)
-            && headings.last().is_some_and(|it| is_code(&it.words))
+            && headings.last().is_some_and(|it| is_code(&it.title))
         {
             return self.set_heading_title(&path, row.line, text);
         }
         let name =
             if id.is_empty() { self.generate_id(&path, text, row.line) } else { id.to_owned() };
-        self.check_number(&name, row.line)?;
+        self.check_decimal_id(&name, row.line)?;
         let mut node = build::new_node(self.builder.node_id(&name, row.line)?, "question");
         id.clone_into(&mut node.reference);
         self.builder.add_text(&mut node.text, "en", text);
@@ -328,9 +329,10 @@ impl<'a> ListReader<'a> {
     }
 
     /// Refuses a decimal number that is used twice as id. Spreadsheets turn 1.10 into 1.1.
-    fn check_number(&mut self, id: &str, line: u32) -> Result<(), ImportError> {
+    fn check_decimal_id(&mut self, id: &str, line: u32) -> Result<(), ImportError> {
         let is_decimal = id.matches('.').count() == 1 && id.parse::<Exact>().is_ok();
-        let first = if is_decimal { self.number_lines.insert(id.to_owned(), line) } else { None };
+        let first =
+            if is_decimal { self.decimal_id_lines.insert(id.to_owned(), line) } else { None };
         let Some(first) = first else { return Ok(()) };
         let what = format!("“{id}” is there twice, first in line {first}");
         let hint =
@@ -404,7 +406,7 @@ impl<'a> ListReader<'a> {
             return id;
         }
         let (nth, first) = (times.to_string(), *first);
-        let under = path.last().map(|it| format!(" under “{}”", it.words)).unwrap_or_default();
+        let under = path.last().map(|it| format!(" under “{}”", it.title)).unwrap_or_default();
         let short_text = cell_values::shorten_cell(text);
         let what = format!(
             "“{short_text}” is there twice{under}, in lines {first} and {line}; both are kept"
@@ -459,17 +461,17 @@ impl<'a> ListReader<'a> {
         }
         // A numbered heading belongs below the one whose number it continues: `1.2` below `1`.
         let numbered =
-            last.words.rsplit_once('.').filter(|_| is_code(&last.words)).and_then(|(number, _)| {
+            last.title.rsplit_once('.').filter(|_| is_code(&last.title)).and_then(|(number, _)| {
                 let parent = RowHeading::new(number, &last.kind);
                 let path: Vec<RowHeading> = outer.iter().cloned().chain([parent]).collect();
                 self.heading_ids.get(&path).cloned()
             });
         let parent =
             if numbered.is_some() { numbered } else { self.find_or_add_heading(outer, line)? };
-        let id = format!("{}-{}", build::slug(&last.words), short_digest(&[&join_headings(path)]));
+        let id = format!("{}-{}", build::slug(&last.title), short_digest(&[&join_headings(path)]));
         let mut node =
             build::new_node(self.builder.node_id(id.trim_start_matches('-'), line)?, &last.kind);
-        self.builder.add_text(&mut node.text, "en", &last.words);
+        self.builder.add_text(&mut node.text, "en", &last.title);
         self.builder.count_kind(&last.kind);
         let id = node.id.clone();
         self.headings.insert(id.clone(), self.unattached.len());
@@ -488,7 +490,7 @@ impl<'a> ListReader<'a> {
         let id = self.find_or_add_heading(path, line)?;
         let position = id.and_then(|it| self.headings.get(&it).copied());
         if let Some(found) = position.and_then(|it| self.unattached.get_mut(it)) {
-            found.node.reference = path.last().map(|it| it.words.clone()).unwrap_or_default();
+            found.node.reference = path.last().map(|it| it.title.clone()).unwrap_or_default();
             self.builder.add_text(&mut found.node.text, "en", text);
         }
         Ok(())
@@ -514,10 +516,10 @@ impl<'a> ListReader<'a> {
         if let Some(err) = ImportError::from_problems(std::mem::take(&mut self.problems)) {
             return Err(err);
         }
-        for (line, words) in self.empty_headings.values() {
+        for (line, title) in self.empty_headings.values() {
             self.left_out.push(format!(
                 "line {line} (“{}”, above nothing)",
-                cell_values::shorten_cell(words)
+                cell_values::shorten_cell(title)
             ));
         }
         self.unattached.retain(|it| !self.empty_headings.contains_key(&it.node.id));
@@ -538,14 +540,14 @@ fn headings_above(context: &RowContext, own: &[RowHeading]) -> Vec<RowHeading> {
 }
 
 fn join_headings(path: &[RowHeading]) -> String {
-    path.iter().map(|it| it.words.as_str()).collect::<Vec<_>>().join("\n")
+    path.iter().map(|it| it.title.as_str()).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the first eight hexadecimal digits of a hash of these texts.
-fn short_digest(words: &[&str]) -> String {
+fn short_digest(texts: &[&str]) -> String {
     let mut hasher = blake3::Hasher::new();
-    for word in words {
-        hasher.update(word.as_bytes());
+    for text in texts {
+        hasher.update(text.as_bytes());
         hasher.update(&[0]);
     }
     hasher.finalize().to_hex().chars().take(8).collect()

@@ -1,4 +1,4 @@
-//! Changes that a profile makes to controls: it adds or removes parts, parameters, properties and links.
+//! Changes that an OSCAL profile makes to controls: it adds or removes parts, parameters, properties and links.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ use crate::{
 
 /// Maximum number of items examined in total, which bounds the time for many changes to large controls.
 const MAX_STEPS: usize = 2_000_000;
-/// Lists of a control that can be changed: `by-item-name` of a removal, and key of the list.
+/// Lists of a control that can be changed: the name of an item in a removal's `by-item-name`, and the key of the list.
 const LISTS: [(&str, &str); 4] =
     [("param", "params"), ("prop", "props"), ("link", "links"), ("part", "parts")];
 
-/// Applies the changes of a profile to a catalog, and notes those that failed. Returns the ids of changed controls that
-/// the catalog doesn't have.
+/// Applies the changes of a profile to a catalog, and notes those that failed. Returns the ids of the controls that the
+/// profile changes but the catalog doesn't have.
 pub(super) fn alter_catalog<'a>(
     catalog: &mut LocatedValue,
     alters: &'a [LocatedValue],
@@ -51,7 +51,7 @@ pub(super) fn alter_catalog<'a>(
 }
 
 struct CatalogEditor<'a> {
-    /// Changes by the id of their control, as long as it wasn't found.
+    /// Pending changes by the id of their control. An entry is removed when its control is visited.
     by_control: BTreeMap<&'a str, Vec<&'a LocatedValue>>,
     steps_left: usize,
     change_count: usize,
@@ -78,9 +78,9 @@ impl CatalogEditor<'_> {
     }
 
     fn remove_items(&mut self, control: &mut LocatedValue, change: &LocatedValue) {
-        let before = self.change_count;
+        let previous_count = self.change_count;
         self.remove_matching(control, change);
-        if self.change_count == before && self.steps_left > 0 {
+        if self.change_count == previous_count && self.steps_left > 0 {
             let what =
                 format!("nothing is there that the profile removes ({})", describe_change(change));
             self.failed_changes.push((control.text_at("id").to_owned(), what));
@@ -90,13 +90,13 @@ impl CatalogEditor<'_> {
     fn remove_matching(&mut self, value: &mut LocatedValue, change: &LocatedValue) {
         for (item_name, key) in LISTS {
             let Some(items) = value.list_mut(key) else { continue };
-            let before = items.len();
-            self.steps_left = self.steps_left.saturating_sub(before);
+            let previous_count = items.len();
+            self.steps_left = self.steps_left.saturating_sub(previous_count);
             if self.steps_left == 0 {
                 return;
             }
             items.retain(|it| !matches_removal(it, item_name, change));
-            self.change_count += before - items.len();
+            self.change_count += previous_count - items.len();
             if key == "parts" {
                 for part in items {
                     self.remove_matching(part, change);
@@ -183,7 +183,8 @@ fn insert_into(table: &mut LocatedValue, change: &LocatedValue) {
     }
 }
 
-/// Returns whether a removal applies to an item: it has to match all fields that the removal names, at least one.
+/// Returns whether a removal applies to an item: the removal must name at least one field, and the item must match all
+/// named fields.
 fn matches_removal(item: &LocatedValue, item_name: &str, change: &LocatedValue) -> bool {
     let keys = [("by-name", "name"), ("by-class", "class"), ("by-id", "id"), ("by-ns", "ns")];
     let mut named = keys.iter().filter(|(by, _)| change.get(by).is_some()).peekable();

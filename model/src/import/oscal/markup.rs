@@ -11,7 +11,8 @@ const ESCAPABLE: &str = "\\*`[]{}()#+-.!_&<>|\"'~^$%,/:;=?@";
 const ENTITIES: [(&str, char); 5] =
     [("lt;", '<'), ("gt;", '>'), ("amp;", '&'), ("quot;", '"'), ("nbsp;", ' ')];
 
-/// Converts Markdown to plain text. Emphasis, links, headings and tables lose their marks, lists keep them.
+/// Converts Markdown to plain text. The markup of emphasis, links, headings and tables is removed; list markers are
+/// kept.
 pub(super) fn strip_markdown(markdown: &str) -> String {
     let mut out = String::new();
     let mut previous: Option<LineKind> = None;
@@ -22,19 +23,19 @@ pub(super) fn strip_markdown(markdown: &str) -> String {
             follows_blank = true;
             continue;
         }
-        let Some((kind, mut words)) = read_line(line) else { continue };
+        let Some((kind, mut text)) = read_line(line) else { continue };
         if kind == LineKind::Numbered {
             // In Markdown, all items may have the number 1.
-            let (first, rest) = words.split_once(". ").unwrap_or_default();
+            let (first, rest) = text.split_once(". ").unwrap_or_default();
             let is_next = previous == Some(LineKind::Numbered);
             number = if is_next { number.saturating_add(1) } else { first.parse().unwrap_or(1) };
-            words = format!("{number}. {rest}");
+            text = format!("{number}. {rest}");
         }
         if let Some(previous) = previous {
             let in_same_block = previous == kind && kind != LineKind::Text;
             out.push_str(if follows_blank && !in_same_block { "\n\n" } else { "\n" });
         }
-        out.push_str(&words);
+        out.push_str(&text);
         (previous, follows_blank) = (Some(kind), false);
     }
     out
@@ -43,11 +44,11 @@ pub(super) fn strip_markdown(markdown: &str) -> String {
 /// Escapes a text so that [`strip_markdown`] returns it unchanged.
 pub(super) fn escape_markdown(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        if matches!(letter, '\\' | '*' | '`' | '[' | ']') {
+    for symbol in text.chars() {
+        if matches!(symbol, '\\' | '*' | '`' | '[' | ']') {
             out.push('\\');
         }
-        out.push(letter);
+        out.push(symbol);
     }
     out
 }
@@ -90,27 +91,27 @@ fn read_line(line: &str) -> Option<(LineKind, String)> {
 /// Converts the text of a line, with single spaces.
 fn strip_inline(line: &str) -> String {
     let mut out = String::with_capacity(line.len());
-    // Start and end of closing marks, which are left out.
+    // Closing marks that lie ahead and will be skipped: the offset of their end, by the offset of their start.
     let mut closing: BTreeMap<usize, usize> = BTreeMap::new();
     let mut offset = 0;
-    while let Some(letter) = line.get(offset..).and_then(|rest| rest.chars().next()) {
+    while let Some(symbol) = line.get(offset..).and_then(|rest| rest.chars().next()) {
         if let Some(end) = closing.remove(&offset) {
             offset = end;
             continue;
         }
-        let after = offset + letter.len_utf8();
+        let after = offset + symbol.len_utf8();
         let next = line.get(after..).and_then(|rest| rest.chars().next());
         offset = after;
-        match letter {
+        match symbol {
             '\\' if next.is_some_and(|it| ESCAPABLE.contains(it)) => {
                 out.extend(next);
                 offset += 1;
             }
             '*' | '`' => {
-                let marks = marks_at(line, after - 1, letter);
+                let marks = marks_at(line, after - 1, symbol);
                 offset = after - 1 + marks.len();
                 match end_of_emphasis(line, offset, marks) {
-                    Some(end) if letter == '*' => drop(closing.insert(end, end + marks.len())),
+                    Some(end) if symbol == '*' => drop(closing.insert(end, end + marks.len())),
                     // In code every character stands for itself.
                     Some(end) => {
                         out.push_str(line.get(offset..end).unwrap_or_default());
@@ -121,7 +122,7 @@ fn strip_inline(line: &str) -> String {
             }
             '[' => match end_of_link(line, after) {
                 Some((text_end, link_end)) => drop(closing.insert(text_end, link_end)),
-                None => out.push(letter),
+                None => out.push(symbol),
             },
             '&' => {
                 let rest = line.get(after..).unwrap_or_default();
@@ -131,12 +132,12 @@ fn strip_inline(line: &str) -> String {
                     out.push(*character);
                     offset = after + name.len();
                 } else {
-                    out.push(letter);
+                    out.push(symbol);
                 }
             }
             ' ' | '\t' | '\u{a0}' if out.ends_with(' ') => {}
             '\t' | '\u{a0}' => out.push(' '),
-            _ => out.push(letter),
+            _ => out.push(symbol),
         }
     }
     out.trim().to_owned()
@@ -152,10 +153,10 @@ fn marks_at(line: &str, start: usize, mark: char) -> &str {
 /// Returns the offset of the marks that close an emphasis whose text begins at `start`.
 fn end_of_emphasis(line: &str, start: usize, marks: &str) -> Option<usize> {
     let inside = line.get(start..)?;
-    let words = inside.get(..inside.find(marks)?)?;
-    let is_escaped = !marks.starts_with('`') && words.ends_with('\\');
-    let is_tight = !words.is_empty() && words.trim() == words && !is_escaped;
-    is_tight.then_some(start + words.len())
+    let text = inside.get(..inside.find(marks)?)?;
+    let is_escaped = !marks.starts_with('`') && text.ends_with('\\');
+    let is_tight = !text.is_empty() && text.trim() == text && !is_escaped;
+    is_tight.then_some(start + text.len())
 }
 
 /// Returns the end of a link's text, and the end of the whole link.
@@ -200,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn unclosed_marks_take_no_longer_than_others() {
+    fn many_unclosed_marks_are_handled_quickly() {
         for mark in ["*a ", "[a ", "**a*", "[a](", "*[", "*"] {
             let text = mark.repeat(200_000);
             assert!(strip_markdown(&text).len() <= text.len(), "{mark}");

@@ -1,4 +1,6 @@
-//! Functions that reduce catalogs to chosen controls and merge them into one.
+//! Reduction of OSCAL catalogs to the controls that a profile chooses, and merging of the results into one catalog.
+//!
+//! A *source* is a catalog or profile that the profile imports.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 

@@ -1,4 +1,4 @@
-//! The parts of a control as plain text, with parameters replaced by their values.
+//! The parts of an OSCAL control as plain text, with parameters replaced by their values.
 
 use std::collections::BTreeMap;
 
@@ -9,14 +9,15 @@ use crate::framework::parse::tree::LocatedValue;
 const MAX_DEPTH: usize = 12;
 /// Maximum nesting depth of parameters in the choices of other parameters.
 const MAX_PARAMETER_DEPTH: usize = 3;
-/// Size in bytes at which a text isn't continued. Packs allow less.
+/// Size in bytes after which nothing more is appended to a text. It is later truncated to the lower limit of packs.
 const MAX_TEXT: usize = 40_000;
 
 /// Parameters by id.
 #[derive(Debug, Default)]
 pub(super) struct OscalParameters<'a> {
     defined: BTreeMap<&'a str, &'a LocatedValue>,
-    /// Settings of parameters by profiles, those of the importing profile before those of the imported one.
+    /// Values that profiles set for each parameter, by its id. Those of an importing profile come first and take
+    /// precedence.
     overrides: BTreeMap<&'a str, Vec<&'a LocatedValue>>,
     count: usize,
 }

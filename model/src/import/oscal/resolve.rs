@@ -16,7 +16,7 @@ use crate::{
     import::{ImportError, ImportProblem, build::ImportNotes},
 };
 
-/// Maximum number of profiles that import one another.
+/// Maximum number of profiles that are resolved in one import.
 const MAX_PROFILES: usize = 50;
 
 /// The controls that a profile chooses.

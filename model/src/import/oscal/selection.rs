@@ -36,7 +36,7 @@ pub(super) fn known_controls<'a>(
     out
 }
 
-/// Returns the ids that imports choose, including ids that aren't known.
+/// Returns the ids that the `imports` entries of a profile choose, including ids that aren't in `known`.
 pub(super) fn controls_chosen_by(
     imports: &[&LocatedValue],
     known: &[KnownControl<'_>],
@@ -146,7 +146,7 @@ mod tests {
     use super::matches_pattern;
 
     #[test]
-    fn a_star_is_anything_and_a_question_mark_one_character() {
+    fn a_star_matches_any_text_and_a_question_mark_one_character() {
         for (pattern, id) in
             [("ac-*", "ac-2.1"), ("*", "x"), ("?c-2", "ac-2"), ("*-2*", "ac-2.1"), ("ac-2", "ac-2")]
         {

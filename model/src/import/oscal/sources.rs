@@ -89,7 +89,8 @@ impl<'a> OscalSources<'a> {
         if let Some(found) = self.find_by_name(from, &addresses) {
             return Some((found, false));
         }
-        // A single catalog that no import names may have been renamed after the download.
+        // No file name matches. If exactly one catalog isn't matched by any import, it may be the wanted file, renamed
+        // after the download.
         let mut others = self
             .0
             .iter()
@@ -116,7 +117,7 @@ impl<'a> OscalSources<'a> {
         })
     }
 
-    /// Finds the document whose path matches one of the addresses best.
+    /// Finds the document whose path matches one of the addresses best, other than the one at index `from`.
     fn find_by_name(&self, from: usize, addresses: &[String]) -> Option<usize> {
         let (mut best, mut best_score) = (None, 0);
         for (index, document) in self.0.iter().enumerate().filter(|(index, _)| *index != from) {
@@ -149,7 +150,8 @@ fn import_links(profile: &LocatedValue) -> impl Iterator<Item = &str> {
 /// Hint for profiles that import themselves.
 pub(super) const CIRCULAR_IMPORT_HINT: &str = "take the files as they were published";
 
-/// Returns the addresses of an import. One like `#UUID` refers to a resource of the profile, which has addresses.
+/// Returns the addresses of an import. An `href` like `#UUID` refers to a resource in the profile's `back-matter`,
+/// which lists the addresses.
 fn import_addresses(profile: &LocatedValue, href: &str) -> Vec<String> {
     let Some(uuid) = href.strip_prefix('#') else { return vec![readable_address(href)] };
     let resources =

@@ -64,7 +64,7 @@ const TEXT_ELEMENTS: [&str; 12] = [
 ];
 /// Elements whose text is Markdown in JSON.
 const MARKDOWN_ELEMENTS: [&str; 4] = ["title", "label", "choice", "text"];
-/// Elements with paragraphs, which are one text in JSON.
+/// Elements whose paragraphs are joined into one text in JSON.
 const PROSE_ELEMENTS: [&str; 3] = ["remarks", "description", "usage"];
 /// Elements that are paragraphs.
 const PARAGRAPHS: [&str; 9] = ["p", "li", "pre", "h1", "h2", "h3", "td", "th", "blockquote"];
@@ -107,8 +107,8 @@ pub(in crate::import) fn read_xml(file: &SourceFile<'_>) -> Result<LocatedValue,
         match event {
             Err(err) => return builder.fail(&format!("this is not XML: {err}")),
             Ok(event) => {
-                if let Some(done) = builder.handle_event(event)? {
-                    return Ok(done);
+                if let Some(closed) = builder.handle_event(event)? {
+                    return Ok(closed);
                 }
             }
         }
@@ -194,9 +194,9 @@ impl XmlTreeBuilder<'_> {
         Ok(None)
     }
 
-    fn add_text(&mut self, words: &str) {
+    fn add_text(&mut self, text: &str) {
         if let Some(open) = self.open.last_mut() {
-            open.text.push_str(words);
+            open.text.push_str(text);
         }
     }
 
@@ -227,45 +227,48 @@ impl XmlTreeBuilder<'_> {
     }
 
     fn end_element(&mut self) -> Result<Option<LocatedValue>, ImportError> {
-        let Some(done) = self.open.pop() else {
+        let Some(closed) = self.open.pop() else {
             return self.fail("an element is closed that is not open");
         };
         let Some(parent) = self.open.last_mut() else {
-            let root = LocatedValue { line: done.line, data: ValueData::Table(done.entries) };
-            let data =
-                ValueData::Table(vec![TableEntry { key: done.name, line: done.line, value: root }]);
-            return Ok(Some(LocatedValue { line: done.line, data }));
+            let root = LocatedValue { line: closed.line, data: ValueData::Table(closed.entries) };
+            let data = ValueData::Table(vec![TableEntry {
+                key: closed.name,
+                line: closed.line,
+                value: root,
+            }]);
+            return Ok(Some(LocatedValue { line: closed.line, data }));
         };
-        let name = done.name.as_str();
+        let name = closed.name.as_str();
         let is_inside_text = TEXT_ELEMENTS.contains(&parent.name.as_str())
             || PARAGRAPHS.contains(&parent.name.as_str());
         if name == "insert" {
             let id =
-                done.entries.iter().find(|it| ["id-ref", "param-id"].contains(&it.key.as_str()));
+                closed.entries.iter().find(|it| ["id-ref", "param-id"].contains(&it.key.as_str()));
             let id = id.and_then(|it| it.value.text_value()).unwrap_or_default();
             parent.text.push_str(&["{{ insert: param, ", id, " }}"].concat());
         } else if name == "q" {
-            parent.text.push_str(&["\"", &done.text, "\""].concat());
+            parent.text.push_str(&["\"", &closed.text, "\""].concat());
         } else if PARAGRAPHS.contains(&name) {
-            end_paragraph(parent, &done);
+            end_paragraph(parent, &closed);
         } else if name == "tr" {
-            add_paragraph(parent, done.line, &[done.plain_text().as_str(), " |"].concat());
+            add_paragraph(parent, closed.line, &[closed.plain_text().as_str(), " |"].concat());
         } else if PARAGRAPH_CONTAINERS.contains(&name) {
-            add_paragraph(parent, done.line, &done.paragraphs());
+            add_paragraph(parent, closed.line, &closed.paragraphs());
         } else if is_inside_text || INLINE_ELEMENTS.contains(&name) {
-            parent.text.push_str(&done.text);
+            parent.text.push_str(&closed.text);
         } else {
-            let text = done.plain_text();
+            let text = closed.plain_text();
             let data = if MARKDOWN_ELEMENTS.contains(&name) {
                 ValueData::Text(escape_markdown(&text))
             } else if TEXT_ELEMENTS.contains(&name) {
                 ValueData::Text(text)
             } else if PROSE_ELEMENTS.contains(&name) {
-                ValueData::Text(done.paragraphs())
+                ValueData::Text(closed.paragraphs())
             } else {
-                ValueData::Table(done.entries)
+                ValueData::Table(closed.entries)
             };
-            add_element(parent, &done.name, LocatedValue { line: done.line, data });
+            add_element(parent, &closed.name, LocatedValue { line: closed.line, data });
         }
         Ok(None)
     }
@@ -289,13 +292,13 @@ impl OpenElement {
 }
 
 /// Adds a closed paragraph, list item or table cell to its parent, as Markdown.
-fn end_paragraph(parent: &mut OpenElement, done: &OpenElement) {
-    let (own, inside) = (escape_markdown(&done.plain_text()), done.paragraphs());
+fn end_paragraph(parent: &mut OpenElement, closed: &OpenElement) {
+    let (own, inside) = (escape_markdown(&closed.plain_text()), closed.paragraphs());
     let between = if own.is_empty() || inside.is_empty() { "" } else { "\n\n" };
-    let words = [own.as_str(), between, &inside].concat();
-    match done.name.as_str() {
+    let text = [own.as_str(), between, &inside].concat();
+    match closed.name.as_str() {
         "td" | "th" => {
-            let cell = words.split_whitespace().collect::<Vec<_>>().join(" ");
+            let cell = text.split_whitespace().collect::<Vec<_>>().join(" ");
             parent.text.push_str(&["| ", &cell, " "].concat());
         }
         "li" => {
@@ -305,23 +308,23 @@ fn end_paragraph(parent: &mut OpenElement, done: &OpenElement) {
             } else {
                 "- ".to_owned()
             };
-            add_paragraph(parent, done.line, &[mark.as_str(), &words].concat());
+            add_paragraph(parent, closed.line, &[mark.as_str(), &text].concat());
         }
-        _ => add_paragraph(parent, done.line, &words),
+        _ => add_paragraph(parent, closed.line, &text),
     }
 }
 
 /// Adds a paragraph to the prose of an element.
-fn add_paragraph(parent: &mut OpenElement, line: u32, words: &str) {
-    if words.is_empty() {
+fn add_paragraph(parent: &mut OpenElement, line: u32, text: &str) {
+    if text.is_empty() {
         return;
     }
     match parent.entries.iter_mut().find(|it| it.key == "prose").map(|it| &mut it.value.data) {
         Some(ValueData::Text(prose)) => {
             prose.push_str("\n\n");
-            prose.push_str(words);
+            prose.push_str(text);
         }
-        _ => parent.entries.push(new_entry("prose", line, ValueData::Text(words.to_owned()))),
+        _ => parent.entries.push(new_entry("prose", line, ValueData::Text(text.to_owned()))),
     }
 }
 

@@ -112,13 +112,13 @@ pub fn write_workbook(
         let dimension = dimensions.get(&question.id).cloned().unwrap_or_default();
         let cells = cells_of(framework, question, answers.get(&question.id), dimension);
         let cells = HEADINGS.into_iter().zip(cells).filter(|((name, ..), _)| has_column(name));
-        let cells = cells.map(|((column, ..), words)| match (column, names.get(&question.id)) {
+        let cells = cells.map(|((column, ..), text)| match (column, names.get(&question.id)) {
             ("question", Some(name)) => (*name).to_owned(),
-            (_, _) => language.translate_cell(column, words),
+            (_, _) => language.translate_cell(column, text),
         });
-        let constant_cells = form.constant_columns().map(|(_, words)| words.to_owned());
-        for (column, words) in (0..).zip(cells.chain(constant_cells)) {
-            sheet.write_string_with_format(line, column, cell::guard_cell(&words), &cell_format)?;
+        let constant_cells = form.constant_columns().map(|(_, text)| text.to_owned());
+        for (column, text) in (0..).zip(cells.chain(constant_cells)) {
+            sheet.write_string_with_format(line, column, cell::guard_cell(&text), &cell_format)?;
         }
         level_lists.add_list(sheet, line, LEVEL_COLUMN, question)?;
     }
@@ -163,14 +163,14 @@ fn cells_of(
     [id, dimension, title, level, note, na, dont_know, text, basis, date, evidence, meanings, state]
 }
 
-/// Describes the levels of a question, one a line.
+/// Describes the levels of a question, one on each line.
 pub(super) fn describe_levels(framework: &Framework, question: &Node) -> String {
     let Some(scale) = framework.scale_of(question) else { return String::new() };
     let meaning = |it: &ScaleOption| {
-        let words = level_text(scale, it, framework.localized(&it.label));
+        let text = level_text(scale, it, framework.localized(&it.label));
         match question.anchors.get(&it.id) {
-            Some(anchor) => format!("{words}: {}", framework.localized(anchor)),
-            None => words,
+            Some(anchor) => format!("{text}: {}", framework.localized(anchor)),
+            None => text,
         }
     };
     scale.options.iter().map(meaning).collect::<Vec<String>>().join("\n")
@@ -182,7 +182,7 @@ pub(super) struct LevelLists<'a> {
     framework: &'a Framework,
     /// Scales of the questions, in the order of their columns.
     scales: BTreeMap<&'a ScaleId, &'a Scale>,
-    /// Choice below the levels of every scale.
+    /// Extra entry at the end of every list, such as “don’t know”.
     last_choice: Option<&'a str>,
 }
 
@@ -233,8 +233,8 @@ impl<'a> LevelLists<'a> {
             let levels = scale.options.iter();
             let levels =
                 levels.map(|it| level_text(scale, it, self.framework.localized(&it.label)));
-            for (line, words) in (1..).zip(levels.chain(self.last_choice.map(str::to_owned))) {
-                sheet.write_string(line, column, words)?;
+            for (line, text) in (1..).zip(levels.chain(self.last_choice.map(str::to_owned))) {
+                sheet.write_string(line, column, text)?;
             }
         }
         Ok(())

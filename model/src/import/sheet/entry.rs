@@ -22,7 +22,7 @@ pub struct AnswerEntry {
     pub basis: Option<BasisEntry>,
     /// Evidence; an empty list removes the current evidence.
     pub evidence: Option<Vec<Evidence>>,
-    /// Code of the answer when the sheet was exported; empty if there was none.
+    /// Hash of the answer at the time of the export, from the column `exported`; empty if there was no answer.
     pub exported: Option<String>,
 }
 
@@ -31,12 +31,12 @@ pub struct AnswerEntry {
 pub enum BasisEntry {
     /// A complete basis.
     Given(AnswerBasis),
-    /// Tested, in a sheet without dates. The current date is kept.
+    /// Tested, in a sheet without a column `date`. The answer keeps the date of its existing test.
     TestedAsBefore,
 }
 
 impl AnswerEntry {
-    /// Creates the entry of a reply that isn't a sheet.
+    /// Creates an entry for an answer that doesn't come from a sheet, but from a mail or a web page.
     pub fn new(value: AnswerValue, note: Option<String>) -> Self {
         Self { line: 0, value: Some(value), note, basis: None, evidence: None, exported: None }
     }
@@ -47,8 +47,9 @@ impl AnswerEntry {
         answer.is_some() && self.exported == Some(exported_state(answer.as_ref()))
     }
 
-    /// Returns whether the row was exported with the `current` answer, so that it can't replace a newer one. Without
-    /// that information, only a missing answer is certain not to be newer.
+    /// Returns whether the row was exported from the `current` answer, so that importing it overwrites nothing newer.
+    ///
+    /// If the sheet has no column `exported`, that is only certain if there is no current answer.
     pub fn is_based_on(&self, current: Option<&Answer>) -> bool {
         match &self.exported {
             Some(state) => *state == exported_state(current),
@@ -62,14 +63,14 @@ impl AnswerEntry {
     /// # Errors
     ///
     /// Returns the problem if the row and the current answer together are incomplete.
-    pub fn applied_to(&self, before: Option<&Answer>) -> Result<Option<Answer>, SheetProblem> {
+    pub fn applied_to(&self, current: Option<&Answer>) -> Result<Option<Answer>, SheetProblem> {
         let fail = |column: &str, text: &str, hint: &str| SheetProblem {
             line: self.line,
             column: column.to_owned(),
             text: text.to_owned(),
             hint: hint.to_owned(),
         };
-        let value = self.value.clone().or_else(|| before.map(|it| it.value.clone()));
+        let value = self.value.clone().or_else(|| current.map(|it| it.value.clone()));
         let Some(value) = value else {
             let has_note = self.note.as_ref().is_some_and(|it| !it.trim().is_empty());
             let has_evidence = self.evidence.as_ref().is_some_and(|it| !it.is_empty());
@@ -81,8 +82,8 @@ impl AnswerEntry {
             let text = format!("there is a {column} but no answer");
             return Err(fail(column, &text, "give a level, na, dont_know or text"));
         };
-        let mut answer = match before {
-            Some(before) => Answer { basis: before.basis_for(&value), value, ..before.clone() },
+        let mut answer = match current {
+            Some(current) => Answer { basis: current.basis_for(&value), value, ..current.clone() },
             None => Answer::new(value),
         };
         if let Some(note) = &self.note {
@@ -129,11 +130,11 @@ impl AnswerSheet {
     /// Returns the problems of all incomplete answers.
     pub fn applied_to(
         &self,
-        before: &BTreeMap<NodeId, Answer>,
+        current: &BTreeMap<NodeId, Answer>,
     ) -> Result<Vec<(NodeId, Answer)>, Vec<SheetProblem>> {
         let (mut answers, mut problems) = (Vec::new(), Vec::new());
         for (question, entry) in &self.entries {
-            match entry.applied_to(before.get(question)) {
+            match entry.applied_to(current.get(question)) {
                 Ok(answer) => answers.extend(answer.map(|it| (question.clone(), it))),
                 Err(problem) => problems.push(problem),
             }

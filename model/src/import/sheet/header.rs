@@ -23,7 +23,7 @@ const OTHER_NAMES: [(&str, &[&str]); 10] = [
     (EXPORTED, &["state at export"]),
 ];
 /// Names of columns that are ignored.
-const REMARKS: [&str; 9] = [
+const IGNORED_COLUMNS: [&str; 9] = [
     "dimension",
     "title",
     "remark",
@@ -65,8 +65,9 @@ fn find_column(name: &str) -> Option<&'static str> {
 }
 
 /// Returns whether a column is for information only.
-fn is_remark(name: &str) -> bool {
-    REMARKS.contains(&name) || answer_column(name).is_some_and(|it| REMARKS.contains(&it))
+fn is_ignored(name: &str) -> bool {
+    IGNORED_COLUMNS.contains(&name)
+        || answer_column(name).is_some_and(|it| IGNORED_COLUMNS.contains(&it))
 }
 
 /// Returns whether a row contains the name of the question column and of at least one column with content.
@@ -87,7 +88,7 @@ impl SheetHeader {
             let plain = plain_header(name);
             let is_needed = plain == QUESTION_TEXT && !identifies_questions;
             let is_replaced = has_ids && ["question", "ref"].contains(&plain.as_str());
-            if plain.is_empty() || (is_remark(&plain) && !is_needed) || is_replaced {
+            if plain.is_empty() || (is_ignored(&plain) && !is_needed) || is_replaced {
                 continue;
             }
             match find_column(name) {

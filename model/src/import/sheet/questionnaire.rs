@@ -24,7 +24,7 @@ use crate::{
 pub struct QuestionnaireTexts<'a> {
     /// Name of the sheet.
     pub name: &'a str,
-    /// Lines above the table: title, instructions and the code of the request.
+    /// Lines above the table: title, instructions, and the code that identifies the request for answers.
     pub titles: Vec<String>,
     /// Headings of the columns. [`super::read_answers`] must know them.
     pub headings: QuestionnaireHeadings<'a>,
@@ -39,11 +39,15 @@ pub struct QuestionnaireTexts<'a> {
 pub struct QuestionnaireHeadings<'a> {
     pub id: &'a str,
     pub question: &'a str,
+    /// Column that describes the levels of the question.
     pub levels: &'a str,
+    /// Column with the answer of the previous review.
     pub last_time: &'a str,
+    /// Column in which the respondent chooses a level.
     pub level: &'a str,
     pub comment: &'a str,
     pub not_applicable: &'a str,
+    /// Column for the answer to an open question.
     pub words: &'a str,
     pub basis: &'a str,
 }
@@ -80,8 +84,8 @@ pub fn write_questionnaire(
         let title = framework.localized(&question.text).to_owned();
         let name = short_name(framework, question).to_owned();
         let given = [name, title, describe_levels(framework, question), last];
-        for (column, words) in (0..).zip(given) {
-            sheet.write_string_with_format(line, column, cell::guard_cell(&words), &plain)?;
+        for (column, text) in (0..).zip(given) {
+            sheet.write_string_with_format(line, column, cell::guard_cell(&text), &plain)?;
         }
         for column in LEVEL_COLUMN..=BASIS_COLUMN {
             sheet.write_blank(line, column, &input)?;
@@ -105,11 +109,11 @@ fn short_name<'a>(framework: &Framework, question: &'a Node) -> &'a str {
 /// Writes the lines above the table and the headings. Returns the row of the headings.
 fn write_head(sheet: &mut Worksheet, texts: &QuestionnaireTexts<'_>) -> Result<u32, XlsxError> {
     let bold = Format::new().set_bold();
-    for (line, words) in (0..).zip(&texts.titles) {
+    for (line, title) in (0..).zip(&texts.titles) {
         if line == 0 {
-            sheet.write_string_with_format(line, 0, cell::guard_cell(words), &bold)?;
+            sheet.write_string_with_format(line, 0, cell::guard_cell(title), &bold)?;
         } else {
-            sheet.write_string(line, 0, cell::guard_cell(words))?;
+            sheet.write_string(line, 0, cell::guard_cell(title))?;
         }
     }
     let header = u32::try_from(texts.titles.len()).unwrap_or(u32::MAX - 1).saturating_add(1);

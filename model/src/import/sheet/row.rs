@@ -50,8 +50,9 @@ pub(super) struct AnswerSheetReader<'a> {
     /// Questions by text in any language; `None` if several have the text.
     by_text: BTreeMap<String, Option<&'a Node>>,
     framework: &'a Framework,
-    /// Respondent whose rows are read; all rows if there is only one respondent.
+    /// Respondent whose rows are read. If `None`, all rows are read, and they must not name several respondents.
     respondent: Option<&'a str>,
+    /// Respondents named in the rows so far.
     respondents: BTreeSet<String>,
     /// Lines of the questions that were read.
     question_lines: BTreeMap<NodeId, u64>,
@@ -82,10 +83,10 @@ impl<'a> AnswerSheetReader<'a> {
         let mut by_text: BTreeMap<String, Option<&Node>> = BTreeMap::new();
         for question in framework.questions() {
             let texts = question.text.values().map(|it| plain_header(it));
-            for words in texts.filter(|it| !it.is_empty()) {
+            for text in texts.filter(|it| !it.is_empty()) {
                 let same =
-                    by_text.get(&words).is_none_or(|it| it.is_some_and(|it| it.id == question.id));
-                by_text.insert(words, same.then_some(question));
+                    by_text.get(&text).is_none_or(|it| it.is_some_and(|it| it.id == question.id));
+                by_text.insert(text, same.then_some(question));
             }
         }
         Self {
@@ -112,7 +113,7 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
-    /// Reads the rows of a table. Cells without a value are reported as problems.
+    /// Reads the rows of a table. Cells with an error or an uncomputed formula are reported as problems.
     pub(super) fn read_table(&mut self, table: &SourceTable) {
         for faulty in &table.faulty {
             if let Some(column) = self.header.name_at(faulty.column) {

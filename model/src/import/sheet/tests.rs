@@ -65,8 +65,8 @@ fn a_row_with_totals_is_left_out_with_a_note() {
     assert_eq!(read.notes, expected);
 }
 
-/// Two scales whose ids are numbers, as after some imports, but not the numbers of the levels. In the second one, so
-/// are the labels.
+/// Two scales whose option ids are 0 and 1, as after some imports, while their level numbers are 1 and 2. In the scale
+/// `digits`, the labels are 0 and 1 too.
 const SCORES: &str = r#"
 muster_pack: 1
 id: scores
@@ -267,19 +267,19 @@ fn tested_answer(note: &str) -> Answer {
 }
 
 /// Applies a sheet to an existing answer.
-fn apply_sheet(sheet: &str, before: &Answer) -> Answer {
-    let before = BTreeMap::from([("leadership.plan".parse().unwrap(), before.clone())]);
+fn apply_sheet(sheet: &str, existing: &Answer) -> Answer {
+    let existing = BTreeMap::from([("leadership.plan".parse().unwrap(), existing.clone())]);
     let read = read_answers(sheet.as_bytes(), framework()).unwrap();
-    read.applied_to(&before).unwrap().remove(0).1
+    read.applied_to(&existing).unwrap().remove(0).1
 }
 
 #[test]
 fn a_missing_column_changes_nothing() {
-    let before = tested_answer("seen");
+    let existing = tested_answer("seen");
     let level = AnswerValue::Option("level4".parse().unwrap());
     let with_note = |note: &str| Answer { note: note.to_owned(), ..tested_answer("seen") };
     for (sheet, expected) in [
-        // What was tested was another level.
+        // The test proved the old level, so the basis falls back to “claimed”.
         (
             "question,level\nleadership.plan,4\n",
             Answer { value: level, basis: AnswerBasis::Claimed, ..tested_answer("seen") },
@@ -287,7 +287,7 @@ fn a_missing_column_changes_nothing() {
         ("question,note\nleadership.plan,new\n", with_note("new")),
         ("question,level,note\nleadership.plan,3,\n", with_note("")),
         ("question,level,note\nleadership.plan,,new\n", with_note("new")),
-        ("question,level,basis\nleadership.plan,3,tested\n", before.clone()),
+        ("question,level,basis\nleadership.plan,3,tested\n", existing.clone()),
         (
             "question,level,basis\nleadership.plan,3,\n",
             Answer { basis: AnswerBasis::Claimed, ..tested_answer("seen") },
@@ -297,7 +297,7 @@ fn a_missing_column_changes_nothing() {
             Answer { evidence: vec![], ..tested_answer("seen") },
         ),
     ] {
-        assert_eq!(apply_sheet(sheet, &before), expected, "{sheet}");
+        assert_eq!(apply_sheet(sheet, &existing), expected, "{sheet}");
     }
     let problems = read_new_answers(b"question,level,note\nleadership.plan,,new\n").unwrap_err();
     assert_eq!(
@@ -309,26 +309,30 @@ fn a_missing_column_changes_nothing() {
 }
 
 #[test]
-fn an_exported_row_tells_whether_it_was_edited_and_from_which_answer() {
+fn an_exported_row_tells_whether_it_was_edited_and_which_answer_it_is_based_on() {
     let framework = framework();
-    let (edited, other) = (tested_answer("seen"), tested_answer("later"));
+    let (original, other) = (tested_answer("seen"), tested_answer("later"));
     let plan = framework.node(&"leadership.plan".parse().unwrap()).unwrap();
-    let answers = BTreeMap::from([(plan.id.clone(), edited.clone())]);
+    let answers = BTreeMap::from([(plan.id.clone(), original.clone())]);
     let book = write_workbook(framework, &[plan], &answers, SheetForm::default()).unwrap();
-    let csv = write_sheet(&[("leadership.plan", edited.clone())]);
+    let csv = write_sheet(&[("leadership.plan", original.clone())]);
     let entry = |bytes: &[u8]| read_answers(bytes, framework).unwrap().entries.remove(0).1;
     for entry in [entry(&book), entry(csv.as_bytes())] {
-        assert!(entry.is_unedited() && entry.is_based_on(Some(&edited)));
+        assert!(entry.is_unedited() && entry.is_based_on(Some(&original)));
         assert!(!entry.is_based_on(Some(&other)) && !entry.is_based_on(None));
     }
     let changed = entry(csv.replace("level3", "level4").as_bytes());
-    assert!(!changed.is_unedited() && changed.is_based_on(Some(&edited)));
-    let own = entry(b"question,level\nleadership.plan,3\n");
-    assert!(!own.is_unedited() && own.is_based_on(None) && !own.is_based_on(Some(&edited)));
+    assert!(!changed.is_unedited() && changed.is_based_on(Some(&original)));
+    let handwritten = entry(b"question,level\nleadership.plan,3\n");
+    assert!(
+        !handwritten.is_unedited()
+            && handwritten.is_based_on(None)
+            && !handwritten.is_based_on(Some(&original))
+    );
 }
 
 #[test]
-fn own_columns_are_noted() {
+fn unknown_columns_are_ignored_with_a_note() {
     let text = "ID,Level,My remarks\nL1,3,ask Tom\n";
     let read = read_answers(text.as_bytes(), framework()).unwrap();
     assert_eq!((read.entries.len(), read.unread_columns), (1, vec!["My remarks".to_owned()]));

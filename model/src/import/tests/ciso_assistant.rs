@@ -143,7 +143,7 @@ fn groups_that_contain_the_groups_before_are_taken_as_written() {
 }
 
 #[test]
-fn one_scored_question_is_the_requirement_and_several_become_nodes_below_it() {
+fn a_single_scored_question_merges_with_its_requirement_and_several_become_child_nodes() {
     let text = library(
         "    requirement_nodes:
     - urn: n:1
@@ -200,7 +200,7 @@ fn one_scored_question_is_the_requirement_and_several_become_nodes_below_it() {
 }
 
 #[test]
-fn questions_without_a_score_explain_their_requirement() {
+fn questions_without_a_score_become_guidance_of_their_requirement() {
     let text = library(
         "    requirement_nodes:
     - urn: n:1

@@ -106,7 +106,7 @@ fn a_byte_order_mark_changes_nothing_in_any_format() {
 }
 
 #[test]
-fn another_encoding_is_one_error_with_its_file_in_any_format() {
+fn a_wrong_encoding_gives_one_error_that_names_the_file() {
     let to_utf16 = |it: &[u8]| {
         let text = std::str::from_utf8(it).unwrap();
         let units = std::iter::once(0xfeff).chain(text.encode_utf16());
@@ -162,7 +162,7 @@ fn a_file_that_is_cut_off_gives_a_framework_or_one_error() {
 }
 
 #[test]
-fn duplicate_ids_and_circles_are_one_error_with_its_place() {
+fn duplicate_ids_and_cycles_give_one_error_with_file_and_line() {
     let repeat_item = |text: &str, item: &str| text.replacen(item, &format!("{item}, {item}"), 1);
     let repeat_line = |text: &str, line: &str| text.replacen(line, &format!("{line}{line}"), 1);
     let layout = samples().into_iter().find(|it| it.0 == "layout").unwrap().1.remove(0).1;

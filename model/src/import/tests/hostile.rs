@@ -47,7 +47,7 @@ fn alias_bombs_are_refused() {
 }
 
 #[test]
-fn other_encodings_and_other_kinds_of_files_are_named() {
+fn the_error_names_an_unsupported_encoding_or_kind_of_file() {
     for (bytes, expected) in [
         (b"\xff\xfeu\0r\0n\0".as_slice(), "UTF-16"),
         (b"urn: caf\xe9\n", "line 1: there are bytes here that are not UTF-8"),
@@ -63,7 +63,7 @@ fn other_encodings_and_other_kinds_of_files_are_named() {
 }
 
 #[test]
-fn a_byte_order_mark_is_no_part_of_the_text() {
+fn a_byte_order_mark_is_ignored() {
     let text = "\u{feff}{\"catalog\": {\"metadata\": {\"title\": \"x\"}, \"controls\": [{\"id\": \"a\", \"title\": \"A\"}]}}";
     assert_eq!(import_text("a.json", text).unwrap().counts.assessable, 1);
 }

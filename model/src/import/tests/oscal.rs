@@ -22,7 +22,7 @@ const CATALOG: &str = r##"{"catalog": {"uuid": "0f", "metadata": {"title": "Gard
         "parts": [{"name": "statement", "prose": "A clock opens the tap."}]}]}]}]}}"##;
 
 #[test]
-fn a_catalog_keeps_order_labels_prose_and_what_was_withdrawn() {
+fn a_catalog_keeps_order_labels_prose_and_withdrawn_controls() {
     check(
         &import_text("garden.json", CATALOG),
         &expect![[r"
@@ -89,7 +89,7 @@ fn subcategories_without_examples_are_withdrawn_if_nothing_else_marks_them() {
 }
 
 #[test]
-fn a_profile_chooses_sets_parameters_and_names_what_is_missing() {
+fn a_profile_selects_controls_sets_parameters_and_reports_missing_controls() {
     let profile = r##"{"profile": {"metadata": {"title": "Small garden"}, "imports": [{"href": "#x",
         "include-controls": [{"with-ids": ["wt-1.1", "wt-9"]}]}],
         "modify": {"set-parameters": [{"param-id": "wt-1_p1", "values": ["dusk"]}]}}}"##;
@@ -116,7 +116,7 @@ fn a_profile_chooses_sets_parameters_and_names_what_is_missing() {
 }
 
 #[test]
-fn a_profile_chooses_by_pattern_and_changes_what_it_chose() {
+fn a_profile_selects_controls_by_pattern_and_alters_them() {
     let profile = r##"{"profile": {"metadata": {"title": "Dry garden"}, "imports": [{"href": "#x",
         "include-controls": [{"matching": [{"pattern": "wt-1*"}, {"pattern": "zz-*"}, {"pattern": "LONG"}]}]}],
         "modify": {"alters": [
@@ -167,7 +167,7 @@ fn the_number_of_changes_by_a_profile_is_limited() {
 }
 
 #[test]
-fn other_oscal_files_are_named_for_what_they_are() {
+fn the_error_for_another_oscal_document_names_its_kind() {
     let plan = r#"{"system-security-plan": {"metadata": {"title": "x"}}}"#;
     let err = import_text("ssp.json", plan).unwrap_err().to_string();
     assert!(err.contains("an OSCAL system security plan"), "{err}");
@@ -211,7 +211,7 @@ fn a_catalog_in_xml_is_read_like_one_in_json() {
 }
 
 #[test]
-fn xml_with_entities_or_without_an_end_is_refused() {
+fn xml_with_entities_or_truncated_xml_is_refused() {
     let bomb = "<!DOCTYPE x [<!ENTITY a \"aaaa\"><!ENTITY b \"&a;&a;\">]><catalog><metadata>&b;</metadata></catalog>";
     check(
         &import_text("bomb.xml", bomb),
@@ -290,7 +290,7 @@ fn long_titles_that_differ_at_the_end_give_different_ids() {
 }
 
 #[test]
-fn one_catalog_in_xml_and_json_is_one_framework() {
+fn the_xml_and_json_of_a_catalog_give_the_same_framework() {
     let json = r##"{"catalog": {"uuid": "0f", "metadata": {"title": "Garden *rules*", "version": "3"}, "groups": [
         {"id": "w", "title": "Water", "controls": [{"id": "w-1", "title": "Cans \\& hoses",
           "params": [{"id": "w-1_p", "label": "a [time](#t) of day",

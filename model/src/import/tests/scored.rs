@@ -51,7 +51,7 @@ fn the_score_of_a_list_is_the_share_of_met_questions() {
 }
 
 #[test]
-fn samm_sums_levels_and_takes_means_above() {
+fn samm_sums_the_answers_of_a_stream_and_averages_the_nodes_above() {
     check(&import_texts(&folders::SAMM).unwrap(), &expect!["overall 0; overall 0.5; overall 1"]);
 }
 

@@ -114,7 +114,7 @@ fn levels_keep_the_numbers_and_names_of_their_list() {
 }
 
 #[test]
-fn ticks_years_and_numbered_headings_are_no_levels() {
+fn ticks_years_and_numbered_headings_are_not_read_as_levels() {
     for text in [
         "id,requirement,level1,level2,level3\na.1,Lock the door,✓,✓,✓\na.2,Bolt it,,X,x\n",
         "1. Question,2. Answer,3. Comment\nIs there a policy?,maybe soon,see the shelf\n",
@@ -198,7 +198,7 @@ fn questions_are_found_whatever_their_column_is_called() {
 }
 
 #[test]
-fn headings_and_totals_are_no_questions() {
+fn headings_and_totals_are_not_read_as_questions() {
     for (text, expected) in [
         ("id,title\nA.5,Yard\nA.5.1,Gate\nA.5.2,Lamp\n", &["Yard > Gate", "Yard > Lamp"][..]),
         (

@@ -9,7 +9,7 @@ use crate::{
     },
 };
 
-/// Framework with requirements of CMMC in own words.
+/// Framework that paraphrases two requirements of CMMC instead of quoting the official wording.
 const OWN: &str = r#"{"muster_pack": 1, "id": "shed", "version": "1", "title": {"en": "Shed"}, "languages": ["en"],
     "licence": "MIT", "copyright": "Ours", "scales": {"s": {"options": [{"id": "no"}, {"id": "yes"}]}},
     "nodes": [{"id": "d", "kind": "dimension", "children": [
@@ -23,8 +23,8 @@ fn official_wording_is_added_to_questions_with_the_same_identifier() {
     let source = import_text("official.csv", list).unwrap();
     let found = attach_wording(&own, &source).unwrap();
     assert_eq!(found.matched, 1);
-    assert_eq!(found.without, ["AC.L1-3.1.2".parse().unwrap()]);
-    assert_eq!(found.unused, ["03.01.09"]);
+    assert_eq!(found.questions_without_text, ["AC.L1-3.1.2".parse().unwrap()]);
+    assert_eq!(found.unmatched_text_ids, ["03.01.09"]);
     let node = found.framework.node(&"AC.L1-3.1.1".parse().unwrap()).unwrap();
     assert_eq!(node.text["en"], "Who may come in?", "the question keeps its own text");
     assert_eq!(node.guidance["en"], "Gate\n\nFew come in.\n\nAsk at the gate.");
@@ -35,7 +35,7 @@ fn official_wording_is_added_to_questions_with_the_same_identifier() {
 }
 
 #[test]
-fn one_identifier_has_many_spellings() {
+fn different_spellings_of_an_identifier_are_normalized_to_one() {
     for spelling in ["03.01.01", "3.1.1", "AC.L1-3.1.1", " 3.1.1 "] {
         assert_eq!(normalize_reference(spelling), "3.1.1");
     }

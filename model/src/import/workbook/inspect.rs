@@ -32,10 +32,15 @@ pub(super) struct WorkbookContents {
 pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents, ImportError> {
     let broken = |err: ZipError| {
         let what = ImportFault::DamagedArchive(err.to_string());
-        ImportError::Broken(ImportProblem::new(file.path, None, what, ImportHint::Resave))
+        ImportError::Broken(ImportProblem::new(file.path, None, what, ImportHint::ResaveAsXlsx))
     };
     let large = |what: ImportFault| {
-        Err(ImportError::TooLarge(ImportProblem::new(file.path, None, what, ImportHint::Attack)))
+        Err(ImportError::TooLarge(ImportProblem::new(
+            file.path,
+            None,
+            what,
+            ImportHint::MayBeMalicious,
+        )))
     };
     let mut archive = ZipArchive::new(Cursor::new(file.bytes)).map_err(broken)?;
     if archive.len() > MAX_PARTS {
@@ -61,15 +66,15 @@ pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents
             "ppt/presentation.xml" => Some("a presentation"),
             _ => None,
         });
-        if name.ends_with("sharedstrings.xml") && has_false_text_count(&bytes) {
-            return large(ImportFault::FalseTextCount);
+        if name.ends_with("sharedstrings.xml") && has_impossible_string_count(&bytes) {
+            return large(ImportFault::ImpossibleSharedStringCount);
         }
         if !inspect_xml(&bytes, &mut contents) {
             let problem = ImportProblem::new(
                 file.path,
                 None,
                 ImportFault::DamagedWorkbook,
-                ImportHint::Resave,
+                ImportHint::ResaveAsXlsx,
             );
             return Err(ImportError::Broken(problem));
         }
@@ -77,9 +82,9 @@ pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents
     Ok(contents)
 }
 
-/// Returns whether the stated number of shared texts is impossibly high. The XLSX library reserves memory for that
+/// Returns whether the stated number of shared strings is impossibly high. The XLSX library reserves memory for that
 /// number.
-fn has_false_text_count(bytes: &[u8]) -> bool {
+fn has_impossible_string_count(bytes: &[u8]) -> bool {
     let start = String::from_utf8_lossy(bytes.get(..4096).unwrap_or(bytes)).into_owned();
     start.split("uniqueCount").skip(1).any(|rest| {
         let digits: String = rest
@@ -102,7 +107,8 @@ fn inspect_xml(bytes: &[u8], contents: &mut WorkbookContents) -> bool {
         let (element, is_empty) = match reader.read_event() {
             Ok(Event::Start(it)) => (it, false),
             Ok(Event::Empty(it)) => (it, true),
-            // Files that aren't XML are images, or the XLSX library fails at the same position.
+            // A parse error is harmless: either the file isn't XML, such as an image, or the XLSX library stops at the
+            // same error.
             Ok(Event::Eof) | Err(_) => return true,
             Ok(_) => continue,
         };
@@ -135,7 +141,7 @@ fn has_valid_references(element: &BytesStart<'_>) -> bool {
 
 /// Returns whether a reference like `A1`, `7` or `A1:C5` is valid. Columns end at XFD, rows at 1,048,576.
 fn is_valid_reference(reference: &str) -> bool {
-    // Letters are compared by length first, because AA comes after Z.
+    // Returns (column, row). A column is (number of letters, letters), so that AA sorts after Z.
     let parse = |text: &str| {
         let digits = text.trim_start_matches(|it: char| it.is_ascii_alphabetic());
         let letters = text.len().saturating_sub(digits.len());

@@ -2,7 +2,8 @@
 
 use crate::scoring::Exact;
 
-/// Parts of a number format that affect the visible digits. A format that would round a number shows all its digits.
+/// Parts of a number format that affect the visible digits. Unlike in a spreadsheet, a format only pads a number with
+/// zeros and never rounds it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct NumberFormat {
     is_percent: bool,

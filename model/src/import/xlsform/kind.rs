@@ -41,7 +41,7 @@ pub(super) struct ChoiceSource {
     pub(super) list: String,
     /// Whether the list is in another file, or depends on other answers.
     pub(super) is_elsewhere: bool,
-    /// Whether another answer can be given.
+    /// Whether the respondent may also choose “Other”.
     pub(super) or_other: bool,
 }
 
@@ -52,7 +52,8 @@ enum ChoiceLimit {
     Several,
 }
 
-/// Beginnings of types with choices. The name of the list follows. Of two that begin alike, the longer one is first.
+/// Beginnings of types with choices. The name of the list follows. If one entry is a prefix of another, the longer one
+/// comes first.
 const CHOICE_TYPES: [(&str, ChoiceLimit); 19] = [
     ("add select one prompt using", ChoiceLimit::One),
     ("add select multiple prompt using", ChoiceLimit::Several),
@@ -74,7 +75,7 @@ const CHOICE_TYPES: [(&str, ChoiceLimit); 19] = [
     ("rank", ChoiceLimit::Several),
     ("add rank prompt using", ChoiceLimit::Several),
 ];
-/// Of these, the ones whose list isn't in the form.
+/// Entries of [`CHOICE_TYPES`] whose list of choices isn't in the form.
 const EXTERNAL_CHOICE_TYPES: [&str; 3] =
     ["select one from file", "select multiple from file", "select one external"];
 /// Types of values that the device fills in.

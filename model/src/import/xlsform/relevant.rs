@@ -10,7 +10,8 @@ use crate::{
     ids::{Name, NodeId},
 };
 
-/// Parses a condition. Returns `None` if packs don't support it.
+/// Parses a condition. Returns `None` if packs don't support it. `node_ids` has the questions by their name in the
+/// form, and `options` the option ids of each question.
 pub(super) fn parse_condition(
     text: &str,
     node_ids: &BTreeMap<String, NodeId>,

@@ -1,4 +1,7 @@
 //! Statements that explain conditions and missing figures.
+//!
+//! A *place* is a node at which a measure or ladder is computed. A *record* is here a dated piece of evidence. A *fact*
+//! is a number that is entered for a review outside its questions, such as the number of incidents.
 
 use std::fmt;
 
@@ -23,7 +26,7 @@ pub enum Clause {
     },
     /// Places that are below the limit, with their figure if there is one.
     Below {
-        /// The nodes.
+        /// Name of each node, with its figure.
         places: Vec<(String, Option<Exact>)>,
         /// The limit.
         limit: Option<Exact>,
@@ -48,13 +51,13 @@ pub enum Clause {
     NotAnswered(ListedNames),
     /// Questions that must be met and aren't.
     UnmetRequired(ListedNames),
-    /// A fact that wasn't entered.
+    /// Name of a fact that wasn't entered.
     NotCounted(String),
-    /// A rung that has no value at this node.
+    /// Id of a required rung whose ladder isn't computed at this node.
     NoRung(String),
     /// Number of accepted records, and the day of the latest.
     RecordsFound(usize, Date),
-    /// The latest record is dated after the day of the result: both days.
+    /// The latest record is dated after the day of the result: its day, and the day of the result.
     InFuture(Date, Date),
     /// The latest record is too old: its day and its age in days.
     RecordAge(Date, i64),

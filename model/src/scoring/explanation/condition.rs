@@ -23,11 +23,12 @@ pub enum ConditionText {
         title: String,
         /// At least this.
         min: Exact,
-        /// Places that may be below it.
+        /// Number of nodes that may stay below `min`.
         except: u32,
     },
     /// A share of the selected questions is met. A share of 1 means all of them.
     Share {
+        /// Filter that selects the questions.
         of: Box<InputFilter>,
         /// At least this share.
         min: Exact,
@@ -51,7 +52,7 @@ pub enum ConditionText {
     },
     /// A share of the questions is answered.
     Answered(Exact),
-    /// A fact is within its limit.
+    /// A fact (a number entered outside the questions, such as the number of incidents) is within its limit.
     Fact {
         /// Its name.
         name: String,
@@ -90,7 +91,7 @@ pub enum ConditionText {
 pub enum FigureBound {
     /// A number.
     Number(Exact),
-    /// Another measure, multiplied by a factor.
+    /// A multiple of another measure: the factor, and the title of that measure.
     Times(Exact, String),
 }
 

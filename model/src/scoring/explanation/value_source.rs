@@ -1,4 +1,6 @@
 //! Source of a question's value, such as “median of 3”.
+//!
+//! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it.
 
 use std::fmt;
 
@@ -29,8 +31,8 @@ pub enum ValueSource {
     NobodyKnows,
     /// There is no answer.
     NotAnswered,
-    /// Fewer voices than needed. A voice is one person's answer, or the combined answer of one team or role.
-    Few {
+    /// Fewer voices than the framework's quorum.
+    TooFewVoices {
         /// Number of voices.
         counted: usize,
         /// Voices needed.
@@ -45,16 +47,16 @@ pub enum ValueSource {
     },
     /// The answer of one respondent, team or role.
     One(VoiceUnit),
-    /// Several voices combined: the method and their number.
+    /// Several voices combined: the method, the number of voices, and their unit.
     Several(CombineMethod, usize, VoiceUnit),
     /// All voices have weight 0.
-    Weightless,
-    /// The median of several numbers, for an open question that takes a number.
-    Written(usize),
+    AllWeightsZero,
+    /// The median of this many answers to an open question that takes a number.
+    MedianOfNumbers(usize),
     /// An open question, which has no value.
-    Open,
+    OpenQuestion,
     /// The question is outside the baselines.
-    Outside,
+    OutsideBaseline,
     /// Not asked because of the answer to another question.
     NotAsked,
     /// Not asked until another question is answered.
@@ -71,7 +73,7 @@ pub enum ValueNote {
     /// Number of answers that were ignored because respondents gave them about their own role or team.
     AboutOneself(usize),
     /// Difference between the lowest and the highest answer.
-    Apart(Exact),
+    Spread(Exact),
 }
 
 impl ValueExplanation {
@@ -87,7 +89,7 @@ impl ValueExplanation {
 
     /// Returns whether it is excluded by the baselines.
     pub fn is_outside(&self) -> bool {
-        self.source == ValueSource::Outside
+        self.source == ValueSource::OutsideBaseline
     }
 }
 
@@ -112,7 +114,7 @@ impl fmt::Display for ValueSource {
             Self::AgreedUnknown => "agreed that nobody knows",
             Self::NobodyKnows => "nobody knows",
             Self::NotAnswered => "not answered",
-            Self::Few { counted, needed } => {
+            Self::TooFewVoices { counted, needed } => {
                 return write!(f, "{counted} of {needed} voices needed");
             }
             Self::NotApplicableByRespondents { n, of } => {
@@ -129,10 +131,10 @@ impl fmt::Display for ValueSource {
                 };
                 return write!(f, "{} of {n}{voices}", combine_name(*combine));
             }
-            Self::Weightless => "the voices carry no weight",
-            Self::Written(n) => return write!(f, "median of {n}"),
-            Self::Open => "open question",
-            Self::Outside => "outside the baseline",
+            Self::AllWeightsZero => "the voices carry no weight",
+            Self::MedianOfNumbers(n) => return write!(f, "median of {n}"),
+            Self::OpenQuestion => "open question",
+            Self::OutsideBaseline => "outside the baseline",
             Self::NotAsked => "not asked, because of the answer to another question",
             Self::NotYetAsked => "not asked until another question is answered",
         })
@@ -157,7 +159,7 @@ impl fmt::Display for ValueNote {
                 "one person's devices disagree, the latest counts until that is settled",
             ),
             Self::AboutOneself(n) => write!(f, "{n} about oneself left out"),
-            Self::Apart(spread) => write!(f, "the answers are {spread} apart"),
+            Self::Spread(spread) => write!(f, "the answers are {spread} apart"),
         }
     }
 }

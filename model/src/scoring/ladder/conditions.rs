@@ -1,4 +1,7 @@
 //! Evaluation of a rung's conditions at a node, with the figures and reasons that explain the result.
+//!
+//! The kinds of conditions are defined in `framework/rules/ladders.rs`. A *place* is a node at which a measure or
+//! ladder is computed. An *item* (`QuestionItem`) is a question with the combined value of its answers.
 
 mod questions;
 
@@ -228,7 +231,7 @@ impl<'a> ConditionEvaluator<'a> {
             match self.resolve_limit(limit) {
                 Ok(limit) => {
                     let is_within = if is_min { value >= limit } else { value < limit };
-                    // Only one limit is shown: the one that isn't kept, if there is one.
+                    // Only one limit is shown: the first one that is violated, or else the first one.
                     if shown_limit.is_none() || (holds && !is_within) {
                         shown_limit = Some(limit);
                     }
@@ -260,7 +263,7 @@ impl<'a> ConditionEvaluator<'a> {
         items.iter().any(QuestionItem::may_get_answer)
     }
 
-    /// Lists the questions that a share or count of met questions is missing.
+    /// Lists the unmet and unanswered questions, if the measure of the condition is a share or count of met questions.
     fn unfulfilled_questions(&self, it: &MeasureCondition) -> Vec<Clause> {
         let scoring_plan = self.context.scoring_plan;
         let Some(index) = scoring_plan.index_of(it.measure.as_str()) else { return Vec::new() };
@@ -330,7 +333,7 @@ impl<'a> ConditionEvaluator<'a> {
             return EvaluatedCondition::new(text, None).with_details(missing);
         }
         let details = clauses_below(below_limit, Some(&it.min), missing.len());
-        // The lowest value after the exceptions decides.
+        // The `except` lowest values are allowed to be below the limit, so the next one decides.
         let deciding_value = values.get(except).map(|(value, _)| value.clone());
         let evaluated = EvaluatedCondition::new(text, Some(!fails)).with_details(details);
         EvaluatedCondition {

@@ -4,8 +4,8 @@
 //! 1. [`smallest_set`] tries all sets by size, smallest first, up to a limit.
 //! 2. If that finds nothing, [`removal`] starts from changing every answer, and removes changes that aren't needed.
 //!
-//! Both apply sets to one [`LiveScoring`], which recomputes only what changed. At last, each change is lowered to the
-//! lowest level that suffices.
+//! Both apply sets to one [`LiveScoring`], which recomputes only what changed. Finally, each change is lowered to the
+//! lowest level that suffices. An *item* (`QuestionItem`) is a question with the combined value of its answers.
 
 mod removal;
 mod smallest_set;
@@ -110,7 +110,7 @@ impl<'a> LiftSearch<'a> {
         let mut candidates = Vec::new();
         for question in 0..self.live.evaluation.items.len() {
             let Some(item) = self.live.evaluation.items.get(question).cloned() else { continue };
-            if matches!(item.state, QuestionState::NotApplicable(_)) && !item.is_unsettled {
+            if matches!(item.state, QuestionState::NotApplicable(_)) && !item.awaits_dependency {
                 continue;
             }
             let Some(node_index) = self.live.scoring_plan.flat.questions.get(question).copied()
@@ -161,7 +161,7 @@ impl<'a> LiftSearch<'a> {
         Some(CandidateChange { question, node_index, new_state, change })
     }
 
-    /// Returns the number of sets to try. If questions depend on each other, each try takes longer.
+    /// Returns the maximum number of sets to try. If questions depend on each other, each try takes longer.
     fn max_tries(&self) -> usize {
         if self.live.scoring_plan.flat.has_dependents { MAX_TRIES / 8 } else { MAX_TRIES }
     }
@@ -307,7 +307,9 @@ impl<'a> LiftSearch<'a> {
 impl CandidateChange {
     fn differs_from(&self, original: &QuestionSnapshot) -> bool {
         let QuestionSnapshot { item, days } = &self.new_state;
-        item.state != original.item.state || *days != original.days || original.item.is_unsettled
+        item.state != original.item.state
+            || *days != original.days
+            || original.item.awaits_dependency
     }
 }
 

@@ -1,4 +1,8 @@
 //! The range of possible results, kept up to date while answers are given.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. An item is *blank* if no answer
+//! counts yet. It *awaits a dependency* if an unanswered question decides whether it is asked at all. `may_get_answer`
+//! is true in both cases.
 
 use std::collections::BTreeMap;
 
@@ -81,7 +85,8 @@ impl ProvisionalRange {
         self.value_ranges.get(measure)?.get(&node_index)?.range.as_ref()
     }
 
-    /// Returns the worst and best possible rung of a ladder at a node; `None` if no answer is missing there.
+    /// Returns the worst and best possible rung of the ladder at position `index`, at a node. Returns `None` if no
+    /// answer is missing there, or if no answers can decide the ladder.
     pub(crate) fn rung_range(
         &self,
         context: EvaluationContext<'_>,
@@ -97,16 +102,16 @@ impl ProvisionalRange {
             .get(index)
             .filter(|_| items.iter().any(QuestionItem::may_get_answer))?;
         let rungs = self.rungs.get(index)?.get(&node_index)?;
-        if rungs.worst > rungs.best {
-            // A condition stays undetermined whatever is answered.
+        if rungs.is_undecidable() {
             return None;
         }
-        // The range is exact if the lowest and highest answers actually lead to its ends.
+        // The range is exact if the lowest and highest answers actually lead to its ends, and no question awaits a
+        // dependency: `low` and `high` don't account for answers that change which questions are asked.
         let is_reached = |filled: &Evaluation, rank: Option<usize>| {
             let ladder_evaluation = filled.ladder_at(index, node_index);
             ladder_evaluation.is_some_and(|it| it.undetermined.is_none() && it.reached == rank)
         };
-        let exact = items.iter().all(|it| !it.is_unsettled)
+        let exact = items.iter().all(|it| !it.awaits_dependency)
             && is_reached(&self.low, rungs.worst)
             && is_reached(&self.high, rungs.best);
         let tier = |rank: Option<usize>| ladder::tier_at(flat, ladder, rank?);
@@ -115,8 +120,8 @@ impl ProvisionalRange {
 }
 
 impl RangeEnd {
-    /// Copies the state of a question from `evaluation` to `filled`. If it is unanswered, it gets the lowest or highest
-    /// option of its scale, and evidence in the best case.
+    /// Copies the state of a question from `evaluation` to `filled`. An unanswered question gets the option at this end
+    /// of its scale. At the high end it also gets evidence, dated on the day of the result.
     fn fill_question(
         self,
         context: EvaluationContext<'_>,
@@ -162,7 +167,7 @@ impl RangeEnd {
             Self::Low => levels.next(),
             Self::High => levels.next_back(),
         }?;
-        // If the option is met only with a proof, that exists in the best case.
+        // If the option is only met with a proof, the best case assumes that the proof exists.
         let met = if choice.met_if.is_empty() { choice.met } else { Some(self == Self::High) };
         Some(CombinedValue {
             option,

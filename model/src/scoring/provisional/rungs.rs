@@ -1,4 +1,8 @@
 //! Rungs that a ladder may reach once the missing answers are given.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. It *awaits a dependency* if an
+//! unanswered question decides whether it is asked at all. A question *drops out* if it turns out not to apply and is
+//! therefore not counted.
 
 use std::collections::BTreeMap;
 
@@ -64,6 +68,15 @@ pub(super) struct RungRange {
     pub(super) worst: Option<usize>,
     pub(super) best: Option<usize>,
     nothing_applies: Likelihood,
+}
+
+impl RungRange {
+    /// Returns whether a rung stays undetermined whatever is answered.
+    ///
+    /// Such a rung can't fail, which raises `worst`, and it can't hold, which lowers `best`. So the two ends cross.
+    pub(super) fn is_undecidable(&self) -> bool {
+        self.worst > self.best
+    }
 }
 
 /// Possible rungs by ladder, then by node.
@@ -235,16 +248,17 @@ impl RungRangeFinder<'_> {
         PossibleResult { may_hold, may_fail, nothing_applies: Likelihood::Surely }
     }
 
-    /// Once all answers are given, the condition holds, unless no question applies.
+    /// Evaluates a condition on the share of answered questions. It holds once all answers are given, unless no
+    /// question applies.
     fn evaluate_answered(&self) -> PossibleResult {
         let questions = self.flat().questions_at(self.node_index);
         let surely_applies = questions.iter().any(|node_index| {
             let scale = self.flat().scale_at(*node_index);
             self.question_item(*node_index).is_some_and(|it| match it.state {
-                QuestionState::Value(_) => !it.is_unsettled,
+                QuestionState::Value(_) => !it.awaits_dependency,
                 QuestionState::NotApplicable(_) => false,
                 QuestionState::Blank => {
-                    !it.is_unsettled && scale.is_some_and(|it| it.scale.na == Permission::Deny)
+                    !it.awaits_dependency && scale.is_some_and(|it| it.scale.na == Permission::Deny)
                 }
             })
         });
@@ -357,7 +371,7 @@ impl RungRangeFinder<'_> {
         }
         let total: usize = surely_met + surely_unmet + undecided;
         let share = |met: usize, of: usize| Exact::count(met).checked_div(&Exact::count(of));
-        // In the best case all undecided questions are met, or those that may drop out do. In the worst case none is
+        // In the best case the undecided questions are all met, or they drop out. In the worst case none of them is
         // met.
         let may_hold = share(surely_met + undecided, total).is_some_and(|it| it >= *min)
             || (may_drop_out > 0
@@ -379,29 +393,30 @@ impl RungRangeFinder<'_> {
         let Some(item) = self.question_item(node_index) else {
             return PossibleMet { may_hold: false, may_fail: false, may_drop_out: true };
         };
-        let denies = self.ladder.na == Some(LadderNaPolicy::Deny);
-        let is_unsettled = item.is_unsettled;
+        let na_is_unmet = self.ladder.na == Some(LadderNaPolicy::Deny);
+        let awaits_dependency = item.awaits_dependency;
         match &item.state {
             QuestionState::Value(combined) => {
                 let met = combined.met == Some(true);
                 PossibleMet {
                     may_hold: met,
-                    may_fail: !met || (is_unsettled && denies),
-                    may_drop_out: is_unsettled && !denies,
+                    may_fail: !met || (awaits_dependency && na_is_unmet),
+                    may_drop_out: awaits_dependency && !na_is_unmet,
                 }
             }
-            QuestionState::NotApplicable(_) if !is_unsettled => {
-                PossibleMet { may_hold: false, may_fail: denies, may_drop_out: !denies }
+            QuestionState::NotApplicable(_) if !awaits_dependency => {
+                PossibleMet { may_hold: false, may_fail: na_is_unmet, may_drop_out: !na_is_unmet }
             }
             QuestionState::NotApplicable(_) | QuestionState::Blank => {
                 let scale = self.flat().scale_at(node_index).map(|it| it.scale);
                 let mut options = scale.into_iter().flat_map(scale_levels);
                 let can_be_met = options.any(|it| it.met == Some(true) || !it.met_if.is_empty());
-                let may_be_na = is_unsettled || scale.is_some_and(|it| it.na == Permission::Allow);
+                let may_be_na =
+                    awaits_dependency || scale.is_some_and(|it| it.na == Permission::Allow);
                 PossibleMet {
                     may_hold: can_be_met,
                     may_fail: true,
-                    may_drop_out: may_be_na && !denies,
+                    may_drop_out: may_be_na && !na_is_unmet,
                 }
             }
         }
@@ -445,7 +460,8 @@ impl RungRangeFinder<'_> {
         PossibleResult { may_hold, may_fail, nothing_applies: rungs.nothing_applies }
     }
 
-    /// Places without applicable inputs are left out.
+    /// Evaluates the condition that another ladder reaches a rung at each node below. Nodes without applicable inputs
+    /// are left out.
     fn evaluate_each_ladder(&self, it: &EachLadderCondition) -> PossibleResult {
         let found = self.find_rung(it.ladder.as_str(), it.min.as_str());
         let Some((index, other, needed)) = found else { return PossibleResult::UNDETERMINED };

@@ -27,8 +27,11 @@ pub(crate) fn open_question(answers: Option<&QuestionAnswers>) -> QuestionOutcom
     }
     figures.sort();
     let median = exact::median(&figures);
-    let source =
-        if median.is_some() { ValueSource::Written(figures.len()) } else { ValueSource::Open };
+    let source = if median.is_some() {
+        ValueSource::MedianOfNumbers(figures.len())
+    } else {
+        ValueSource::OpenQuestion
+    };
     let value = if n > 0 {
         QuestionValue::Value { value: median, met: None, credit: None }
     } else if not_applicable > 0 {
@@ -41,7 +44,7 @@ pub(crate) fn open_question(answers: Option<&QuestionAnswers>) -> QuestionOutcom
 
 /// Returns the outcome of a question outside the baselines.
 pub(crate) fn outside_baseline() -> QuestionOutcome {
-    let how = ValueSource::Outside.into();
+    let how = ValueSource::OutsideBaseline.into();
     let value = QuestionValue::NotApplicable;
     QuestionOutcome { value, how, n: 0, dont_know: 0, not_applicable: 0 }
 }

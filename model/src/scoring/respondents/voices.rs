@@ -1,5 +1,7 @@
 //! Voices of a question, and their combination. A voice is the answer of one person, or the combined answer of one team
 //! or role, as the framework defines it.
+//!
+//! The *figure* of a voice is the value of its option, or the position of the option if the scale has no values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +37,7 @@ enum RespondentVote<'a> {
 /// Respondents, collected question by question.
 #[derive(Default)]
 pub(super) struct RespondentSet {
-    /// Sorted.
+    /// Members who answered any of the previous questions; sorted.
     pub(super) known: Vec<MemberId>,
     /// Position from which the next member is searched in `known`.
     next_position: usize,
@@ -69,7 +71,7 @@ impl RespondentSet {
 
 impl QuestionContext<'_> {
     /// Returns whether it matters which respondent gave an answer.
-    fn counts_members(&self) -> bool {
+    fn depends_on_authors(&self) -> bool {
         let rule = &self.flat.pack.respondents;
         rule.by != VoiceUnit::Person || !rule.role_weights.is_empty()
     }
@@ -86,10 +88,13 @@ impl QuestionContext<'_> {
         let na_option = option_position(&scale.na_option);
         let blank_option = option_position(&scale.blank_option);
         let names: Vec<&[u8]> = scale.options.iter().map(|it| it.id.as_str().as_bytes()).collect();
-        let counts_members = self.counts_members();
-        let excludes = self.flat.pack.respondents.self_excluded;
-        let about =
-            if excludes { self.flat.groups_concerned(self.node_index) } else { BTreeSet::new() };
+        let depends_on_authors = self.depends_on_authors();
+        let excludes_self = self.flat.pack.respondents.self_excluded;
+        let about = if excludes_self {
+            self.flat.groups_concerned(self.node_index)
+        } else {
+            BTreeSet::new()
+        };
         for (member, answer) in self.answers.into_iter().flatten() {
             respondents.add_answer(*member, answer);
             if !about.is_empty() && self.is_about(&about, member) {
@@ -123,7 +128,7 @@ impl QuestionContext<'_> {
                     None
                 }
             };
-            if counts_members {
+            if depends_on_authors {
                 tally.members.push((*member, option));
             }
         }
@@ -158,7 +163,7 @@ impl QuestionContext<'_> {
             not_applicable: 0,
             unit: VoiceUnit::Person,
         };
-        if !self.counts_members() {
+        if !self.depends_on_authors() {
             // All voices for one option are added as one entry, with their number as weight.
             for (option, n) in chosen() {
                 if let Some(figure) = figure(option) {
@@ -262,6 +267,7 @@ pub(super) struct WeightedVoices {
     pub(super) not_applicable: usize,
     /// Option that all of them chose, if there is only one.
     pub(super) single_option: Option<usize>,
+    /// Meaning of the figures in `weighted_figures`.
     pub(super) figures: FigureKind,
     pub(super) unit: VoiceUnit,
 }
@@ -277,11 +283,11 @@ pub(super) fn combine_figures(method: CombineMethod, sorted: &[&(Exact, Exact)])
             sum.checked_div(&total)
         }
         CombineMethod::Median => {
-            let mut weight_before = Exact::zero();
+            let mut cumulative_weight = Exact::zero();
             let mut rest = sorted.iter().peekable();
             while let Some(voice) = rest.next() {
-                weight_before = &weight_before + &voice.1;
-                let twice = &weight_before + &weight_before;
+                cumulative_weight = &cumulative_weight + &voice.1;
+                let twice = &cumulative_weight + &cumulative_weight;
                 if twice > total {
                     return Some(voice.0.clone());
                 }

@@ -24,7 +24,7 @@ fn describe_lift(pack: &str, script: &str) -> String {
 }
 
 #[test]
-fn the_smallest_change_that_leads_up_is_found() {
+fn the_smallest_change_that_reaches_the_next_tier_is_found() {
     let mut out = String::new();
     for script in [
         "a: l=1 s=2.6 p=2.6 t=2.6 m=2.6",
@@ -71,8 +71,8 @@ fn there_is_no_lift_to_a_tier_that_depends_on_a_fact() {
         describe_lift(&pack, "a: q0=1\nfact: incidents=1"),
         "no change of answers leads to “Mid”: incidents at most 0\n"
     );
-    let floor = ten_questions(MEAN, "").replace("ladders:", "ladders: []\nunused:");
-    assert_eq!(describe_lift(&floor, "a: q0=1"), "this framework has no tiers\n");
+    let without_ladders = ten_questions(MEAN, "").replace("ladders:", "ladders: []\nunused:");
+    assert_eq!(describe_lift(&without_ladders, "a: q0=1"), "this framework has no tiers\n");
 }
 
 #[test]

@@ -359,7 +359,7 @@ nodes:
 
 #[test]
 fn an_answer_that_may_not_count_widens_the_range_of_stacked_levels() {
-    // Question 2 counts only if question 4, which is open, gets the answer “full”.
+    // Question 2 counts only if question 4, which is unanswered, gets the answer “full”.
     let range = |min: &str, script: &str| {
         let measure = format!("{{id: m, at: root, of: items, op: stack, {POLICY}}}");
         let pack = pack_with_ladder(&measure, &format!("[{{measure: m, min: \"{min}\"}}]"))
@@ -368,7 +368,8 @@ fn an_answer_that_may_not_count_widens_the_range_of_stacked_levels() {
         let range = outcome.provisional.unwrap();
         [range.worst, range.best].map(|it| it.unwrap().name)
     };
-    // The first level is met by half with question 2, and completely or not at all without it.
+    // If question 2 counts, the first level is half met. If it doesn't, the level is fully met (first case) or not met
+    // at all (second case).
     assert_eq!(range("1", "a: q1=full q2=none q3=none"), ["Floor", "Top"]);
     assert_eq!(range("0.5", "a: q1=none q2=full q3=none"), ["Floor", "Top"]);
 }

@@ -88,10 +88,10 @@ fn a_measure_has_no_value_if_too_many_answers_are_missing() {
 #[test]
 fn not_applicable_answers_count_as_the_measure_defines() {
     let all = |na: &str| {
-        let words: Vec<String> = (1..10).map(|it| format!("q{it}=4")).collect();
+        let answers: Vec<String> = (1..10).map(|it| format!("q{it}=4")).collect();
         measure_value(
             &format!("op: mean, blank: block, na: {na}"),
-            &inputs(&format!("a: q0=na {}", words.join(" "))),
+            &inputs(&format!("a: q0=na {}", answers.join(" "))),
         )
     };
     assert_eq!(all("exclude"), "4");
@@ -106,7 +106,7 @@ fn not_applicable_answers_count_as_the_measure_defines() {
 }
 
 #[test]
-fn a_target_caps_what_counts_and_stands_in_for_what_does_not_apply() {
+fn a_target_caps_values_and_replaces_not_applicable_answers() {
     let with_targets = |script: &str, targets: &[(&str, &str)]| {
         let targets = targets.iter().map(|(node, option)| (id(node), id(option)));
         ScoringInputs { targets: targets.collect(), ..inputs(script) }
@@ -166,7 +166,7 @@ fn a_baseline_narrows_the_framework_and_loses_no_answer() {
     assert_eq!(outcome.tier.unwrap().id.as_str(), "high");
     assert_eq!(outcome.questions.len(), 10);
     assert_eq!(outcome.questions[&id("q5")].how.to_string(), "outside the baseline");
-    // Without the baseline everything is back.
+    // Without the baseline, all questions and their answers count again.
     let outcome = score_review(&framework, &whole);
     assert_eq!(outcome.questions[&id("q5")].how.to_string(), "one answer");
     assert_eq!(outcome.coverage.applicable, 10);

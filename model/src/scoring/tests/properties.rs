@@ -246,15 +246,16 @@ fn inputs_with_answers(small: &SmallFramework, answers: &[Option<u8>]) -> Scorin
     inputs
 }
 
-/// Returns `inputs` with answers of another respondent to all questions that have no value in `outcome`.
+/// Returns `inputs` with answers of another respondent to all questions that have no value in `outcome`. `completion`
+/// has an answer for each question, as a number for [`SmallFramework::answer_script`].
 fn fill_missing_answers(
     small: &SmallFramework,
     inputs: &ScoringInputs,
     outcome: &ReviewOutcome,
-    rest: &[u8],
+    completion: &[u8],
 ) -> ScoringInputs {
     let mut inputs = inputs.clone();
-    for (question, number) in small.question_ids().iter().zip(rest) {
+    for (question, number) in small.question_ids().iter().zip(completion) {
         if outcome.questions[&id(question)].value == QuestionValue::Blank {
             let answer = answer(small.answer_script(*number));
             inputs.answers_mut(id(question)).insert(member("bob"), answer.into());
@@ -274,13 +275,13 @@ proptest! {
     fn the_final_result_lies_within_the_provisional_range(
         small in small_framework(),
         answers in random_answers(),
-        rests in prop::collection::vec(prop::collection::vec(0_u8..6, 12), 8),
+        completions in prop::collection::vec(prop::collection::vec(0_u8..6, 12), 8),
     ) {
         let framework = parse_framework(&small.pack());
         let inputs = inputs_with_answers(&small, &answers);
         let before = score_review(&framework, &inputs);
-        for rest in &rests {
-            let after = score_review(&framework, &fill_missing_answers(&small, &inputs, &before, rest));
+        for completion in &completions {
+            let after = score_review(&framework, &fill_missing_answers(&small, &inputs, &before, completion));
             prop_assert!(after.provisional.is_none());
             let Some(provisional) = &before.provisional else {
                 prop_assert_eq!(&after.tier, &before.tier);

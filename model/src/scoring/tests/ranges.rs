@@ -64,6 +64,8 @@ const AREA_LADDER: &str = r#"  - id: state
 "#;
 
 /// Formats the rung reached on each ladder, with the possible rungs in brackets, and the conditions at the root.
+///
+/// “At most” marks a range that may be wider than necessary, and “open” an undetermined condition.
 fn describe_ladders(framework: &Framework, script: &str) -> String {
     let outcome = score_review(framework, &inputs(script));
     let tier = |it: Option<&Tier>| it.map_or("-".to_owned(), |it| it.id.to_string());

@@ -14,14 +14,15 @@ use crate::{
     time::Timestamp,
 };
 
-/// Returns how many of `times`, which belong to a log in its order, are before `moment`. Some may be wrong, so the log is cut
-/// where the fewest times contradict the cut; of several such places, at the last.
+/// Returns how many envelopes of a log were written by `moment`, given their `times` in the order of the log.
+///
+/// Some times may be wrong, so the log is cut where the fewest times contradict the cut. On a tie, the last cut wins.
 fn count_until(times: impl Iterator<Item = Timestamp>, moment: Timestamp) -> usize {
     let (mut balance, mut best_balance, mut cut) = (0_i64, 0_i64, 0_usize);
-    for (before, time) in times.enumerate() {
+    for (index, time) in times.enumerate() {
         balance = balance.saturating_add(if time <= moment { 1 } else { -1 });
         if balance >= best_balance {
-            (best_balance, cut) = (balance, before.saturating_add(1));
+            (best_balance, cut) = (balance, index.saturating_add(1));
         }
     }
     cut
@@ -50,7 +51,7 @@ impl WorkspaceViews {
         }
         let changes =
             written_before.iter().filter_map(|it| changes.get(it).map(|it| (*it).clone()));
-        self.rebuild_from(self.operations_behind(&written_before), changes.collect())
+        self.rebuild_from(self.operations_with_ancestors(&written_before), changes.collect())
     }
 
     /// Returns the views as known before the operation `op`, with the changes in `heads` and those they build on.
@@ -59,8 +60,11 @@ impl WorkspaceViews {
         op: EnvelopeId,
         heads: &BTreeMap<StreamId, BTreeSet<EditId>>,
     ) -> Self {
-        let before = self.entries.get(&op).map(|it| it.body.parents.clone()).unwrap_or_default();
-        self.rebuild_from(self.operations_behind(&before), self.changes_behind(heads))
+        let parents = self.entries.get(&op).map(|it| it.body.parents.clone()).unwrap_or_default();
+        self.rebuild_from(
+            self.operations_with_ancestors(&parents),
+            self.changes_with_ancestors(heads),
+        )
     }
 
     fn rebuild_from(&self, entries: Vec<ControlEntry>, changes: Vec<DocumentChange>) -> Self {
@@ -74,7 +78,7 @@ impl WorkspaceViews {
     }
 
     /// Returns the operations among `envelopes`, with all that they follow.
-    fn operations_behind(&self, envelopes: &[EnvelopeId]) -> Vec<ControlEntry> {
+    fn operations_with_ancestors(&self, envelopes: &[EnvelopeId]) -> Vec<ControlEntry> {
         let mut found: BTreeMap<EnvelopeId, &ControlEntry> = BTreeMap::new();
         let mut to_visit = envelopes.to_vec();
         while let Some(id) = to_visit.pop() {
@@ -88,7 +92,10 @@ impl WorkspaceViews {
     }
 
     /// Returns the changes that wrote `edits`, and those that they follow, stream by stream.
-    fn changes_behind(&self, edits: &BTreeMap<StreamId, BTreeSet<EditId>>) -> Vec<DocumentChange> {
+    fn changes_with_ancestors(
+        &self,
+        edits: &BTreeMap<StreamId, BTreeSet<EditId>>,
+    ) -> Vec<DocumentChange> {
         let mut found = Vec::new();
         for (stream, edits) in edits {
             let changes = self.documents.changes_of(*stream);

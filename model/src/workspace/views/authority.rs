@@ -89,11 +89,11 @@ pub(super) enum StreamTarget {
 pub(super) enum WriteVerdict {
     /// It may be written.
     Allowed,
-    /// Its author had the right earlier, and no longer.
+    /// Its author had lost the right to write it, or its lane key isn't announced.
     Expired,
     /// The control history does not say yet.
     Unknown,
-    /// It may not, and why.
+    /// Its author never had the right to write it.
     Refused(ChangeRefusal),
 }
 
@@ -101,15 +101,15 @@ pub(super) enum WriteVerdict {
 #[derive(Debug, PartialEq, Eq)]
 struct WriteRight {
     member: MemberId,
-    /// Parts of a removed device's log that its removers knew. Envelopes that all of them include count. Empty for a
-    /// current device.
+    /// For each operation that removed the device: the part of its log that the remover had seen. An envelope counts
+    /// if it is in all of these parts. Empty for a current device.
     counted_logs: Vec<BTreeSet<EnvelopeId>>,
     /// Part of its log that others confirmed. It counts too.
     confirmed_log: BTreeSet<EnvelopeId>,
-    /// Role that they were admitted with.
-    first: Role,
+    /// Role that the member was admitted with.
+    first_role: Role,
     /// Each later role, with the envelopes written before it.
-    later: Vec<(Role, BTreeSet<EnvelopeId>)>,
+    later_roles: Vec<(Role, BTreeSet<EnvelopeId>)>,
 }
 
 impl WriteRight {
@@ -129,20 +129,20 @@ impl WriteRight {
             member,
             counted_logs: cutoffs.map(|it| logs.log_until(device, it)).collect(),
             confirmed_log: logs.log_until(device, &control.confirmed_heads(device)),
-            first: roles.first,
-            later: later.collect(),
+            first_role: roles.first,
+            later_roles: later.collect(),
         })
     }
 
     /// Returns the role under which `envelope` was written.
     fn role_at(&self, envelope: EnvelopeId) -> Role {
-        let after = self.later.iter().rfind(|(_, before)| !before.contains(&envelope));
-        after.map_or(self.first, |(role, _)| *role)
+        let change = self.later_roles.iter().rfind(|(_, earlier)| !earlier.contains(&envelope));
+        change.map_or(self.first_role, |(role, _)| *role)
     }
 
     /// Returns the highest role there ever was.
     fn highest_role(&self) -> Role {
-        self.later.iter().map(|(role, _)| *role).fold(self.first, Role::max)
+        self.later_roles.iter().map(|(role, _)| *role).fold(self.first_role, Role::max)
     }
 
     fn is_expired(&self, envelope: EnvelopeId) -> bool {
@@ -174,7 +174,7 @@ impl WriteAuthority {
         Self { devices: devices.collect(), targets, keys, pinned: pinned_heads(control) }
     }
 
-    /// Returns the devices whose permissions `before` are not the present ones.
+    /// Returns the devices of the earlier state `before` whose permissions have changed.
     pub(super) fn changed_devices(&self, before: &Self) -> BTreeSet<DeviceId> {
         let changed =
             before.devices.iter().filter(|(device, it)| self.devices.get(device) != Some(it));
@@ -184,7 +184,7 @@ impl WriteAuthority {
     /// Returns whether `stream` still exists, with all keys that it had `before`.
     pub(super) fn keeps_stream(&self, stream: StreamId, before: &Self) -> bool {
         let keeps_keys = |keys: &BTreeSet<KeyId>| {
-            self.keys.get(&stream).is_some_and(|now| now.is_superset(keys))
+            self.keys.get(&stream).is_some_and(|current| current.is_superset(keys))
         };
         (before.target(stream).is_none() || self.target(stream).is_some())
             && before.keys.get(&stream).is_none_or(keeps_keys)
@@ -195,9 +195,9 @@ impl WriteAuthority {
         self.pinned.get(&stream).into_iter().flatten().copied()
     }
 
-    /// Returns whether other keys of `stream` are announced than `before`, or revealed and closed reviews name other changes.
-    /// Expired changes may count because of either.
-    pub(super) fn names_others(&self, stream: StreamId, before: &Self) -> bool {
+    /// Returns whether the announced keys or the pinned edits of `stream` differ from those in `before`. Either can
+    /// make expired changes count.
+    pub(super) fn has_other_keys_or_pins(&self, stream: StreamId, before: &Self) -> bool {
         self.keys.get(&stream) != before.keys.get(&stream)
             || self.pinned.get(&stream) != before.pinned.get(&stream)
     }
@@ -219,7 +219,7 @@ impl WriteAuthority {
     /// Returns whether the order of `device`'s log decides which of its changes count.
     pub(super) fn is_limited(&self, device: DeviceId) -> bool {
         let write_right = self.devices.get(&device);
-        write_right.is_some_and(|it| !it.counted_logs.is_empty() || !it.later.is_empty())
+        write_right.is_some_and(|it| !it.counted_logs.is_empty() || !it.later_roles.is_empty())
     }
 
     /// Decides whether `change` may be written.
@@ -235,9 +235,9 @@ impl WriteAuthority {
         // A lane's key has to be announced: otherwise only the author could read the change. Boards have the control key.
         let is_announced =
             |key: &KeyId| self.keys.get(&change.stream).is_some_and(|it| it.contains(key));
-        let is_for_others = matches!(target, StreamTarget::Board(_))
+        let is_readable_by_others = matches!(target, StreamTarget::Board(_))
             || change.sealing_key.as_ref().is_none_or(is_announced);
-        let counts = is_for_others
+        let counts = is_readable_by_others
             && !write_right.is_expired(change.envelope)
             && check(write_right.role_at(change.envelope)).is_ok();
         if counts { WriteVerdict::Allowed } else { WriteVerdict::Expired }

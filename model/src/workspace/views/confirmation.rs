@@ -13,7 +13,8 @@ use crate::{
     workspace::ReviewAlarm,
 };
 
-/// The history and the members' logs at a moment.
+/// The control history and the members' logs as this device had received them at one moment, before newer envelopes
+/// were applied.
 #[derive(Debug, Default)]
 pub struct ReceivedHistory {
     /// Parents of an operation that follows from all that was here at that moment, and from nothing later.
@@ -33,7 +34,7 @@ struct ReceivedSubmission {
 }
 
 impl ReceivedSubmission {
-    /// Returns whether it was in time and doesn't count, because the member who ended the answering had not received it.
+    /// Returns whether it was in time and doesn't count, because the author of the reveal or closing hadn't seen it.
     fn is_missed(&self, control: &ControlState) -> bool {
         let Some(review) = control.review(self.review).filter(|it| it.is_pinned()) else {
             return false;
@@ -47,7 +48,7 @@ impl ReceivedSubmission {
 }
 
 impl WorkspaceViews {
-    /// Returns the present state of the history and of the members' logs, which end at `ends`.
+    /// Returns the current state of the history and of the members' logs, which end at `ends`.
     pub fn received_history(
         &mut self,
         ends: impl Fn(DeviceId) -> Vec<EnvelopeId>,
@@ -76,8 +77,10 @@ impl WorkspaceViews {
         ReceivedHistory { parents: control.next_parents(), logs, submissions }
     }
 
-    /// Returns the logs that this device has to confirm, because their authors were removed or demoted, or a review was
-    /// revealed or closed, by members who had received less of them. `received` is the state before that was known here.
+    /// Returns the logs that this device has to confirm.
+    ///
+    /// `received` is the state before the latest operations arrived. A log needs a confirmation if one of them is a
+    /// removal, demotion, reveal or closing whose author had seen less of that log than this device.
     pub fn logs_to_confirm(&mut self, received: &ReceivedHistory) -> Vec<LogCutoff> {
         self.process_pending();
         let control = self.control();

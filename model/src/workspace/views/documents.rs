@@ -1,4 +1,7 @@
 //! The lanes and boards of a workspace, built from every change that arrived for them and may be written.
+//!
+//! A lane of a closed review is *complete* if every change that arrived for it was applied. The next start needn't read
+//! such a lane from the log: it is kept as a *lazy* lane, and loaded on demand.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -58,9 +61,9 @@ pub(super) struct DocumentStore {
     /// Write permissions with which the documents were built.
     pub(super) authority: WriteAuthority,
     streams: BTreeMap<StreamId, DocumentStream>,
-    /// Further lanes, which are not among `streams`.
+    /// Lanes that are loaded on demand. They aren't in `streams`.
     lazy_lanes: BTreeMap<StreamId, LazyLane>,
-    /// Builds several documents at once; without it, one is built after the other.
+    /// Builds several documents in parallel; without it, one is built after the other.
     run_tasks: Option<RunTasks>,
 }
 
@@ -117,7 +120,7 @@ impl DocumentStream {
         }
     }
 
-    /// Applies every change that may be applied and is not yet.
+    /// Applies all permitted changes that aren't in the document yet.
     fn apply_pending(&mut self, id: StreamId, authority: &WriteAuthority) {
         let Some(target) = authority.target(id) else { return };
         let kind = match target {
@@ -254,12 +257,12 @@ impl DocumentStream {
 }
 
 impl DocumentStore {
-    /// Lets `run_tasks` build several documents at once.
+    /// Lets `run_tasks` build several documents in parallel.
     pub(super) fn build_with(&mut self, run_tasks: RunTasks) {
         self.run_tasks = Some(run_tasks);
     }
 
-    /// Returns whether the control history, as far as it is known here, says of each of `changes` that it may be written.
+    /// Returns whether the current write permissions allow all of `changes`.
     pub(super) fn permits(&self, changes: &[DocumentChange]) -> bool {
         changes.iter().all(|it| self.authority.check_change(it) == WriteVerdict::Allowed)
     }
@@ -285,7 +288,7 @@ impl DocumentStore {
         }))
     }
 
-    /// Moves the lane `id` to the other streams if it is lazy, because it may change.
+    /// Loads the lane `id` if it is lazy, and moves it to `streams`, so that it can change.
     fn load_lane(&mut self, id: StreamId) {
         self.stream(id);
         let loaded = self.lazy_lanes.remove(&id).and_then(|it| it.stream.into_inner());
@@ -338,7 +341,7 @@ impl DocumentStore {
         }
     }
 
-    /// Returns the members who should have a lane in `record`: assigned, prepared to answer, or with answers.
+    /// Returns the members who should have a lane in `record`: those with assignments, a lane key or answers.
     pub(super) fn lane_members(&self, record: &ReviewRecord) -> BTreeSet<MemberId> {
         let mut people = record.participants();
         for (id, stream) in &self.streams {
@@ -368,13 +371,13 @@ impl DocumentStore {
         self.streams.get(&stream).map_or(0, |it| it.generation)
     }
 
-    /// Returns every change that ever came, in a document or not.
+    /// Returns every change that has arrived, in a document or not.
     pub(super) fn changes(&self) -> impl Iterator<Item = &DocumentChange> {
         let lazy = self.lazy_lanes.keys().filter_map(move |it| self.stream(*it));
         self.streams.values().chain(lazy).flat_map(|it| it.changes.values())
     }
 
-    /// Returns every change that ever came for `stream`, in its document or not.
+    /// Returns every change that has arrived for `stream`, in its document or not.
     pub(super) fn changes_of(&self, stream: StreamId) -> impl Iterator<Item = &DocumentChange> {
         self.stream(stream).into_iter().flat_map(|it| it.changes.values())
     }
@@ -409,22 +412,23 @@ impl DocumentStore {
 
     /// Applies new write permissions. A document is built again only if they concern its changes.
     pub(super) fn update_authority(&mut self, control: &ControlState, logs: &DeviceLogs) {
-        let now = WriteAuthority::new(control, logs);
-        if now == self.authority {
+        let updated = WriteAuthority::new(control, logs);
+        if updated == self.authority {
             return;
         }
-        let changed = now.changed_devices(&self.authority);
+        let changed = updated.changed_devices(&self.authority);
         let lazy = self.lazy_lanes.iter().filter(|(id, it)| {
-            !now.keeps_stream(**id, &self.authority) || !it.lane.devices.is_disjoint(&changed)
+            !updated.keeps_stream(**id, &self.authority) || !it.lane.devices.is_disjoint(&changed)
         });
         for id in lazy.map(|(id, _)| *id).collect::<Vec<_>>() {
             self.load_lane(id);
         }
-        let before = std::mem::replace(&mut self.authority, now);
+        let before = std::mem::replace(&mut self.authority, updated);
         for (id, stream) in &mut self.streams {
             if !self.authority.keeps_stream(*id, &before)
                 || stream.has_changes_of(&changed)
-                || stream.has_expired_changes() && self.authority.names_others(*id, &before)
+                || stream.has_expired_changes()
+                    && self.authority.has_other_keys_or_pins(*id, &before)
             {
                 stream.reset();
             }
@@ -433,7 +437,7 @@ impl DocumentStore {
         self.apply_pending(&streams);
     }
 
-    /// Takes changes. One that is known already changes nothing.
+    /// Adds changes and applies those that are permitted. One that is known already changes nothing.
     pub(super) fn add_changes(&mut self, changes: Vec<DocumentChange>) {
         let streams: BTreeSet<StreamId> = changes.iter().map(|it| it.stream).collect();
         for id in &streams {

@@ -40,7 +40,7 @@ fn member_name(control: &ControlState, member: MemberId) -> Option<String> {
     control.members.get(&member).map(|it| it.name.clone())
 }
 
-/// Returns the changes of this device's own member that do not count any more, by where they were made.
+/// Returns the changes of this device's own member that do not count any more, grouped by lane or board.
 pub(super) fn own_expired_changes(
     control: &ControlState,
     documents: &DocumentStore,
@@ -58,14 +58,14 @@ pub(super) fn own_expired_changes(
             StreamTarget::Lane(review, _) => (Some(review), edit.map(Lane::questions_in)),
             StreamTarget::Board(_) => (None, edit.map(Board::questions_in)),
         };
-        let place = out.entry(change.stream).or_insert_with(|| ExpiredChanges {
+        let entry = out.entry(change.stream).or_insert_with(|| ExpiredChanges {
             review,
             title: target_title(control, target).unwrap_or_default(),
             changes: 0,
             questions: BTreeSet::new(),
         });
-        place.changes = place.changes.saturating_add(1);
-        place.questions.extend(questions.into_iter().flatten());
+        entry.changes = entry.changes.saturating_add(1);
+        entry.questions.extend(questions.into_iter().flatten());
     }
     out.into_values().collect()
 }

@@ -35,7 +35,7 @@ struct LaneCacheKey {
     access: LaneAccess,
     /// Entries of the control history about the lane.
     record: Option<Arc<LaneRecord>>,
-    /// Whether only pinned answers count.
+    /// Whether the reveal or the closing has pinned the edits that count.
     is_pinned: bool,
 }
 
@@ -62,16 +62,16 @@ impl CachedLane {
         Self { view: view.clone(), heads: heads.to_vec(), is_incomplete: false, cache_key }
     }
 
-    /// Builds the view of the lane of `member`, or returns `before` if nothing about it changed.
+    /// Builds the view of the lane of `member`, or returns `previous` if nothing about it changed.
     pub(super) fn new(
         source: &ReviewSource<'_>,
         record: &ReviewRecord,
         member: MemberId,
-        before: Option<&Self>,
+        previous: Option<&Self>,
     ) -> Self {
         let cache_key = LaneCacheKey::new(source, record, member);
-        if let Some(before) = before.filter(|it| it.cache_key == cache_key) {
-            return before.clone();
+        if let Some(previous) = previous.filter(|it| it.cache_key == cache_key) {
+            return previous.clone();
         }
         let lane_record = cache_key.record.as_deref();
         let is_sealed = cache_key.access == LaneAccess::Sealed;
@@ -158,21 +158,21 @@ fn may_count(record: &ReviewRecord, lane: Option<&LaneRecord>) -> bool {
     if record.is_pinned() { !readable_heads(lane).is_empty() } else { !lane.keys.is_empty() }
 }
 
-/// Returns the questions that are answered otherwise now than when it counted.
+/// Returns the questions whose `current` answer differs from the `counted` one.
 fn late_changes(
-    now: &BTreeMap<NodeId, AnswerState>,
+    current: &BTreeMap<NodeId, AnswerState>,
     counted: &BTreeMap<NodeId, AnswerState>,
 ) -> BTreeSet<NodeId> {
-    let differs = |now: Option<&AnswerState>, then: Option<&AnswerState>| {
-        now != then && current_answers(now) != current_answers(then)
+    let differs = |current: Option<&AnswerState>, counted: Option<&AnswerState>| {
+        current != counted && current_answers(current) != current_answers(counted)
     };
-    map_diff::differing_keys(now, counted, differs).cloned().collect()
+    map_diff::differing_keys(current, counted, differs).cloned().collect()
 }
 
 /// Returns the current answers regardless of author and time; empty if they were cleared.
-fn current_answers(stated: Option<&AnswerState>) -> Vec<Option<&Answer>> {
-    let Some(stated) = stated else { return Vec::new() };
-    let values = std::iter::once(&stated.now).chain(&stated.conflicting_values);
+fn current_answers(state: Option<&AnswerState>) -> Vec<Option<&Answer>> {
+    let Some(state) = state else { return Vec::new() };
+    let values = std::iter::once(&state.now).chain(&state.conflicting_values);
     let all: Vec<Option<&Answer>> = values.map(|it| it.answer.as_deref()).collect();
     if all.iter().all(Option::is_none) { Vec::new() } else { all }
 }

@@ -62,10 +62,10 @@ impl ReviewSource<'_> {
         if !is_fixed || framework.is_none_or(|it| it.counts_targets()) {
             return counted.clone();
         }
-        let now = self.review_settings_at(record.assessment, Some(record.id), None);
+        let latest = self.review_settings_at(record.assessment, Some(record.id), None);
         let at_closing = counted.targets();
-        let targets_at_closing = (at_closing != now.targets()).then_some(at_closing);
-        ReviewSettings { targets: now.targets, targets_at_closing, ..counted.clone() }
+        let targets_at_closing = (at_closing != latest.targets()).then_some(at_closing);
+        ReviewSettings { targets: latest.targets, targets_at_closing, ..counted.clone() }
     }
 
     /// Returns the settings for the next review of `assessment`.
@@ -190,7 +190,7 @@ impl ReviewCache {
         lanes.map(|(member, lane)| (*member, lane.heads.clone())).collect()
     }
 
-    /// Returns the complete lanes of closed reviews.
+    /// Returns the lanes of closed reviews in which every change was applied. The next start can load them on demand.
     pub(super) fn complete_lanes(&self, documents: &DocumentStore) -> CompleteLanes {
         let mut found = CompleteLanes::new();
         for cached in self.reviews.values().filter(|it| it.review.state == ReviewState::Closed) {
@@ -203,7 +203,8 @@ impl ReviewCache {
         found
     }
 
-    /// Takes the closed reviews of `saved`, which was computed from the same envelopes. The changes of `lanes` may be missing.
+    /// Fills the cache with the closed reviews of `saved`, which was computed from the same envelopes. The views of
+    /// `lanes` are taken from `saved` too, so their changes needn't be loaded.
     pub(super) fn restore_reviews(
         &mut self,
         source: &ReviewSource<'_>,
@@ -282,10 +283,10 @@ fn role_and_team(
     record: &ReviewRecord,
     member: MemberId,
 ) -> Option<(Role, Option<String>)> {
-    let closed = record.closing.as_ref().and_then(|it| it.people.get(&member)).cloned();
-    let now =
+    let at_closing = record.closing.as_ref().and_then(|it| it.people.get(&member)).cloned();
+    let current =
         || control.members.get(&member).map(|it| (it.role, it.team_name().map(str::to_owned)));
-    closed.or_else(now)
+    at_closing.or_else(current)
 }
 
 fn review_framework<'a>(
@@ -365,10 +366,10 @@ fn scoring_inputs(
 ) -> ScoringInputs {
     let known = before.and_then(|it| it.inputs.as_ref());
     let mut answers = collect_answers(&review.lanes);
-    for (question, now) in &mut answers {
-        let same = known.and_then(|it| it.answers.get(question)).filter(|it| *it == now);
+    for (question, current) in &mut answers {
+        let same = known.and_then(|it| it.answers.get(question)).filter(|it| *it == current);
         if let Some(same) = same {
-            *now = Arc::clone(same);
+            *current = Arc::clone(same);
         }
     }
     let is_assigned_as_before = before.is_some_and(|it| it.assignments == review.assignments);
@@ -429,8 +430,8 @@ fn build_board(
     page
 }
 
-/// Returns the lanes of all participants. A member without assignments who cleared all answers is none, unless the lane
-/// has a problem that users have to see ([`LaneView::alarm`]).
+/// Returns the lanes of all participants. A member without assignments who cleared all answers is left out, unless
+/// the lane has a problem that users have to see ([`LaneView::alarm`]).
 fn build_lanes(
     record: &ReviewRecord,
     cached: &BTreeMap<MemberId, CachedLane>,

@@ -20,8 +20,8 @@ pub(super) fn setting_scopes(
     review: Option<ReviewId>,
 ) -> SettingScopes {
     let until = review.and_then(|it| control.reviews.get(&it)).map(|it| it.ordinal);
-    let here = control.reviews.values().filter(|it| it.assessment == assessment);
-    let mut before: Vec<(usize, ReviewId)> = here
+    let of_assessment = control.reviews.values().filter(|it| it.assessment == assessment);
+    let mut before: Vec<(usize, ReviewId)> = of_assessment
         .filter(|it| until.is_none_or(|until| it.ordinal <= until))
         .map(|it| (it.ordinal, it.id))
         .collect();
@@ -39,7 +39,7 @@ pub(super) fn effective_settings(
     let mut out = ReviewSettings::default();
     let keys: BTreeSet<&SettingKey> = page.keys().map(|it| &it.1).collect();
     for key in keys {
-        // A counted number holds only for the review in which it was set, other settings also for later ones.
+        // A fact applies only to the review in which it was set. Other settings also apply to later reviews.
         let is_fact = matches!(key, SettingKey::Fact(_));
         let mut scopes =
             scopes.iter().filter(|it| !is_fact || (review.is_some() && **it == review));
@@ -84,14 +84,14 @@ fn effective_setting<T: PartialEq>(
     values: &[AuthoredValue<Setting>],
     read: impl Fn(&Setting) -> Option<T>,
 ) -> Option<EffectiveSetting<T>> {
-    let mut stated = values.iter().map(|it| AuthoredSetting {
+    let mut authored = values.iter().map(|it| AuthoredSetting {
         value: read(&it.value),
         by: control.owner_of_device(&it.device),
         at: it.at,
     });
-    let now = stated.next()?;
+    let now = authored.next()?;
     let conflicting_values: Vec<AuthoredSetting<T>> =
-        stated.filter(|it| it.value != now.value).collect();
+        authored.filter(|it| it.value != now.value).collect();
     (now.value.is_some() || !conflicting_values.is_empty()).then_some(EffectiveSetting {
         now,
         conflicting_values,

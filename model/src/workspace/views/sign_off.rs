@@ -30,7 +30,7 @@ pub(super) struct CheckedSignature {
 /// becomes readable.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct SignatureCacheKey {
-    /// Number of times that each stream was rebuilt that the signature depends on.
+    /// For each stream that the signature depends on, the number of times that it was rebuilt.
     generations: Vec<u64>,
     /// Revisions of these streams. Only for signatures that couldn't be verified yet.
     revisions: Vec<u64>,
@@ -157,9 +157,9 @@ impl WorkspaceViews {
         let board = StreamId::board(record.assessment);
         let mut heads: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
         heads.entry(board).or_default().extend(&signed.board);
-        for pin in &signed.lanes {
-            let lane = heads.entry(StreamId::lane(record.id, pin.member)).or_default();
-            lane.extend(pin.counted.iter().chain(&pin.seen));
+        for signed_lane in &signed.lanes {
+            let lane = heads.entry(StreamId::lane(record.id, signed_lane.member)).or_default();
+            lane.extend(signed_lane.counted.iter().chain(&signed_lane.seen));
         }
         let mut past = self.known_at_operation(signature.op, &heads);
         let review = past.snapshot_without_signatures(readable).reviews.get(&record.id).cloned();
@@ -203,8 +203,9 @@ impl WorkspaceViews {
             let lanes = it.lanes.iter().filter(|it| !it.counted.is_empty());
             lanes.map(|it| (it.member, it.counted.clone())).collect()
         };
-        let (now, then) = (counted(&computed), counted(signed));
-        if let Some(member) = map_diff::differing_keys(&now, &then, |now, then| now != then).next()
+        let (actual, claimed) = (counted(&computed), counted(signed));
+        if let Some(member) =
+            map_diff::differing_keys(&actual, &claimed, |one, other| one != other).next()
         {
             SignatureStatus::Broken(SignedPart::Lane(*member))
         } else if computed.inputs != signed.inputs {
@@ -220,13 +221,14 @@ impl WorkspaceViews {
 }
 
 impl SignatureCacheKey {
-    /// Returns whether a status with this cache key is also valid for `now`.
-    fn is_still_valid(&self, status: SignatureStatus, now: &Self) -> bool {
+    /// Returns whether a status with this cache key is also valid for the `current` key.
+    fn is_still_valid(&self, status: SignatureStatus, current: &Self) -> bool {
         match status {
             SignatureStatus::Holds => {
-                self.generations == now.generations && self.readable_lanes == now.readable_lanes
+                self.generations == current.generations
+                    && self.readable_lanes == current.readable_lanes
             }
-            SignatureStatus::Unchecked(_) | SignatureStatus::Broken(_) => self == now,
+            SignatureStatus::Unchecked(_) | SignatureStatus::Broken(_) => self == current,
         }
     }
 }
@@ -238,16 +240,16 @@ fn latest_signatures(record: &ReviewRecord) -> impl Iterator<Item = &SignatureRe
     record.signed.iter().filter(move |it| last.get(&it.by) == Some(&it.op))
 }
 
-/// Builds a signature as it is shown: with the review as it was `then`, and its changes until `now`.
+/// Builds a signature as it is shown: with the review as it was `signed`, and the changes up to the `current` one.
 fn build_signature(
     signature: &SignatureRecord,
     status: SignatureStatus,
-    then: Option<Arc<Review>>,
-    now: &Arc<Review>,
+    signed: Option<Arc<Review>>,
+    current: &Arc<Review>,
 ) -> Signature {
-    let changes = then.as_ref().map(|then| changes::find_changes(then, now)).unwrap_or_default();
-    let figures = now.result.as_ref().map(|it| signing::outcome_digest(it));
-    let has_other_result = then.is_some() && figures != Some(signature.state.result);
+    let changes = signed.as_ref().map(|it| changes::find_changes(it, current)).unwrap_or_default();
+    let figures = current.result.as_ref().map(|it| signing::outcome_digest(it));
+    let has_other_result = signed.is_some() && figures != Some(signature.state.result);
     Signature {
         op: signature.op,
         by: signature.by,
@@ -263,7 +265,7 @@ fn build_signature(
         status,
         outdated: has_other_result || changes.iter().any(changes::ReviewChange::affects_result),
         changes,
-        review: then,
+        review: signed,
     }
 }
 

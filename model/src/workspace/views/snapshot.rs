@@ -27,13 +27,17 @@ impl WorkspaceViews {
         workspace
     }
 
-    /// Returns the lanes of closed reviews that needn't be read at the next start, as of the last snapshot.
+    /// Returns the lanes that the next start can load on demand, as of the last snapshot.
+    ///
+    /// These are the lanes of closed reviews that are *complete*: every change that arrived for them was applied.
     pub fn complete_lanes(&self) -> CompleteLanes {
         self.cache.complete_lanes(&self.documents)
     }
 
-    /// Takes closed reviews and signatures from `saved`, which was computed from the same envelopes. Only the changes of
-    /// `lanes` are missing here: `read_lane` reads them when something asks for them.
+    /// Restores closed reviews and checked signatures from `saved` instead of computing them again.
+    ///
+    /// `saved` must have been computed from the same envelopes. The caller has added all of them to these views, except
+    /// the changes of `lanes` (see [`Self::complete_lanes`]), which `read_lane` loads on demand.
     pub fn restore_reviews(
         &mut self,
         saved: &Workspace,
@@ -60,7 +64,7 @@ impl WorkspaceViews {
         review::ReviewSource { control, documents, frameworks, me, readable }
     }
 
-    /// Returns everything that can be shown but the signatures.
+    /// Returns the snapshot without sign-offs.
     pub(super) fn snapshot_without_signatures(
         &mut self,
         readable: &dyn Fn(ReviewId, MemberId) -> bool,
@@ -143,12 +147,12 @@ impl WorkspaceViews {
 fn history_lines(control: &ControlState) -> Vec<HistoryLine> {
     let mut out: Vec<HistoryLine> = Vec::with_capacity(control.log.len());
     for event in &control.log {
-        let is_renewed = |last: &HistoryLine| {
+        let is_resubmission = |last: &HistoryLine| {
             matches!(event.what.kind, EventKind::Submitted(_))
                 && (last.by, &last.what, last.reject_reason)
                     == (event.by, &event.what, event.reject_reason)
         };
-        if out.last().is_some_and(is_renewed) {
+        if out.last().is_some_and(is_resubmission) {
             out.pop();
         }
         out.push(event.clone());
@@ -162,7 +166,7 @@ fn invitations_with_ticket(control: &ControlState) -> BTreeMap<InviteId, Invite>
     held.map(|(id, invite)| (*id, invite.clone())).collect()
 }
 
-/// Lists the reviews that were removed, unless their assessment is destroyed.
+/// Lists the reviews that were removed. Those of destroyed assessments are no longer in `control.reviews`.
 fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> {
     let removed = control.reviews.values().filter_map(|record| {
         let AuthoredOperation { at, by, .. } = record.removed?;

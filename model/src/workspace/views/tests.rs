@@ -161,7 +161,7 @@ impl World {
     }
 
     /// Writes answers like [`Self::answers`] on two devices that haven't seen each other's.
-    fn at_once(&mut self, one: &str, two: &str) -> &mut Self {
+    fn answers_concurrently(&mut self, one: &str, two: &str) -> &mut Self {
         for (payload, who, review, owner) in [self.prepare_answers(one), self.prepare_answers(two)]
         {
             self.add(who, StreamId::lane(review, owner), &payload);
@@ -248,7 +248,7 @@ impl World {
     }
 }
 
-/// Says of every lane that its key is here.
+/// The `readable` callback of a device that has the key of every lane.
 fn has_every_key(_: ReviewId, _: MemberId) -> bool {
     true
 }

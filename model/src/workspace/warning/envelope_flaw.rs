@@ -17,7 +17,7 @@ pub enum EnvelopeFlaw {
     NotSealed,
     #[error("{0} bytes don't fit into one envelope")]
     TooLarge(usize),
-    /// Its author has filled the log with all that one device may.
+    /// Its author has exceeded the quota of one device in the log.
     #[error("device {} has written more than one device may; nothing more of it is kept", .0.short())]
     OverQuota(DeviceId),
     /// Its operation can't be read.
@@ -27,7 +27,7 @@ pub enum EnvelopeFlaw {
     DamagedKeys,
     #[error("these keys were handed out by a newer version of Muster (format {0})")]
     NewerKeys(u8),
-    /// The framework pack in it is none.
+    /// The framework pack in it is invalid.
     #[error("{0}")]
     Pack(#[from] PackFlaw),
 }

@@ -1,4 +1,7 @@
 //! Second implementation of the rules: the author of an operation, with seniority, role and the operations they knew.
+//!
+//! It also finds the receipts: confirmations that keep an operation valid although a revocation is concurrent with it.
+//! A *conclusion* is a reveal or a closing.
 
 use std::collections::BTreeSet;
 
@@ -69,7 +72,7 @@ impl ReferenceFold<'_> {
         !self.knew(admission.by, removal)
     }
 
-    /// Returns whether the operation is a revocation. Another role is one if it allows less.
+    /// Returns whether the operation is a revocation. A role change is one only if the new role is lower.
     fn is_revocation(&self, index: OpIndex) -> bool {
         match &self.entries[index].operation {
             Operation::Remove(..) | Operation::Revoke(..) => true,
@@ -115,8 +118,8 @@ impl ReferenceFold<'_> {
         Receipts { conclusions, confirmed }
     }
 
-    /// Returns whether the confirmation knew a submission that the reveal or closing didn't. Not if the result is signed
-    /// already by others who didn't know the confirmation.
+    /// Returns whether the confirmation knew a submission that the reveal or closing didn't. It is `false` if the
+    /// result was already signed without knowing the confirmation.
     fn has_missed_submission(&self, conclusion: Conclusion, confirmation: OpIndex) -> bool {
         let Some(review) = self.reviews.get(&conclusion.review) else { return false };
         let mut submissions = review.lanes.values().flat_map(|it| &it.submissions);
@@ -152,7 +155,7 @@ impl ReferenceFold<'_> {
             })
     }
 
-    /// Returns everything that the author of the operation knew, or that confirmations add to it; `None` without these.
+    /// Returns the ancestors of the operation and of its confirmations; `None` if it has no confirmations.
     pub(super) fn confirmed_past(&self, index: OpIndex) -> Option<BTreeSet<OpIndex>> {
         let confirmations = self.assumed.receipts.confirmations_before(index);
         let confirmed: Vec<&BTreeSet<OpIndex>> =
@@ -217,10 +220,11 @@ impl ReferenceFold<'_> {
             _ => None,
         };
         let revoker = self.assumed.revocations.get(&revocation).map(|(_, person, _)| *person);
-        let is_exempt = (self.is_revocation(index) && target.is_some() && target == revoker)
+        let is_unconfirmable = (self.is_revocation(index) && target.is_some() && target == revoker)
             || matches!(self.entries[index].operation, Operation::ReplaceRecovery(_));
         let mut confirmations = self.assumed.receipts.confirmations_before(revocation);
-        self.knew(revocation, index) || (!is_exempt && confirmations.any(|it| self.knew(it, index)))
+        self.knew(revocation, index)
+            || (!is_unconfirmable && confirmations.any(|it| self.knew(it, index)))
     }
 
     /// Returns whether the operation is about answers, and a reveal or closing had seen it and not `removal`.

@@ -1,4 +1,6 @@
 //! Second implementation of the rules: the closing that takes effect in a review, and the operations that it excludes.
+//!
+//! A [`Conclusion`] is a reveal or a closing.
 
 use std::{
     cmp::Reverse,
@@ -18,7 +20,7 @@ struct ClosingRank {
     /// Whether its author knew a reveal.
     knows_reveal: bool,
     is_signed_by_author: bool,
-    /// Of those that their author didn't sign, the earliest comes first.
+    /// Of closings that their author didn't sign, the earliest ranks highest.
     time_if_unsigned: Option<Reverse<u64>>,
 }
 
@@ -29,21 +31,21 @@ impl ReferenceFold<'_> {
         receipts: &Receipts,
     ) -> BTreeMap<OpIndex, EffectiveClosing> {
         let mut out = BTreeMap::new();
-        for (at, review) in &self.reviews {
+        for (review_index, review) in &self.reviews {
             let mut best: Option<(ClosingRank, Conclusion)> = None;
-            for closing in self.closings.iter().filter(|it| it.review == *at) {
+            for closing in self.closings.iter().filter(|it| it.review == *review_index) {
                 let rank = self.closing_rank(review, *closing);
                 if best.is_none_or(|(best_rank, _)| rank > best_rank) {
                     best = Some((rank, *closing));
                 }
             }
             let Some((rank, closing)) = best else { continue };
-            let mut also_counting = self.reveals_beside(review, closing, rank);
+            let mut also_counting = self.concurrent_reveals_that_count(review, closing, rank);
             let counting = also_counting.iter().copied().chain([closing.index]);
             let confirmations: Vec<OpIndex> =
                 counting.flat_map(|it| receipts.confirmations_before(it)).collect();
             also_counting.extend(confirmations);
-            out.insert(*at, EffectiveClosing { index: closing.index, also_counting });
+            out.insert(*review_index, EffectiveClosing { index: closing.index, also_counting });
         }
         out
     }
@@ -75,7 +77,7 @@ impl ReferenceFold<'_> {
     /// If the closing didn't know a reveal either, one such reveal counts: in a review with sealed answers the first one,
     /// in an open review the first one that more people signed than the closing. If the closing knew a reveal, others only
     /// count if the closing isn't signed, and if another closing knew them.
-    fn reveals_beside(
+    fn concurrent_reveals_that_count(
         &self,
         review: &Review,
         closing: Conclusion,
@@ -103,26 +105,28 @@ impl ReferenceFold<'_> {
 
     /// Asks a new member to answer in the open reviews.
     pub(super) fn ask_in_open_reviews(&mut self, index: OpIndex, device: Device) {
-        for at in self.reviews.keys().copied().collect::<Vec<_>>() {
-            if self.reviews[&at].is_open() && !self.is_concurrent_with_closing(at, index) {
-                self.reviews.get_mut(&at).unwrap().asked.insert(device);
+        for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
+            if self.reviews[&review_index].is_open()
+                && !self.is_concurrent_with_closing(review_index, index)
+            {
+                self.reviews.get_mut(&review_index).unwrap().asked.insert(device);
             }
         }
     }
 
     /// Asks a returning member to answer where they had been asked before.
     pub(super) fn ask_again(&mut self, index: OpIndex, first: Device) {
-        for at in self.reviews.keys().copied().collect::<Vec<_>>() {
-            let is_excluded = self.is_concurrent_with_closing(at, index);
-            let review = self.reviews.get_mut(&at).unwrap();
+        for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
+            let is_excluded = self.is_concurrent_with_closing(review_index, index);
+            let review = self.reviews.get_mut(&review_index).unwrap();
             if review.is_open() && !is_excluded && review.asked_before_removal.remove(&first) {
                 review.asked.insert(first);
             }
         }
     }
 
-    /// Returns whether the operation is excluded from a closed review: neither the closing nor what counts beside it had
-    /// seen the operation.
+    /// Returns whether the operation is excluded from a closed review: it is an ancestor neither of the closing nor of
+    /// an operation in `also_counting`.
     pub(super) fn is_concurrent_with_closing(&self, review: OpIndex, index: OpIndex) -> bool {
         self.assumed.closings.get(&review).is_some_and(|closing| {
             !self.knew(closing.index, index)

@@ -30,7 +30,7 @@ impl ReferenceFold<'_> {
             }
             Operation::Request { device, ticket, is_proven } => {
                 let invitation = self.ticket_for(index, ticket, device)?;
-                if self.is_over(index, &invitation)
+                if self.is_unusable(index, &invitation)
                     || self.refused.contains(&(ticket, device))
                     || !is_proven
                 {
@@ -97,7 +97,7 @@ impl ReferenceFold<'_> {
     ) -> Option<()> {
         let invitation = self.ticket_for(index, ticket, device)?;
         let decides = self.may_decide(author, invitation.member, invitation.role).is_some();
-        let may_admit = decides || (invitation.auto_admit && !self.is_over(index, &invitation));
+        let may_admit = decides || (invitation.auto_admit && !self.is_unusable(index, &invitation));
         if self.entries[index].at >= invitation.until || !may_admit {
             return None;
         }
@@ -174,7 +174,7 @@ impl ReferenceFold<'_> {
     }
 
     /// Returns whether a ticket is used up or revoked, even if only because the device that made it was removed.
-    fn is_over(&self, index: OpIndex, ticket: &Ticket) -> bool {
+    fn is_unusable(&self, index: OpIndex, ticket: &Ticket) -> bool {
         if ticket.revoked || ticket.uses == 0 {
             return true;
         }

@@ -170,8 +170,8 @@ impl ReferenceFold<'_> {
 
     /// Reveals a review. `named` are the edits that count of each person.
     ///
-    /// A second reveal only counts if both are concurrent: then everything counts that was in time for one of them. A reveal
-    /// after the closing leaves the edits that count, and adds those that were submitted.
+    /// A second reveal only counts if both are concurrent: then every edit counts that was in time for one of them. A
+    /// reveal after the closing keeps the edits that count, and adds those that were submitted.
     fn reveal(&mut self, reveal: Conclusion, mut named: Vec<(Device, HeadSet)>) -> Option<()> {
         let (index, at) = (reveal.index, reveal.review);
         named.retain(|(whose, _)| {
@@ -281,7 +281,7 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Returns the keys that `whose` devices encrypted for others, with the receivers.
+    /// Returns the keys of `lane` that its own person, `whose`, encrypted for devices, each with the receiving device.
     fn own_copies(&self, whose: Device, lane: &Lane) -> Vec<(KeyNumber, Device)> {
         let is_own = |by| self.owner_of(by).is_some_and(|it| self.people[it].first == whose);
         let own = lane.wraps.iter().filter(|(_, _, sender)| is_own(*sender));

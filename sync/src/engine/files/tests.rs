@@ -189,7 +189,8 @@ proptest! {
     }
 }
 
-/// Returns a message of a dishonest peer, which is sometimes true.
+/// Builds a message of a dishonest peer from random numbers. Some are valid. `n` is a piece number; a high `noise`
+/// corrupts the content.
 fn hostile_message(
     sealed_files: &[Vec<u8>],
     (message_kind, file_choice, n, noise): (u8, u8, u32, u8),

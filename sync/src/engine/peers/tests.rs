@@ -24,7 +24,7 @@ fn link_to(peers: &PeerTable, endpoint: EndpointKey) -> Option<PeerLinkId> {
 }
 
 #[test]
-fn a_lost_peer_is_dialled_again_but_not_at_once() {
+fn a_lost_peer_is_dialled_again_after_a_delay() {
     let mut peers = PeerTable::new(ANN, 1);
     let mut handle_at = |time, input| peers.handle(ms(time), input);
 
@@ -71,7 +71,7 @@ fn discovery_shortens_the_retry_delay_but_repeated_discovery_does_not() {
 }
 
 #[test]
-fn a_requested_peer_is_dialled_at_once_despite_a_pending_dial() {
+fn a_requested_peer_is_dialled_immediately_despite_a_pending_dial() {
     let mut peers = PeerTable::new(ANN, 1);
     assert_eq!(peers.handle(ms(0), PeerInput::MayBeReachable(BOB)), [PeerAction::Dial(BOB)]);
     assert_eq!(peers.handle(ms(10), PeerInput::DialNow(BOB)), [PeerAction::Dial(BOB)]);
@@ -153,9 +153,9 @@ fn after_suspend_peers_are_dialled_soon() {
     }
     peers.handle(ms(200_000), PeerInput::DialFailed(BOB));
     assert_eq!(peers.handle(ms(210_000), PeerInput::Tick), []);
-    let at_once = peers.handle(ms(210_000), PeerInput::NetworkChanged);
+    let immediately = peers.handle(ms(210_000), PeerInput::NetworkChanged);
     let soon = peers.handle(ms(212_000), PeerInput::Tick);
-    assert_eq!([at_once, soon].concat(), [PeerAction::Dial(BOB)]);
+    assert_eq!([immediately, soon].concat(), [PeerAction::Dial(BOB)]);
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn inputs() -> impl Strategy<Value = Vec<(u64, PeerInput)>> {
 
 proptest! {
     #[test]
-    fn no_peer_is_dialled_twice_at_once_and_dials_are_limited(inputs in inputs(), seed in any::<u64>()) {
+    fn no_peer_has_two_concurrent_dials_and_dials_are_limited(inputs in inputs(), seed in any::<u64>()) {
         let mut peers = PeerTable::new(ANN, seed);
         let mut now = 0;
         let mut requested = 0;

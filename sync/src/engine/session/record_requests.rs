@@ -1,4 +1,4 @@
-//! Records to request, and received records that aren't stored yet.
+//! Receiving side of a sync session: the records to request from the peer, and received ones that aren't stored yet.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -41,7 +41,7 @@ pub(super) struct RecordRequests {
 }
 
 impl RecordRequests {
-    /// Queues the missing ones of the envelopes that the peer offers.
+    /// Queues those offered envelopes that this replica lacks.
     pub(super) fn add_offered(
         &mut self,
         index: &EnvelopeIndex,
@@ -49,13 +49,14 @@ impl RecordRequests {
         rest: Vec<EnvelopeId>,
     ) {
         let is_missing = |it: &EnvelopeId| !index.knows(it);
-        let known = (self.control.len(), self.rest.len());
+        let (old_control_len, old_rest_len) = (self.control.len(), self.rest.len());
         // The control history is always requested in full. Without it, members' devices are unknown.
         let room = MAX_QUEUED.saturating_sub(self.control.len());
         self.control.extend(control.into_iter().filter(is_missing).take(room));
         let room = MAX_QUEUED.saturating_sub(self.control.len() + self.rest.len());
         self.rest.extend(rest.into_iter().filter(is_missing).take(room));
-        let new = self.control.iter().skip(known.0).chain(self.rest.iter().skip(known.1));
+        let new =
+            self.control.iter().skip(old_control_len).chain(self.rest.iter().skip(old_rest_len));
         let room = MAX_QUEUED.saturating_sub(self.offered.len());
         self.offered.extend(new.take(room));
     }
@@ -89,8 +90,10 @@ impl RecordRequests {
         Some(ids)
     }
 
-    /// Adapts the batch size when an answer begins. If other sessions have brought much of the same meanwhile, this one
-    /// continues elsewhere in the list, with smaller batches.
+    /// Adapts the batch size when the reply to a request begins.
+    ///
+    /// If other sessions have meanwhile delivered over a quarter of the requested envelopes, this session halves its
+    /// batches and continues at a random position of its queues, to avoid duplicates. Otherwise it doubles them.
     pub(super) fn adapt_batch_size(&mut self, index: &EnvelopeIndex, rng: &mut SeededRng) {
         if self.is_adapted || self.expected_records.is_none() {
             return;

@@ -1,4 +1,4 @@
-//! Records to send: requested ones and new ones.
+//! Sending side of a sync session: records that the peer requested, and new ones that are pushed to it.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -105,7 +105,7 @@ impl RecordSender {
         state: ReplicaState,
     ) -> Vec<SyncMessage> {
         let Some(PendingRead { ids, requested }) = self.reading.take() else { return Vec::new() };
-        // Ids that are never looked up would be requested forever.
+        // A read that looked up nothing counts as complete. Otherwise its ids would be queued again forever.
         let looked_up = if looked_up == 0 { ids.len() } else { looked_up };
         let queue = if requested { &mut self.requested } else { &mut self.new };
         ids.into_iter().skip(looked_up).rev().for_each(|id| queue.push_front(id));

@@ -2,7 +2,7 @@
 //!
 //! A group holds the envelopes of a device, and a bucket up to 64 of them (see [`index`](crate::engine::index)). First
 //! each side sends a digest of every group, then the digests of the buckets in groups that differ, then the ids of the
-//! envelopes in buckets that differ. At last each side says that it has received what it lacked.
+//! envelopes in buckets that differ. Finally each side says that it has received what it lacked.
 
 use std::collections::BTreeMap;
 

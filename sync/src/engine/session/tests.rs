@@ -322,7 +322,7 @@ fn a_requested_sync_starts_without_waiting() {
 }
 
 #[test]
-fn a_peer_that_lacks_what_it_offered_is_not_asked_again() {
+fn an_offered_record_that_the_peer_does_not_deliver_is_not_requested_again() {
     let mut pair = Pair::new();
     for seq in 0..5 {
         pair.sides[1].replica.insert_envelope(entry(1, seq, 0), 20);

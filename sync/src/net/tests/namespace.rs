@@ -1,7 +1,7 @@
-//! Tests of the packets that leave this machine, in a network namespace of their own, where all packets are counted.
+//! Tests of which packets leave this machine. Each runs itself again in a network namespace of its own, where all
+//! packets are counted.
 //!
-//! Needs Linux with user namespaces, `unshare` and `ip`; where these are missing, the tests say loudly that nothing
-//! was tried.
+//! Needs Linux with user namespaces, `unshare` and `ip`; where these are missing, the tests print `NOT TRIED` and pass.
 
 use std::process::Command;
 

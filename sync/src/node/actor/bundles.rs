@@ -37,7 +37,8 @@ impl NodeActor {
             BundleImportMode::Apply => {
                 let mut summary = open.write(|it| Ok(it.import_records(&opened.records)?))?;
                 open.log_bundle(0, summary.new);
-                // The answers say which files are referenced, and so how much room each may take.
+                // The imported answers are processed first: whether one refers to a file decides which quota applies to
+                // it.
                 open.process_changes();
                 open.files.import_files(&opened.files, &mut summary)?;
                 summary

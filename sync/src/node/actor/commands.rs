@@ -37,7 +37,7 @@ impl NodeActor {
     /// Executes a command and replies: once the new state is published, or when devices have answered.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all other commands are executed at once")]
     pub(super) async fn execute_command(&mut self, command: Command, reply_sender: ReplySender) {
-        // A draft lies beside the log. All other commands need the logs.
+        // Drafts are stored in a file of their own. All other commands need the logs to be read.
         if !matches!(command, Command::SaveDraft { .. } | Command::ReadDraft { .. }) {
             self.read_cached_workspaces();
         }
@@ -68,7 +68,7 @@ impl NodeActor {
                 }
             }
             command => {
-                let reply = self.execute_at_once(command).await;
+                let reply = self.execute_immediately(command).await;
                 self.publish_state();
                 send_reply(reply_sender, reply);
             }
@@ -76,7 +76,7 @@ impl NodeActor {
     }
 
     #[expect(clippy::too_many_lines, reason = "one arm for each command")]
-    async fn execute_at_once(&mut self, command: Command) -> CommandResult {
+    async fn execute_immediately(&mut self, command: Command) -> CommandResult {
         let reply = match command {
             Command::CreateWorkspace { name, me, device } => {
                 return self.create_workspace(&name, &me, &device).await;
@@ -222,7 +222,7 @@ impl NodeActor {
                 self.remove_workspace(workspace).await?;
                 CommandReply::Done
             }
-            // They are replied to elsewhere.
+            // Not reached: `execute_command` and `run` handle these.
             Command::PreviewTicket { .. }
             | Command::Join { .. }
             | Command::SyncUntilIdle { .. }
@@ -264,13 +264,14 @@ impl NodeActor {
         Ok(CommandReply::Saved { envelopes })
     }
 
-    /// Refuses the name of a workspace that another one on this device has; `of` is renamed, `None` a new one.
+    /// Refuses `name` if another workspace on this device has it. `renamed` is the workspace that gets the name; `None`
+    /// for a new one.
     fn check_workspace_name(
         &self,
-        of: Option<WorkspaceId>,
+        renamed: Option<WorkspaceId>,
         name: &str,
     ) -> Result<(), CommandError> {
-        let mut others = self.open_workspaces.iter().filter(|(id, _)| Some(**id) != of);
+        let mut others = self.open_workspaces.iter().filter(|(id, _)| Some(**id) != renamed);
         if others.any(|(_, open)| is_same_name(&open.workspace.name, name)) {
             return Err(CommandError::Refused(EditRefusal::name_taken(NamedItem::Workspace, name)));
         }

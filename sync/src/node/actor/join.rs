@@ -113,7 +113,8 @@ impl NodeActor {
         }
     }
 
-    /// Returns the identity for a ticket: the same each time it is presented from here.
+    /// Returns this device's identity for joining with `ticket`. It is saved in the joining folder, so that every
+    /// attempt with that ticket uses the same one.
     pub(super) fn joining_identity(&self, ticket: &Ticket) -> Result<Identity, CommandError> {
         // Joining was interrupted after this device was admitted.
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
@@ -136,8 +137,8 @@ impl NodeActor {
         self.context.options.data_dir.join("joining")
     }
 
-    /// Removes keys made for joining that became the keys of a workspace on this device. They stay behind where joining
-    /// was interrupted, and are under no passphrase.
+    /// Deletes the key files in the joining folder whose identity now belongs to an open workspace. These copies have
+    /// no passphrase, and an interrupted join may leave them behind.
     pub(super) fn remove_joining_keys(&self) {
         let Ok(entries) = fs::read_dir(self.joining_folder()) else { return };
         let devices: BTreeSet<DeviceId> =
@@ -242,8 +243,8 @@ impl NodeActor {
         self.remember_hosts(ticket)?;
         let open = self.open_workspace(ticket.workspace)?;
         open.set_mode(*mode)?;
-        // Where joining was interrupted before, the network of the workspace runs already, here or in another process.
-        // It fetches what the workspace holds.
+        // After an interrupted join, the workspace's network may already run, here or in another process. Then that
+        // network fetches the content, and `net` is closed.
         let lock = match open.network {
             Some(_) => None,
             None => FileLock::try_take(&open.dir.network_lock())?,
@@ -266,7 +267,8 @@ async fn send_join_request(
 ) -> Result<(NetworkEndpoint, JoinAnswer), CommandError> {
     let JoinAttempt { ticket, mode, identity, request } = attempt;
     let policy = NetworkPolicy { mode: *mode, relay: ticket.relay.clone() };
-    // Hosts announce themselves under the name of the ticket, because their addresses may have changed since.
+    // Hosts also announce themselves by mDNS under a name derived from the ticket, because their addresses may have
+    // changed since.
     let service = net::service_name(ticket.invite_id().as_bytes());
     let bound = NetworkEndpoint::bind(identity.endpoint_secret(), policy, Some(service)).await;
     let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;
@@ -281,7 +283,8 @@ async fn send_join_request(
     }
 }
 
-/// Asks all devices a ticket names at once, and once more those that turn up on this network; the first answer counts.
+/// Sends the request to all of the ticket's hosts concurrently, and again to each that is discovered on this network.
+/// Returns the first reply.
 async fn request_from_all(
     net: &NetworkEndpoint,
     ticket: &Ticket,

@@ -19,7 +19,8 @@ use crate::{
     ticket::Ticket,
 };
 
-/// Extension of the file beside a joining key that says where its ticket leads.
+/// Extension of the file that holds a ticket without its secret. It lies beside the key file that was made for joining
+/// with that ticket.
 pub(super) const TICKET: &str = "ticket";
 
 impl NodeActor {
@@ -33,7 +34,8 @@ impl NodeActor {
         }
     }
 
-    /// Writes a join request for a member to accept, and notes where its ticket leads for the bundle that answers it.
+    /// Writes a join request for a member to accept. Saves the ticket's workspace and hosts, which are needed when the
+    /// answering bundle is imported.
     fn write_request_file(&self, ticket: &Ticket, name: &str, device: &str) -> CommandResult {
         self.check_ticket(ticket)?;
         let identity = self.joining_identity(ticket)?;
@@ -48,9 +50,9 @@ impl NodeActor {
         if !self.open_workspaces.contains_key(&ticket.workspace) {
             let path = self.joining_folder().join(ticket.invite_id().to_string());
             let path = path.with_extension(TICKET);
-            // Its secret isn't needed any more.
-            let noted = Ticket { secret: [0; 16], ..ticket.clone() };
-            folder::write_durably(&path, noted.to_string().as_bytes())
+            // The ticket is saved without its secret, which isn't needed any more.
+            let without_secret = Ticket { secret: [0; 16], ..ticket.clone() };
+            folder::write_durably(&path, without_secret.to_string().as_bytes())
                 .map_err(|source| CommandError::DataDir { path, source })?;
         }
         let JoinRequest { workspace, card, name, .. } = request;
@@ -58,8 +60,8 @@ impl NodeActor {
         Ok(CommandReply::JoinFile(file))
     }
 
-    /// Handles a join request that came by file like one over the network, and packs a bundle for its device once that is
-    /// admitted. The same file gets the same answer as often as it comes.
+    /// Handles a join request that came by file like one over the network, and packs a bundle for its device once that
+    /// is admitted. Handling the same file again gives the same answer.
     fn answer_request_file(&mut self, bytes: &[u8], decision: JoinDecision) -> CommandResult {
         let file = RequestFile::parse(bytes)?;
         let workspace = file.workspace;
@@ -91,13 +93,13 @@ impl NodeActor {
     /// Joins the workspace of a bundle that answers a request file of this device. The content is imported afterwards,
     /// like that of any bundle.
     ///
-    /// A rehearsal in memory comes first: a bundle that doesn't admit this device leaves nothing behind.
+    /// The import is first tried in memory: a bundle that doesn't admit this device leaves nothing behind.
     pub(super) fn join_with_bundle(
         &mut self,
         workspace: WorkspaceId,
         bytes: &[u8],
         passphrase: Option<&Passphrase>,
-        take: BundleImportMode,
+        mode: BundleImportMode,
     ) -> Result<BundleSummary, CommandError> {
         let mut reason = CommandError::NoWorkspace;
         for (ticket, identity) in self.requests_to(workspace) {
@@ -115,7 +117,7 @@ impl NodeActor {
                 reason = BundleError::NoAdmission.into();
                 continue;
             };
-            if take == BundleImportMode::Apply {
+            if mode == BundleImportMode::Apply {
                 self.create_workspace_if_new(workspace, identity, genesis)?;
                 self.remember_hosts(&ticket)?;
             }
@@ -131,8 +133,8 @@ impl NodeActor {
         let tickets = paths.filter(|it| it.extension().is_some_and(|it| it == TICKET));
         let requests = tickets.filter_map(|path| {
             let ticket: Ticket = std::fs::read_to_string(&path).ok()?.parse().ok()?;
-            let is_meant = ticket.workspace == workspace;
-            is_meant.then_some((ticket, Identity::load(&path.with_extension("")).ok()?))
+            let is_for_workspace = ticket.workspace == workspace;
+            is_for_workspace.then_some((ticket, Identity::load(&path.with_extension("")).ok()?))
         });
         requests.collect()
     }

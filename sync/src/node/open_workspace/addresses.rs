@@ -23,8 +23,8 @@ impl OpenWorkspace {
         if address.relay.is_none() {
             address.relay = known.and_then(|it| it.relay.clone());
         }
-        let nowhere = address.sockets.is_empty() && address.relay.is_none();
-        if nowhere || known == Some(&address) {
+        let is_empty = address.sockets.is_empty() && address.relay.is_none();
+        if is_empty || known == Some(&address) {
             return Ok(());
         }
         if let Some(network) = &self.network {
@@ -37,8 +37,8 @@ impl OpenWorkspace {
 
     /// Returns the last known address of a device; it is empty if there is none.
     pub(super) fn address_of(&self, endpoint: [u8; 32]) -> DeviceAddress {
-        let nowhere = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
-        self.addresses.get(&endpoint).cloned().unwrap_or_else(nowhere)
+        let empty_address = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
+        self.addresses.get(&endpoint).cloned().unwrap_or_else(empty_address)
     }
 
     pub(super) fn store_own_address(

@@ -27,17 +27,18 @@ impl OpenWorkspace {
     pub(super) fn handle_file_input(&mut self, input: FileInput) {
         let now = self.context.now();
         if matches!(input, FileInput::Message(..)) {
+            // No envelopes are counted, but the activity keeps a running `muster sync` waiting.
             self.pending_replies.note_transfer(now, 0, 0);
         }
         let tasks = self.files.handle_input(now, input);
         self.perform_file_tasks(tasks);
     }
 
-    /// Answers file requests of a peer while little else waits to be sent. Answers have priority.
-    pub(super) fn serve_files(&mut self, number: LinkId) {
-        let Some(link) = self.links.get(&number) else { return };
+    /// Serves file requests of a peer while little else waits to be sent, so that files never delay envelopes.
+    pub(super) fn serve_files(&mut self, link_id: LinkId) {
+        let Some(link) = self.links.get(&link_id) else { return };
         let waiting = MAX_QUEUED_FRAMES.saturating_sub(link.frames.capacity());
-        if self.files.serve_requests(number, MAX_REQUESTS.saturating_sub(waiting)) > 0 {
+        if self.files.serve_requests(link_id, MAX_REQUESTS.saturating_sub(waiting)) > 0 {
             let now = self.context.now();
             self.pending_replies.note_transfer(now, 0, 0);
             let tasks = self.files.take_tasks(now);
@@ -110,11 +111,11 @@ impl OpenWorkspace {
     /// Returns the file of `answer` that has the same content as `wanted`, if there is one.
     fn find_attached(&mut self, answer: &Answer, wanted: &AttachedFile) -> Option<FileId> {
         let size = u64::try_from(wanted.bytes.len()).ok();
-        let alike = answer
+        let candidates = answer
             .evidence
             .iter()
             .filter(|it| it.is_of_kind(&wanted.kind) && it.date() == wanted.date);
-        let files = alike.filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
+        let files = candidates.filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
         files.map(|it| it.id).find(|file| {
             matches!(self.open_file(*file), Ok(CommandReply::File { bytes, .. }) if bytes == wanted.bytes)
         })

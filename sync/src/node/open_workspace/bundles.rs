@@ -41,7 +41,7 @@ impl OpenWorkspace {
         Ok(bundle)
     }
 
-    /// Writes operations that are due, so that a bundle contains them.
+    /// Writes pending automatic operations, such as keys for other members, so that a bundle contains them.
     fn write_due_operations(&mut self) -> Result<(), CommandError> {
         self.replica.refresh()?;
         self.has_changed = true;
@@ -56,8 +56,8 @@ impl OpenWorkspace {
         Ok(CommandReply::FileCreated { bytes: need.encode()?, envelopes, files: 0, left_out: 0 })
     }
 
-    /// Remembers that this device was removed, if a bundle that isn't for it proves that. Returns whether it was removed,
-    /// as far as known.
+    /// Remembers that this device was removed, if the removal notice in `bundle` proves that. Returns whether this
+    /// device is known to be removed.
     pub(in crate::node) fn note_removal(&mut self, bundle: &[u8]) -> bool {
         if let Some(endpoint) = self.replica.removal_proof(bundle) {
             self.note_disconnect_reason(endpoint, Some(DisconnectReason::Removed));

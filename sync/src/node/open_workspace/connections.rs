@@ -38,7 +38,7 @@ pub(super) struct PeerLink {
     pub(super) path: ConnectionPath,
     /// Whether a round has finished.
     pub(super) synced: bool,
-    /// The exchange since the last entry in the log.
+    /// Current exchange, which isn't in the log of exchanges yet.
     pub(super) exchange: Option<ExchangeRecord>,
     /// Tells the task of the connection to close it, with the reason.
     close_reason: oneshot::Sender<DisconnectReason>,
@@ -76,7 +76,7 @@ impl OpenWorkspace {
             }
             NetworkEvent::Dialled(endpoint, Err(err)) => {
                 tracing::debug!(%err, "a device was not reached");
-                // Other failures mean that the device is merely away.
+                // Other failures mean that the device is merely offline.
                 if let NetError::Refused(reason) = err {
                     self.note_disconnect_reason(endpoint, Some(reason));
                     self.has_changed = true;
@@ -124,7 +124,7 @@ impl OpenWorkspace {
     }
 
     /// Starts a session on a connection.
-    fn begin_session(&mut self, number: LinkId, connection: PeerConnection) {
+    fn begin_session(&mut self, link_id: LinkId, connection: PeerConnection) {
         let now = self.context.now();
         let device = self.replica.identity().device_id();
         let (frames, frame_receiver) = mpsc::channel(MAX_QUEUED_FRAMES);
@@ -139,7 +139,7 @@ impl OpenWorkspace {
             exchange: Some(ExchangeRecord::new(clock::now())),
             close_reason,
         };
-        self.links.insert(number, link);
+        self.links.insert(link_id, link);
         if let Some(device) = self.member_device(&endpoint) {
             self.pending_replies.note_device(now, device);
             let workspace = self.id();
@@ -148,10 +148,10 @@ impl OpenWorkspace {
         let outgoing = OutgoingFrames { frames: frame_receiver, close_reason: reason_receiver };
         let (id, context) = (self.id(), self.context.clone());
         if let Some(network) = &mut self.network {
-            network.tasks.spawn(forward_frames(id, number, connection, outgoing, context));
+            network.tasks.spawn(forward_frames(id, link_id, connection, outgoing, context));
         }
-        self.handle_session_input(number, SessionInput::Connected);
-        self.handle_file_input(FileInput::Connected(number));
+        self.handle_session_input(link_id, SessionInput::Connected);
+        self.handle_file_input(FileInput::Connected(link_id));
         self.has_changed = true;
     }
 
@@ -167,8 +167,8 @@ impl OpenWorkspace {
     }
 
     /// Removes a connection that ended, and tells the peer why if this side closes it.
-    pub(super) fn remove_connection(&mut self, number: LinkId, end: &ConnectionEnd) {
-        let Some(mut link) = self.links.remove(&number) else { return };
+    pub(super) fn remove_connection(&mut self, link_id: LinkId, end: &ConnectionEnd) {
+        let Some(mut link) = self.links.remove(&link_id) else { return };
         let endpoint = link.endpoint;
         self.log_finished(&mut link, end);
         if let Some(device) = self.member_device(&endpoint) {
@@ -202,41 +202,43 @@ impl OpenWorkspace {
                 }
             }
         }
-        self.handle_file_input(FileInput::Disconnected(number));
-        self.handle_peer_input(PeerInput::Disconnected { endpoint, link: number });
+        self.handle_file_input(FileInput::Disconnected(link_id));
+        self.handle_peer_input(PeerInput::Disconnected { endpoint, link: link_id });
         self.has_changed = true;
     }
 
-    /// Remembers why a device hung up, or that it serves again. That this device was removed is remembered for good: it
-    /// can't read that in the log, which it is not sent any more. A bundle of others may tell it, too.
+    /// Records an unusual reason why the peer at `endpoint` disconnected. `None` or an ordinary reason clears it.
+    ///
+    /// Reports that this device was removed are also stored on disk: peers no longer send it the log, so it can't learn
+    /// of the removal there. A bundle's removal notice is recorded in the same way.
     pub(super) fn note_disconnect_reason(
         &mut self,
         endpoint: [u8; 32],
         reason: Option<DisconnectReason>,
     ) {
-        let now = reason.filter(|it| !it.is_ordinary());
-        let says_removed = now == Some(DisconnectReason::Removed);
-        let before = match now {
+        let unusual = reason.filter(|it| !it.is_ordinary());
+        let says_removed = unusual == Some(DisconnectReason::Removed);
+        let previous = match unusual {
             Some(reason) => self.disconnects.insert(endpoint, reason),
             None => self.disconnects.remove(&endpoint),
         };
-        if says_removed == (before == Some(DisconnectReason::Removed)) {
+        if says_removed == (previous == Some(DisconnectReason::Removed)) {
             return;
         }
-        let by = self.disconnects.iter().filter(|(_, it)| **it == DisconnectReason::Removed);
-        let by: Vec<[u8; 32]> = by.map(|(endpoint, _)| *endpoint).collect();
-        if let Err(err) = local_values::write_value(&mut self.replica, REMOVED_BY, &by) {
+        let reporters = self.disconnects.iter().filter(|(_, it)| **it == DisconnectReason::Removed);
+        let reporters: Vec<[u8; 32]> = reporters.map(|(endpoint, _)| *endpoint).collect();
+        if let Err(err) = local_values::write_value(&mut self.replica, REMOVED_BY, &reporters) {
             tracing::warn!(%err, "the removal of this device could not be stored");
         }
     }
 
     /// Closes a connection and tells the peer why.
-    pub(super) fn disconnect(&mut self, number: LinkId, reason: DisconnectReason) {
-        self.remove_connection(number, &ConnectionEnd::Ours(reason));
+    pub(super) fn disconnect(&mut self, link_id: LinkId, reason: DisconnectReason) {
+        self.remove_connection(link_id, &ConnectionEnd::Ours(reason));
     }
 
     /// Closes the connection to a peer that violated the protocol.
-    pub(super) fn disconnect_violator(&mut self, number: LinkId, violation: ProtocolViolation) {
+    pub(super) fn disconnect_violator(&mut self, link_id: LinkId, violation: ProtocolViolation) {
         self.warn(format!("a connection was cut: {violation}"));
         let reason = match violation {
             ProtocolViolation::Garbled(_)
@@ -246,7 +248,7 @@ impl OpenWorkspace {
             ProtocolViolation::Forged => DisconnectReason::Forged,
             ProtocolViolation::Silent => DisconnectReason::Silent,
         };
-        self.disconnect(number, reason);
+        self.disconnect(link_id, reason);
     }
 
     /// Passes an input to the peer table and performs its actions.
@@ -265,7 +267,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Dials a device, in place of any dial under way there.
+    /// Dials a device, and aborts any running attempt to reach it.
     fn dial(&mut self, endpoint: [u8; 32]) {
         let address = self.address_of(endpoint);
         let (id, context) = (self.id(), self.context.clone());
@@ -275,8 +277,8 @@ impl OpenWorkspace {
             let dialled = net.connect(&address).await;
             context.send_network_event(id, NetworkEvent::Dialled(endpoint, dialled)).await;
         });
-        if let Some(before) = network.dials.insert(endpoint, dial) {
-            before.abort();
+        if let Some(previous) = network.dials.insert(endpoint, dial) {
+            previous.abort();
         }
     }
 
@@ -301,11 +303,11 @@ impl OpenWorkspace {
 
     fn perform_session_action(
         &mut self,
-        number: LinkId,
+        link_id: LinkId,
         action: SessionAction,
     ) -> Option<SessionInput> {
         let now = self.context.now();
-        let link = self.links.get_mut(&number)?;
+        let link = self.links.get_mut(&link_id)?;
         match action {
             SessionAction::Send(message) => {
                 let records = message.count_records();
@@ -313,7 +315,7 @@ impl OpenWorkspace {
                     link.count_envelopes(records, 0);
                     self.pending_replies.note_transfer(now, 0, records);
                 }
-                self.send_message(number, &message);
+                self.send_message(link_id, &message);
             }
             SessionAction::ReadRecords { ids, budget } => {
                 match self.replica.read_records(&ids, budget) {
@@ -322,12 +324,12 @@ impl OpenWorkspace {
                     }
                     Err(err) => {
                         self.stop_writing(&err);
-                        self.disconnect(number, DisconnectReason::Disk);
+                        self.disconnect(link_id, DisconnectReason::Disk);
                     }
                 }
             }
             SessionAction::StoreRecords(records) => {
-                self.received.extend(records.into_iter().map(|it| (number, it)));
+                self.received.extend(records.into_iter().map(|it| (link_id, it)));
             }
             SessionAction::PeerProgressed(progress) => {
                 if let Some(exchange) = &mut link.exchange {
@@ -348,22 +350,22 @@ impl OpenWorkspace {
                 self.note_disconnect_reason(endpoint, None);
                 self.pending_replies.note_round_end(now);
                 if is_first {
-                    self.gossip_to(number);
+                    self.gossip_to(link_id);
                 }
                 self.has_changed = true;
             }
             SessionAction::GossipReceived(gossip) => self.handle_gossip(&gossip),
-            SessionAction::Close(violation) => self.disconnect_violator(number, violation),
+            SessionAction::Close(violation) => self.disconnect_violator(link_id, violation),
         }
         None
     }
 
     /// Queues a message. A connection that doesn't keep up is closed.
-    pub(super) fn send_message(&mut self, number: LinkId, message: &SyncMessage) {
-        let Some(link) = self.links.get(&number) else { return };
+    pub(super) fn send_message(&mut self, link_id: LinkId, message: &SyncMessage) {
+        let Some(link) = self.links.get(&link_id) else { return };
         if link.frames.try_send(message.frame()).is_err() {
             tracing::debug!("a connection is too slow and is closed");
-            self.disconnect(number, DisconnectReason::Slow);
+            self.disconnect(link_id, DisconnectReason::Slow);
         }
     }
 }
@@ -377,7 +379,7 @@ struct OutgoingFrames {
 /// Forwards frames between a connection and the node.
 async fn forward_frames(
     id: WorkspaceId,
-    number: LinkId,
+    link_id: LinkId,
     connection: PeerConnection,
     mut outgoing: OutgoingFrames,
     context: NodeContext,
@@ -387,7 +389,7 @@ async fn forward_frames(
         while let Some(frame) = outgoing.frames.recv().await {
             if let Err(err) = sender.send(&frame).await {
                 tracing::debug!(%err, "a frame could not be sent");
-                // The receiving half learns the peer's reason.
+                // Waits forever, so that the receiving half ends the connection and reports the peer's reason.
                 std::future::pending::<()>().await;
             }
         }
@@ -397,7 +399,7 @@ async fn forward_frames(
         loop {
             match receiver.recv().await {
                 Ok(Some(frame)) => {
-                    if !context.send_network_event(id, NetworkEvent::Frame(number, frame)).await {
+                    if !context.send_network_event(id, NetworkEvent::Frame(link_id, frame)).await {
                         return None;
                     }
                 }
@@ -412,5 +414,5 @@ async fn forward_frames(
     };
     // The half that ends first ends the connection.
     let reason = tokio::select! { () = sending => None, reason = receiving => reason };
-    context.send_network_event(id, NetworkEvent::Disconnected(number, reason)).await;
+    context.send_network_event(id, NetworkEvent::Disconnected(link_id, reason)).await;
 }

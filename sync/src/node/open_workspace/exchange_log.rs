@@ -1,4 +1,4 @@
-//! The log of exchanges of a workspace, stored among the local values.
+//! The log of exchanges of a workspace, stored among the local values: data that stays on this device.
 
 use std::sync::Arc;
 

@@ -31,7 +31,7 @@ use crate::{
     wire::DisconnectReason,
 };
 
-/// Limit of names under which this device is announced: the members', and those of invitations.
+/// Limit of mDNS service names under which this device is announced: one for all members, and one per open invitation.
 const MAX_NAMES: usize = 4;
 
 /// The network of a workspace while it runs.

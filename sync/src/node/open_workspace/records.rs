@@ -107,7 +107,8 @@ impl OpenWorkspace {
         stored
     }
 
-    /// Announces new envelopes to all peers except the one that delivered them.
+    /// Writes pending automatic operations, then announces new envelopes to all peers except the one that delivered
+    /// them.
     fn announce_new_envelopes(&mut self, stored: &StoredEnvelopes) {
         if self.check_writable().is_ok()
             && let Err(err) = self.replica.write_due_operations(clock::now())
@@ -145,7 +146,7 @@ impl OpenWorkspace {
         let destroyed = self.workspace.destroyed.len();
         self.update_snapshot();
         if self.workspace.destroyed.len() > destroyed {
-            // Another process may have written one before it learned of the destruction.
+            // Another process may have cached a snapshot before it learned of the destruction.
             snapshot_cache::remove_file(&self.dir);
             if let Err(err) = self.dir.remove_copies() {
                 tracing::warn!(%err, "copies of destroyed content could not be removed");

@@ -75,7 +75,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Reports connected members to the pending replies. Some became known only by the envelopes received.
+    /// Reports connected members to the pending replies. A peer may be recognised as a member only after its envelopes
+    /// have arrived.
     pub(super) fn note_connected_members(&mut self) {
         let endpoints = self.member_endpoints();
         for link in self.links.values() {
@@ -85,7 +86,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Sends pending replies that are due. Returns the time until the next one is, if nothing happens before.
+    /// Sends pending replies that are due. Returns the time after which the next one may be due.
     pub(in crate::node) fn answer_pending(&mut self) -> Option<Duration> {
         if !self.pending_replies.is_waiting() {
             return None;
@@ -120,7 +121,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns whether there is a known device that neither answered nor was given up.
+    /// Returns whether there is a known device that hasn't answered yet and whose dial hasn't failed.
     fn is_searching(&self, now: Duration) -> bool {
         self.network.as_ref().is_some_and(|it| it.peers.any_may_answer(now, Duration::MAX))
     }

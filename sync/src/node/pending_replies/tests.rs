@@ -6,8 +6,10 @@ fn ms(ms: u64) -> Duration {
     Duration::from_millis(ms)
 }
 
-/// Returns when a reply is sent that waits from 0 ms on and searches for devices until 1,500 ms at least. `checks` are
-/// times, each with whether known devices may still answer.
+/// Starts a sync at 0 ms with a search time of 1,500 ms, and returns the time of the first check that sends its reply.
+///
+/// `reached` are the devices that answer. `checks` are times in milliseconds, each with whether known devices may still
+/// answer.
 fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
     let mut replies = PendingReplies::default();
     let (reply_sender, mut receiver) = oneshot::channel();

@@ -1,4 +1,5 @@
-//! Tests of closed reviews that are restored from the saved snapshot of an earlier run.
+//! Tests of closed reviews that are restored from the saved snapshot of an earlier run. `complete_lanes` lists the
+//! lanes that the next start needn't load.
 
 use std::sync::Arc;
 
@@ -20,7 +21,8 @@ fn closed_review() -> (Replica, Replica, ReviewId) {
     (ana, ben, id)
 }
 
-/// Returns what `replica` shows, for its next start. `title` is the one of all reviews in it.
+/// Saves the snapshot of `replica` for its next start. Renames every review to `title`, so that a test can tell a
+/// restored review from a recomputed one.
 fn save_reviews(replica: &mut Replica, title: &str) -> SavedReviews {
     let mut workspace = replica.snapshot();
     for review in workspace.reviews.values_mut() {
@@ -86,11 +88,11 @@ fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
 }
 
 #[test]
-fn a_late_answer_and_a_removal_have_the_same_effect_on_a_saved_review() {
+fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let (mut ana, mut ben, id) = closed_review();
     let saved = save_reviews(&mut ana, "2026 H2");
     let me = member_id(&mut ben);
-    // Ben's device wrote it before it learned of the closing.
+    // Ben's device wrote this answer before it learned of the closing.
     let (_, stream) = ben.my_lane(id).unwrap();
     let key = *ben.control().lane_keys(id, me).last().unwrap();
     let lane = ben.state.views.lane(id, me).unwrap();
@@ -102,7 +104,7 @@ fn a_late_answer_and_a_removal_have_the_same_effect_on_a_saved_review() {
     let shown = ana.snapshot();
     let lane = &only_review(&shown).lanes[&me];
     assert_eq!((lane.late.len(), lane.alarm), (1, None));
-    // The lane with the late answer can be left in the log again.
+    // The lane with the late answer needn't be loaded at the next start either.
     let saved = save_reviews(&mut ana, "2026 H2");
     assert_eq!(saved.lanes.len(), 2);
     let mut ana = reopen(ana, saved);
@@ -112,7 +114,7 @@ fn a_late_answer_and_a_removal_have_the_same_effect_on_a_saved_review() {
 }
 
 #[test]
-fn a_saved_review_follows_the_closing_that_takes_effect() {
+fn a_restored_review_is_recomputed_if_a_concurrent_close_wins() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let [me, ben_id] = [member_id(&mut ana), member_id(&mut ben)];

@@ -38,11 +38,12 @@ fn count_missing_contents(replica: &mut Replica) -> usize {
 
 /// Returns the number of lane and board records that still have their content.
 fn content_count(replica: &mut Replica) -> usize {
-    let kinds = |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
-    all_records(replica).iter().filter(|it| kinds(it) && it.len() != BARE_RECORD).count()
+    let is_lane_or_board =
+        |it: &Vec<u8>| SealedEnvelope::parse(it).unwrap().header().kind.may_be_bare();
+    all_records(replica).iter().filter(|it| is_lane_or_board(it) && it.len() != BARE_RECORD).count()
 }
 
-fn describe(replica: &mut Replica) -> (Workspace, crate::engine::index::RootDigest) {
+fn snapshot_and_digest(replica: &mut Replica) -> (Workspace, crate::engine::index::RootDigest) {
     let shown = replica.snapshot();
     (shown, replica.index().root_digest())
 }
@@ -74,7 +75,7 @@ fn destroyed_content_is_erased_on_every_device_and_the_history_remains() {
     // New members get the remaining records, and work continues.
     let mut dan = join(&mut ana, "Dan", 4, JoinAs::NewMember);
     sync(&mut dan, &mut ana);
-    assert_eq!(describe(&mut dan).1, describe(&mut ana).1);
+    assert_eq!(snapshot_and_digest(&mut dan).1, snapshot_and_digest(&mut ana).1);
     assert_eq!(count_missing_contents(&mut dan), kept);
     let id = open_review(promote_to_owner(&mut ana, &mut ben), Secrecy::Open, &[]);
     assert!(ben.snapshot().reviews.contains_key(&id));
@@ -92,9 +93,9 @@ fn destroyed_content_depends_on_neither_restarts_nor_record_order() {
     let (mut ana, mut ben, assessment) = closed_assessment();
     ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let shown = describe(&mut ana);
+    let shown = snapshot_and_digest(&mut ana);
     ana.rebuild_state().unwrap();
-    assert_eq!(describe(&mut ana), shown);
+    assert_eq!(snapshot_and_digest(&mut ana), shown);
     for turn in 0..3 {
         let mut records = all_records(&mut ana);
         match turn {
@@ -107,16 +108,16 @@ fn destroyed_content_depends_on_neither_restarts_nor_record_order() {
         for record in records {
             again.accept_records(&[record]).unwrap().remove(0).unwrap();
         }
-        assert_eq!(describe(&mut again), shown, "{turn}");
+        assert_eq!(snapshot_and_digest(&mut again), shown, "{turn}");
     }
 }
 
 #[test]
-fn an_assessment_that_goes_on_and_one_of_somebody_else_is_not_destroyed() {
+fn destroying_an_assessment_needs_closed_reviews_and_an_owner() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let who = member_id(&mut ben);
-    let id = open_review(&mut ana, Secrecy::Open, &[who]);
+    let member = member_id(&mut ben);
+    let id = open_review(&mut ana, Secrecy::Open, &[member]);
     let assessment = only_assessment(&mut ana);
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 2);
@@ -130,7 +131,7 @@ fn an_assessment_that_goes_on_and_one_of_somebody_else_is_not_destroyed() {
 }
 
 #[test]
-fn content_written_before_hearing_of_its_destruction_is_erased_on_arrival() {
+fn content_written_before_learning_of_its_destruction_is_erased_on_arrival() {
     let (mut ana, mut ben, id) = revealed_review();
     let mut cleo = join(&mut ana, "Cleo", 3, JoinAs::NewMember);
     let assessment = only_assessment(&mut ana);
@@ -143,7 +144,7 @@ fn content_written_before_hearing_of_its_destruction_is_erased_on_arrival() {
     assert_eq!(content_count(&mut cleo), 0);
     sync(&mut ben, &mut ana);
     assert_eq!(content_count(&mut ben) + content_count(&mut ana), 0);
-    assert_eq!(describe(&mut ana).1, describe(&mut ben).1);
+    assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
     let refused = ana.commit_edit(Edit::CloseReview(id), NOW).unwrap_err().to_string();
     assert_eq!(refused, "what was in the assessment is destroyed");
 }
@@ -153,7 +154,7 @@ fn missing_content_of_an_answer_is_requested_until_it_arrives() {
     let (mut ana, ben, _) = closed_assessment();
     let shown = ana.snapshot();
     drop(ben);
-    // Mallory removes the content of all envelopes that can lose it.
+    // A malicious peer removes the content of all envelopes that can lose it.
     let strip = |record: &Vec<u8>| {
         let verified = SealedEnvelope::parse(record).unwrap().verify(shown.id).unwrap();
         verified.without_payload().record().to_vec()
@@ -199,31 +200,31 @@ fn an_answer_without_content_is_synced_so_that_later_ones_can_be_read() {
         let store = Box::new(SqliteStore::in_memory().unwrap());
         Replica::open(id, Identity::from_seed([seed; 32]), store).unwrap()
     };
-    let (mut last, mut newcomer) = (open(1), open(2));
-    last.accept_records(&stripped).unwrap();
-    let missing = last.missing_payloads().count();
+    let (mut survivor, mut newcomer) = (open(1), open(2));
+    survivor.accept_records(&stripped).unwrap();
+    let missing = survivor.missing_payloads().count();
     assert!(missing >= 3);
     // Over the network and by bundle, everything that the other replica lists is requested and delivered.
     let need = newcomer.need_file();
-    let lacking = need.missing_envelopes(last.index());
-    assert_eq!(u64::try_from(lacking.len()).unwrap(), last.index().count());
-    let (records, _) = last.read_records(&lacking, usize::MAX).unwrap();
+    let lacking = need.missing_envelopes(survivor.index());
+    assert_eq!(u64::try_from(lacking.len()).unwrap(), survivor.index().count());
+    let (records, _) = survivor.read_records(&lacking, usize::MAX).unwrap();
     assert_eq!(records.len(), lacking.len());
     let summary = newcomer.import_records(&records).unwrap();
     assert_eq!(summary.new, records.len() - missing, "an answer without content is not news");
-    assert_eq!(newcomer.index().root_digest(), last.index().root_digest());
+    assert_eq!(newcomer.index().root_digest(), survivor.index().root_digest());
     assert_eq!(newcomer.missing_payloads().count(), missing);
-    let describe = |it: &mut Replica| {
+    let visible_state = |it: &mut Replica| {
         let shown = it.snapshot();
         (shown.events, shown.members, shown.warnings)
     };
-    assert_eq!(describe(&mut newcomer), describe(&mut last));
-    assert!(newcomer.need_file().missing_envelopes(last.index()).is_empty());
+    assert_eq!(visible_state(&mut newcomer), visible_state(&mut survivor));
+    assert!(newcomer.need_file().missing_envelopes(survivor.index()).is_empty());
     // The answers are requested from a replica that still has them.
-    last.accept_records(&all_records(&mut ana)).unwrap();
-    assert_eq!((last.missing_payloads().count(), last.index().missing_payloads()), (0, 0));
-    assert!(newcomer.need_file().missing_envelopes(last.index()).len() >= missing);
-    let whole = all_records(&mut last);
+    survivor.accept_records(&all_records(&mut ana)).unwrap();
+    assert_eq!((survivor.missing_payloads().count(), survivor.index().missing_payloads()), (0, 0));
+    assert!(newcomer.need_file().missing_envelopes(survivor.index()).len() >= missing);
+    let whole = all_records(&mut survivor);
     assert_eq!(newcomer.import_records(&whole).unwrap().new, missing);
     assert_eq!(newcomer.index().root_digest(), ana.index().root_digest());
 }
@@ -236,9 +237,9 @@ fn content_destroyed_by_a_removed_member_is_restored_from_peers() {
     ana.commit_edit(Edit::SetRole { member: fay_id, role: Role::Owner }, NOW).unwrap();
     sync(&mut ana, &mut fay);
     sync(&mut ana, &mut ben);
-    let code =
+    let fingerprint_of =
         |it: &mut Replica| it.snapshot().reviews.values().next().unwrap().fingerprint.clone();
-    let before = code(&mut ben);
+    let before = fingerprint_of(&mut ben);
     ana.commit_edit(Edit::Remove(fay_id), NOW).unwrap();
     fay.commit_edit(Edit::Destroy(assessment), NOW).unwrap();
     sync(&mut fay, &mut ben);
@@ -248,6 +249,6 @@ fn content_destroyed_by_a_removed_member_is_restored_from_peers() {
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut ben);
     assert_eq!(count_missing_contents(&mut ben), 0);
-    assert_eq!(code(&mut ben), before);
-    assert_eq!(describe(&mut ana).1, describe(&mut ben).1);
+    assert_eq!(fingerprint_of(&mut ben), before);
+    assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
 }

@@ -1,4 +1,6 @@
 //! Tests of guests: members whose answers are recorded on the devices of others.
+//!
+//! Each device that records for a guest holds a stand-in device for them, which is listed in the guest's `devices`.
 
 use muster_model::{
     answer::{AnswerRoute, Recording},
@@ -75,7 +77,7 @@ fn answers_of_a_guest_count_and_show_who_recorded_them() {
     record_answer(&mut ana, tom, review, &levels[1]).unwrap();
     record_answer(&mut ana, jana, review, &levels[3]).unwrap();
     let count = all_records(&mut ana).len();
-    assert!(!ana.write_due_operations(NOW).unwrap(), "nothing is owed");
+    assert!(!ana.write_due_operations(NOW).unwrap(), "no automatic operations are pending");
     assert_eq!(all_records(&mut ana).len(), count);
     ana.commit_edit(Edit::Guest(GuestEdit::Submit { guest: jana, review }), NOW).unwrap();
     sync(&mut ana, &mut ben);
@@ -122,12 +124,12 @@ fn two_facilitators_record_for_one_guest() {
         shown.recorders(&shown.members[&jana]).iter().map(|it| it.id).collect();
     assert_eq!(recorders, [ana_id, ben_id]);
 
-    // Who is no facilitator any more keeps no keys of guests, and what they recorded stays.
+    // A demoted facilitator loses the stand-in device; what they recorded stays.
     ana.commit_edit(Edit::SetRole { member: ben_id, role: Role::Respondent }, NOW).unwrap();
     sync(&mut ana, &mut ben);
     record_answer(&mut ben, jana, review, &levels[3]).unwrap_err();
-    let jana_now = find_member(&mut ana, "Jana");
-    assert_eq!((jana_now.devices.len(), jana_now.guest), (1, true));
+    let guest = find_member(&mut ana, "Jana");
+    assert_eq!((guest.devices.len(), guest.guest), (1, true));
     assert_eq!(recorded_levels(&mut ana, jana)[0].0, levels[2]);
 }
 
@@ -146,16 +148,16 @@ fn guests_remain_after_their_recorder_is_removed() {
     record_answer(&mut ben, jana, review, &levels[1]).unwrap();
     ben.commit_edit(Edit::Remove(tom), NOW).unwrap();
     let removed = find_member(&mut ben, "Tom").removed.unwrap();
-    assert_eq!(removed.by, ben_id, "a facilitator removes a guest, with the keys of the guest");
+    assert_eq!(removed.by, ben_id, "a facilitator removes a guest, by the stand-in device");
     sync(&mut ana, &mut ben);
     ana.commit_edit(Edit::Remove(ben_id), NOW).unwrap();
     assert_eq!(find_member(&mut ana, "Jana").devices, []);
     record_answer(&mut ana, jana, review, &levels[2]).unwrap();
     assert_eq!(recorded_levels(&mut ana, jana)[0].0, levels[2]);
-    // The keys of the guest that Ben still has open nothing new.
-    let present = ana.current_key().unwrap();
+    // Ben still has the keys of the stand-in devices, but they don't give him the new control key.
+    let current_key_id = ana.current_key().unwrap();
     let _refused = ben.accept_records(&all_records(&mut ana)).unwrap();
-    assert!(!ben.state.keys.keyring.contains(&present));
+    assert!(!ben.state.keys.keyring.contains(&current_key_id));
 }
 
 #[test]
@@ -195,9 +197,9 @@ fn a_guest_who_joins_takes_over_their_answers() {
 
     assert_eq!(own.snapshot().me, Some(jana));
     assert_eq!(recorded_levels(&mut own, jana)[0].0, levels[1], "everything said is there");
-    let now = find_member(&mut ana, "Jana");
-    let devices: Vec<_> = now.devices.iter().map(|it| it.device).collect();
-    assert_eq!((now.guest, devices), (false, vec![identity.device_id()]));
+    let joined = find_member(&mut ana, "Jana");
+    let devices: Vec<_> = joined.devices.iter().map(|it| it.device).collect();
+    assert_eq!((joined.guest, devices), (false, vec![identity.device_id()]));
     let refused = record_answer(&mut ana, jana, review, &levels[2]).unwrap_err();
     assert!(matches!(refused, WriteError::Refused(EditRefusal::NotAGuest { .. })), "{refused}");
     answer_all(&mut own, review, 3);

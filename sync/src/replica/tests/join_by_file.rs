@@ -66,9 +66,11 @@ fn a_request_file_is_valid_as_long_as_its_ticket() {
         Some(JoinAnswer::Refused(why)) => why,
         other => panic!("{other:?}"),
     };
-    let then = NOW.plus_millis(2_000_000);
+    let after_expiry = NOW.plus_millis(2_000_000);
     let file = request_file(&late, &ben, "Ben");
-    assert!(refused(answer_request_file(&mut ana, &file, then)).starts_with("it expired on"));
+    assert!(
+        refused(answer_request_file(&mut ana, &file, after_expiry)).starts_with("it expired on")
+    );
     let revoked_file = request_file(&revoked, &ben, "Ben");
     ana.commit_edit(Edit::RevokeInvite(revoked.invite_id()), NOW).unwrap();
     assert_eq!(
@@ -85,7 +87,7 @@ fn a_request_file_is_valid_as_long_as_its_ticket() {
 }
 
 #[test]
-fn a_bundle_without_an_admission_admits_nobody() {
+fn a_bundle_without_an_admission_admits_no_device() {
     let mut ana = new_workspace();
     let ticket = invite(&mut ana, JoinAs::NewMember, 2);
     let ben = Identity::from_seed([2; 32]);

@@ -1,5 +1,8 @@
 //! Tests of removal, revocation and recovery: what former members can read, which of their envelopes count, and how
 //! they return.
+//!
+//! A removed device's envelopes count as far as the remover had received them. An owner or facilitator who had received
+//! more before learning of the removal *confirms* these, so that they count too.
 
 use muster_model::{
     answer::AnswerState,
@@ -21,8 +24,8 @@ fn devices(replica: &mut Replica) -> Vec<DeviceId> {
     members.values().flat_map(|it| &it.devices).map(|it| it.device).collect()
 }
 
-fn set_role(replica: &mut Replica, who: MemberId, role: Role) {
-    replica.commit_edit(Edit::SetRole { member: who, role }, NOW).unwrap();
+fn set_role(replica: &mut Replica, member: MemberId, role: Role) {
+    replica.commit_edit(Edit::SetRole { member, role }, NOW).unwrap();
 }
 
 fn control_key(replica: &Replica) -> KeyId {
@@ -60,8 +63,8 @@ fn agreed_reasons(replica: &mut Replica) -> Vec<String> {
     only_review(&shown).board.agreed.values().flatten().map(|it| it.0.reason.clone()).collect()
 }
 
-fn answers(replica: &mut Replica, who: MemberId) -> usize {
-    only_review(&replica.snapshot()).lanes.get(&who).map_or(0, |it| it.answers.len())
+fn answers(replica: &mut Replica, member: MemberId) -> usize {
+    only_review(&replica.snapshot()).lanes.get(&member).map_or(0, |it| it.answers.len())
 }
 
 #[test]
@@ -148,7 +151,7 @@ fn a_removed_member_reads_no_later_answer_in_any_review() {
         sync(&mut ana, &mut cleo);
         let lanes = |it: &mut Replica| {
             let shown = it.snapshot();
-            people.map(|who| only_review(&shown).lanes[&who].answers.clone())
+            people.map(|member| only_review(&shown).lanes[&member].answers.clone())
         };
         // In a strict review each respondent publishes the key of their own lane after the reveal.
         sync(&mut ana, &mut ben);
@@ -168,7 +171,7 @@ fn a_removed_member_reads_no_later_answer_in_any_review() {
         assert!(after == lanes(&mut cleo), "{secrecy:?}");
         assert!(after[0] != before[0] && after[2] != before[2], "{secrecy:?}");
         // One new key for each lane that was written in, not one for each answer.
-        let keys = |who| ana.control().lane_keys(id, who).len();
+        let keys = |member| ana.control().lane_keys(id, member).len();
         assert_eq!(people.map(keys), [2, 1, 2], "{secrecy:?}");
     }
 }
@@ -225,13 +228,14 @@ fn late_envelopes_count_if_others_refer_to_them() {
     let mut gus = join(&mut ana, "Gus", 3, JoinAs::NewMember);
     let people: Vec<MemberId> = [&mut fay, &mut gus].map(member_id).into();
     let id = open_review(&mut ana, Secrecy::Open, &people);
-    for who in &people {
-        set_role(&mut ana, *who, Role::Facilitator);
+    for member in &people {
+        set_role(&mut ana, *member, Role::Facilitator);
     }
     sync(&mut ana, &mut fay);
     sync(&mut ana, &mut gus);
     // Fay writes, and Gus, who knows that, overwrites it. Ana knows neither, and removes Fay or changes her role.
-    for late in [Edit::Remove(people[0]), Edit::SetRole { member: people[0], role: Role::Observer }]
+    for removal_or_demotion in
+        [Edit::Remove(people[0]), Edit::SetRole { member: people[0], role: Role::Observer }]
     {
         let [mut ana, mut fay, mut gus] = [&mut ana, &mut fay, &mut gus].map(copy);
         agree(&mut fay, id, "first");
@@ -239,7 +243,7 @@ fn late_envelopes_count_if_others_refer_to_them() {
         send_records(&mut fay, &mut gus);
         agree(&mut gus, id, "third");
         agree(&mut fay, id, "unseen");
-        ana.commit_edit(late, NOW).unwrap();
+        ana.commit_edit(removal_or_demotion, NOW).unwrap();
         sync(&mut ana, &mut gus);
         assert_eq!(agreed_reasons(&mut ana), ["third"]);
         sync(&mut ana, &mut fay);
@@ -254,7 +258,7 @@ fn late_envelopes_count_if_others_refer_to_them() {
                 assert!(warnings.contains(&expected), "{warnings:?}");
             }
         }
-        // In whatever order it came.
+        // Rebuilding the state from the log gives the same result.
         let shown = ana.snapshot();
         ana.rebuild_state().unwrap();
         assert_eq!(ana.snapshot(), shown);
@@ -262,7 +266,7 @@ fn late_envelopes_count_if_others_refer_to_them() {
 }
 
 #[test]
-fn what_a_facilitator_had_received_counts_whoever_removes_its_author() {
+fn answers_that_a_facilitator_had_received_count_although_the_remover_lacked_them() {
     let mut ana = new_workspace();
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
@@ -279,7 +283,7 @@ fn what_a_facilitator_had_received_counts_whoever_removes_its_author() {
     let expected = only_review(&fay.snapshot()).lanes[&ben_id].clone();
     assert!(!expected.answers.is_empty());
 
-    // Neither Ana nor Ben's phone has the answers that they take out.
+    // Ana removes Ben, or his phone revokes his laptop. Neither has received the laptop's answers.
     let laptop = ben.identity().device_id();
     for is_by_owner in [true, false] {
         let [mut ana, mut fay, mut ben, mut phone] =
@@ -334,7 +338,7 @@ fn a_review_with_its_decisions_outlasts_an_unsynced_change_of_role() {
 }
 
 #[test]
-fn what_arrives_together_with_the_removal_is_not_confirmed() {
+fn envelopes_that_arrive_together_with_the_removal_are_not_confirmed() {
     let mut ana = new_workspace();
     let mut fay = join(&mut ana, "Fay", 2, JoinAs::NewMember);
     let mut ben = join(&mut ana, "Ben", 3, JoinAs::NewMember);
@@ -350,7 +354,7 @@ fn what_arrives_together_with_the_removal_is_not_confirmed() {
     ana.commit_edit(Edit::Remove(ben_id), NOW).unwrap();
     answer_all(&mut ben, id, 3);
     send_records(&mut ben, &mut ana);
-    // Fay receives what Ben added from Ana, who had refused it already.
+    // Ana passes Ben's late answers on to Fay, together with the removal.
     sync(&mut ana, &mut fay);
     for it in [&mut ana, &mut fay] {
         assert_eq!(only_review(&it.snapshot()).lanes[&ben_id].answers, expected);
@@ -368,10 +372,10 @@ fn count_confirmed_devices(replica: &Replica) -> usize {
 fn copy(replica: &mut Replica) -> Replica {
     let mut store = SqliteStore::in_memory().unwrap();
     let records = all_records(replica);
-    let fine = records.iter().map(|it| {
+    let verified = records.iter().map(|it| {
         crate::envelope::SealedEnvelope::parse(it).unwrap().verify(replica.workspace()).unwrap()
     });
-    store.append_envelopes(&fine.collect::<Vec<_>>()).unwrap();
+    store.append_envelopes(&verified.collect::<Vec<_>>()).unwrap();
     Replica::open(replica.workspace(), replica.identity().clone(), Box::new(store)).unwrap()
 }
 
@@ -505,7 +509,7 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
 }
 
 #[test]
-fn nobody_leaves_a_workspace_without_an_owner() {
+fn the_last_owner_can_not_leave_or_be_demoted() {
     let mut ana = new_workspace();
     let (ana_id, device) = (member_id(&mut ana), ana.identity().device_id());
     for edit in [

@@ -7,26 +7,26 @@ use muster_model::workspace::{LaneView, ReviewAlarm, SealedAnswers, conflict::Co
 use super::*;
 use crate::identity::RecoverySecret;
 
-/// Answers questions, named by their places, with levels from 0.
-fn answer(replica: &mut Replica, review: ReviewId, at: u64, levels: &[(usize, usize)]) {
+/// Writes answers `after_ms` after `NOW`. Each pair in `levels` is the index of a question and the index of its level.
+fn answer(replica: &mut Replica, review: ReviewId, after_ms: u64, levels: &[(usize, usize)]) {
     let shipped = framework::shipped_frameworks();
     let framework = shipped.first().unwrap();
-    let answers = levels.iter().map(|(place, level)| {
-        let question = framework.questions()[*place];
+    let answers = levels.iter().map(|(index, level)| {
+        let question = framework.questions()[*index];
         let option = framework.scale_of(question).unwrap().options[*level].id.clone();
         (question.id.clone(), Some(Answer::new(AnswerValue::Option(option))))
     });
     let edit = Edit::Answer { review, answers: answers.collect() };
-    replica.commit_edit(edit, NOW.plus_millis(at)).unwrap();
+    replica.commit_edit(edit, NOW.plus_millis(after_ms)).unwrap();
 }
 
-fn lane(replica: &mut Replica, who: MemberId) -> LaneView {
-    only_review(&replica.snapshot()).lanes[&who].clone()
+fn lane(replica: &mut Replica, member: MemberId) -> LaneView {
+    only_review(&replica.snapshot()).lanes[&member].clone()
 }
 
 /// Returns the levels that count, by question. Nothing may be late, missing or reported as a problem.
-fn counted_levels(replica: &mut Replica, who: MemberId) -> Vec<usize> {
-    let lane = lane(replica, who);
+fn counted_levels(replica: &mut Replica, member: MemberId) -> Vec<usize> {
+    let lane = lane(replica, member);
     assert_eq!((&lane.late, lane.alarm), (&[].into(), None));
     assert!(!only_review(&replica.snapshot()).sealed);
     levels(&lane)
@@ -200,7 +200,7 @@ impl DeviceReplacement {
         self
     }
 
-    /// Returns the device of the owner who is left.
+    /// Returns the owner's device: `new` or `other`, never the lost one.
     fn owner(&mut self) -> &mut Replica {
         let is_owner = self.new.snapshot().my_role() == Some(Role::Owner);
         if is_owner { &mut self.new } else { &mut self.other }
@@ -276,7 +276,7 @@ fn answers_submitted_on_an_old_device_count_once_it_returns() {
 }
 
 #[test]
-fn answers_given_at_once_on_an_old_and_a_new_device_are_in_conflict() {
+fn concurrent_answers_on_an_old_and_a_new_device_are_in_conflict() {
     for old_syncs_first in [true, false] {
         let mut ana = new_workspace();
         let mut old = join(&mut ana, "Ben", 2, JoinAs::NewMember);
@@ -378,7 +378,7 @@ fn a_facilitator_gives_a_new_device_the_key_of_earlier_answers() {
 }
 
 #[test]
-fn of_two_conflicting_answers_the_same_counts_before_and_after_the_reveal() {
+fn the_reveal_does_not_change_which_of_two_conflicting_answers_counts() {
     let mut devices = TwoDevices::new(Secrecy::Blind);
     answer(&mut devices.laptop, devices.review, 1, &[(0, 3)]);
     devices.laptop.commit_edit(Edit::Submit(devices.review), NOW).unwrap();
@@ -397,7 +397,7 @@ fn of_two_conflicting_answers_the_same_counts_before_and_after_the_reveal() {
 }
 
 #[test]
-fn an_import_counts_only_conflicts_between_which_somebody_can_choose() {
+fn an_import_counts_only_conflicts_that_can_still_be_resolved() {
     for is_revealed in [false, true] {
         let mut ana = new_workspace();
         let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);

@@ -1,5 +1,8 @@
-//! A second copy of every record, in pages of its own. If a record is damaged, [`salvage_log`](super::salvage_log) finds its
-//! copy: later envelopes of its author can be read only with it, and it may not have reached another device yet.
+//! A second copy of every record, in pages of its own. If a record is damaged, [`salvage_log`](super::salvage_log)
+//! finds its copy.
+//!
+//! That matters because a record may not have reached another device yet, and its author's later envelopes can't be
+//! read without it.
 
 use muster_model::ids::EnvelopeId;
 use rusqlite::Connection;

@@ -1,6 +1,7 @@
 //! Files of logs: creation, opening, locking and rewriting.
 //!
-//! **Invariant:** a log has its name only while it is whole; nothing here deletes a log.
+//! **Invariant:** a new log is built in a temporary file and renamed only when it is complete. Nothing here deletes a
+//! log.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -50,7 +51,7 @@ pub(super) const SCHEMA: &str = "
     ) STRICT, WITHOUT ROWID;
 ";
 
-/// Creates an empty log at `path`. If another process is faster, its log stands.
+/// Creates an empty log at `path`. If another process is faster, its log is kept.
 pub(super) fn create_log(path: &Path) -> Result<(), StoreError> {
     if has_write_ahead_log(path) {
         let what = "its file is gone, only the write-ahead log is left".to_owned();
@@ -117,7 +118,7 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     Ok(db)
 }
 
-/// Opens a log for reading, also where nothing can be written beside it.
+/// Opens a log for reading, even in a folder that can't be written.
 pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
@@ -232,7 +233,7 @@ fn prepare_file(path: &Path) -> Result<PathBuf, StoreError> {
     Ok(new)
 }
 
-/// Returns whether there is a write-ahead log, of which the file knows nothing yet.
+/// Returns whether there is a non-empty write-ahead log, which may hold changes that aren't in the main file yet.
 fn has_write_ahead_log(path: &Path) -> bool {
     fs::metadata(companion_path(path, "-wal")).is_ok_and(|it| it.len() > 0)
 }

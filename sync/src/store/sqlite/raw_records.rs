@@ -36,7 +36,8 @@ pub(super) fn find_records(file: &[u8], wal: &[u8], on_record: &mut dyn FnMut(&[
     }
 }
 
-/// Returns how many bytes may be hashed. Bytes made to look like the begin of many long records can't cost more.
+/// Returns how many bytes may be hashed. This bounds the work for a file that is crafted to look like the start of many
+/// long records.
 fn hash_budget(len: usize) -> usize {
     len.saturating_mul(64).saturating_add(64 * 1024 * 1024)
 }
@@ -56,8 +57,8 @@ impl PageScan<'_> {
         }
     }
 
-    /// Reads the record at the beginning of `rest`, the end of a page, if there is one. Returns its length within the
-    /// page.
+    /// Reads the record at the beginning of `rest`, if there is one. `rest` is the unscanned part of a page. Returns
+    /// its length within the page.
     fn record_at(&mut self, rest: &[u8]) -> Option<usize> {
         let len = record_len(rest)?;
         self.hash_budget = self.hash_budget.checked_sub(len)?;
@@ -67,6 +68,7 @@ impl PageScan<'_> {
             (self.on_record)(record);
             return Some(len);
         }
+        // The split of a long row depends on its length, and so on whether it has a 32-byte mark. Both are tried.
         [0, 32].into_iter().find_map(|mark_length| self.long_record(rest, len, mark_length))
     }
 
@@ -96,17 +98,18 @@ impl PageScan<'_> {
 /// Returns the number of bytes of a record in the page of its row; `None` if the record of `len` bytes fits completely. The
 /// numbers and formulas are those of section 1.6 of the file format.
 fn bytes_in_page(len: usize, mark_length: usize) -> Option<usize> {
-    // A row is a list of types (its own length, the row's number, id, mark, record), then id, mark and record.
-    let record_type = if 12 + 2 * len < 1 << 14 { 2 } else { 3 };
-    let before = 4 + record_type + 32 + mark_length;
-    let row = before + len;
+    // A row begins with a header: one byte each for the header's length and the types of `row`, `id` and `mark`, and
+    // two or three for the type of `record`. The 32-byte id, the mark and the record follow.
+    let record_type_length = if 12 + 2 * len < 1 << 14 { 2 } else { 3 };
+    let record_offset = 4 + record_type_length + 32 + mark_length;
+    let row = record_offset + len;
     let (max_local, min_local) = (PAGE - 35, (PAGE - 12) * 32 / 255 - 23);
     if row <= max_local {
         return None;
     }
     let fitting = min_local + (row - min_local) % OVERFLOW_CONTENT;
     let in_page = if fitting <= max_local { fitting } else { min_local };
-    in_page.checked_sub(before)
+    in_page.checked_sub(record_offset)
 }
 
 fn read_number(bytes: &[u8]) -> Option<u32> {

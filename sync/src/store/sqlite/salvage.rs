@@ -65,7 +65,7 @@ pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, St
     let aside = names.into_iter().find(is_free);
     let aside = aside.ok_or_else(|| io::Error::from(ErrorKind::AlreadyExists))?;
 
-    // A second name first, so that the damaged file has one at every moment.
+    // The damaged file is linked or copied instead of renamed, so that `path` exists at every moment.
     if fs::hard_link(path, &aside).is_err() && path.exists() {
         fs::copy(path, &aside)?;
     }

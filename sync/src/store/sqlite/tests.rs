@@ -143,7 +143,7 @@ fn two_processes_see_what_the_other_wrote() {
 }
 
 #[test]
-fn two_processes_do_not_write_at_once() {
+fn two_processes_do_not_write_concurrently() {
     let temp = TempLog::new();
     let (_, written) = envelopes(&[10]);
     let (mut window, mut command_line) = (temp.open(), temp.open());
@@ -203,7 +203,7 @@ fn a_log_opened_for_reading_is_not_written() {
 
 #[cfg(unix)]
 #[test]
-fn the_log_is_the_owners_alone() {
+fn only_the_owner_can_access_the_log() {
     use std::os::unix::fs::PermissionsExt as _;
     let temp = TempLog::new();
     let (_, written) = envelopes(&[10]);
@@ -359,7 +359,7 @@ fn a_damaged_record_is_detected_and_restored_from_peers() {
     let mut bytes = fs::read(temp.log()).unwrap();
     let head = &written[30].record()[12..112];
     let copies = (0..bytes.len() - 100).filter(|at| &bytes[*at..*at + 100] == head);
-    // Split pages contain old copies of the record.
+    // The record occurs several times: in the `copy` table and in pages that were split. All are damaged.
     copies.collect::<Vec<_>>().into_iter().for_each(|at| bytes[at] ^= 1);
     fs::write(temp.log(), &bytes).unwrap();
 
@@ -374,7 +374,7 @@ fn a_damaged_record_is_detected_and_restored_from_peers() {
     assert_eq!(
         reader.read_record(written[30].id()).unwrap(),
         None,
-        "nobody is sent a damaged record"
+        "a damaged record is never sent to a peer"
     );
     drop(reader);
 
@@ -461,12 +461,12 @@ fn a_read_only_log_can_be_read() {
         |mode| fs::set_permissions(path.parent().unwrap(), fs::Permissions::from_mode(mode));
     allow(0o500).unwrap();
     // An administrator may write everywhere, so the log opens normally.
-    let barred = fs::write(path.with_extension("probe"), "").is_err();
+    let is_read_only = fs::write(path.with_extension("probe"), "").is_err();
     let opened = SqliteStore::open(&path).map(drop);
     let read = SqliteStore::open_read_only(&path).map(|mut it| all_records(&mut it));
     allow(0o700).unwrap();
     assert_eq!(read.unwrap(), records(&written));
-    assert_eq!(matches!(opened, Err(StoreError::NotWritable)), barred, "{opened:?}");
+    assert_eq!(matches!(opened, Err(StoreError::NotWritable)), is_read_only, "{opened:?}");
 }
 
 #[test]
@@ -543,8 +543,8 @@ fn erased_content_is_in_no_byte_of_the_file() {
     let erased: Vec<&VerifiedEnvelope> =
         written.iter().filter(|it| it.header().kind.may_be_bare()).collect();
     assert!(erased.len() > 50);
-    // Short payloads begin like the first one, which stays. From this offset on, the content occurs only in the
-    // replaced records.
+    // All test envelopes share key, nonce and payload byte, so their ciphertexts begin like that of the first one,
+    // which isn't erased. Only bytes from this offset on are unique to the erased records.
     let distinct_from = 500;
     let remaining_count = || {
         let read = |end: &str| fs::read(file::companion_path(&temp.log(), end)).unwrap_or_default();

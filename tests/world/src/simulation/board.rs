@@ -1,4 +1,5 @@
-//! Random edits of actions, agreed answers and sign-offs in the simulation, with a check of the author's rights.
+//! Random edits of actions, agreed answers and sign-offs in the simulation, with a check of the author's rights. `who`
+//! is the number of the acting device.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use super::Simulation;
 use crate::rng::SeededRng;
 
 impl Simulation {
-    /// Plans an action or sets its status; several devices may change the same action at once.
+    /// Plans an action or sets its status; several devices may change the same action concurrently.
     pub(super) fn plan_action(&mut self, who: usize, seed: u64) -> Result<(), String> {
         let name = self.name(who);
         let snapshot = self.world.snapshot(&name);

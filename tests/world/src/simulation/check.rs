@@ -1,4 +1,6 @@
-//! Checks during and after a simulation.
+//! Checks during and after a simulation. Ana owns the workspace, and her first device, `ana`, is the reference.
+//!
+//! The note of every answer begins with `needle-AUTHOR-`, so that checks can search a snapshot for leaked answers.
 
 use std::collections::BTreeSet;
 
@@ -46,8 +48,10 @@ pub(super) fn without_warnings(snapshot: &Workspace) -> Workspace {
 }
 
 impl Simulation {
-    /// Describes the differences between two views of one device. Warnings are ignored after a removal or role change:
-    /// a running device doesn't search again for keys of removed members.
+    /// Describes the differences between two views of one device.
+    ///
+    /// Warnings are ignored after a removal or role change: a running and a restarted device can then hold different
+    /// keys, and so warn about different envelopes.
     pub(super) fn difference_after(&self, before: &Workspace, after: &Workspace) -> Option<String> {
         if self.has_removals || !self.roles.is_empty() {
             difference(&without_warnings(before), &without_warnings(after))
@@ -166,7 +170,7 @@ impl Simulation {
         }
         self.check_same_views(&removed)?;
         let destroyed = self.check_destroyed(&removed)?;
-        // All other devices show the same.
+        // All devices show the same by now, so Ana's view is enough for the trace.
         let snapshot = format!("{:?}", self.world.snapshot("ana"));
         self.trace.update(snapshot.as_bytes());
         let envelopes = usize::try_from(self.world.device("ana").replica.index().count());
@@ -192,10 +196,10 @@ impl Simulation {
         let snapshot = self.world.snapshot("ana");
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
         for lane in review.lanes.values().filter(|it| it.submitted.is_some()) {
-            let who = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
-            if !lane.late.is_empty() && !self.attackers.contains(who) {
+            let author = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
+            if !lane.late.is_empty() && !self.attackers.contains(author) {
                 return Err(format!(
-                    "{who} answered in time, but the answers count as late: {:?}",
+                    "{author} answered in time, but the answers count as late: {:?}",
                     lane.late
                 ));
             }
@@ -248,7 +252,7 @@ impl Simulation {
             return Ok(());
         }
         let snapshot = self.world.snapshot("ana").reviews.get(&self.review).cloned();
-        let open =
+        let is_visible_to_all =
             self.secrecy == Secrecy::Open || snapshot.is_some_and(|it| it.revealed.is_some());
         // A closed review accepts no answers.
         let answer = SampleAnswer { question, level: 1, note: format!("needle-ana-{TEXT}") };
@@ -268,7 +272,7 @@ impl Simulation {
             }
             let reads_answer = format!("{:?}", review.map(|it| &it.lanes)).contains(TEXT);
             let may_read = answered && !removed.contains(&name);
-            if reads_answer && !may_read || !reads_answer && may_read && open {
+            if reads_answer && !may_read || !reads_answer && may_read && is_visible_to_all {
                 return Err(format!(
                     "{name} reads an answer written after the removal: {reads_answer}"
                 ));
@@ -309,10 +313,9 @@ impl Simulation {
     /// Checks that all devices have the same envelopes, including all that were reported as saved.
     fn check_same_envelopes(&mut self) -> Result<(), String> {
         let expected = self.world.device("ana").replica.index().root_digest();
-        // Removed devices don't learn that content was destroyed, and keep requesting it.
-        let without_destruction =
-            if self.destroyed { self.removed_devices() } else { BTreeSet::new() };
-        for name in self.names.clone().into_iter().filter(|it| !without_destruction.contains(it)) {
+        // Removed devices are skipped: they don't learn that content was destroyed, and keep requesting it.
+        let skipped = if self.destroyed { self.removed_devices() } else { BTreeSet::new() };
+        for name in self.names.clone().into_iter().filter(|it| !skipped.contains(it)) {
             let replica = &self.world.device(&name).replica;
             if replica.index().root_digest() != expected {
                 return Err(format!("{name} has other envelopes than ana"));
@@ -321,12 +324,8 @@ impl Simulation {
                 return Err(format!("{name} lacks {lost}, which was reported as saved"));
             }
         }
-        let last = self
-            .names
-            .iter()
-            .rfind(|it| !without_destruction.contains(*it))
-            .cloned()
-            .unwrap_or_default();
+        let last =
+            self.names.iter().rfind(|it| !skipped.contains(*it)).cloned().unwrap_or_default();
         let again = self.world.sync_devices("ana", &last, Interruption::Never);
         if again.records > 0 || again.messages > 2 {
             return Err(format!("a second exchange transfers something: {again:?}"));
@@ -337,18 +336,21 @@ impl Simulation {
     /// Checks that all devices show the same, also after their state is rebuilt from the log in another order.
     fn check_same_views(&mut self, removed: &BTreeSet<String>) -> Result<(), String> {
         let review = self.world.snapshot("ana").reviews.get(&self.review).cloned();
-        let open = self.secrecy == Secrecy::Open || review.is_none_or(|it| it.revealed.is_some());
+        let is_visible_to_all =
+            self.secrecy == Secrecy::Open || review.is_none_or(|it| it.revealed.is_some());
         let first = without_viewer(self.world.snapshot("ana"));
         for (n, name) in self.names.clone().into_iter().enumerate() {
             let snapshot = self.world.snapshot(&name);
             let mine = without_viewer(snapshot.clone());
-            if open
+            if is_visible_to_all
                 && !removed.contains(&name)
-                && let Some(what) = difference(&without_warnings(&first), &without_warnings(&mine))
+                && let Some(details) =
+                    difference(&without_warnings(&first), &without_warnings(&mine))
             {
-                return Err(format!("{name} does not show what ana shows: {what}"));
+                return Err(format!("{name} does not show what ana shows: {details}"));
             }
-            // A saved snapshot equals the view. One device of each simulation is checked.
+            // A saved snapshot equals the view. One device is checked; `answer_count` serves as an arbitrary number to
+            // choose it.
             let saved = || snapshot.to_bytes().and_then(|it| Workspace::from_bytes(&it));
             if n == self.answer_count % self.names.len() && saved().as_ref() != Some(&snapshot) {
                 return Err(format!("{name} saves another snapshot than it shows"));
@@ -364,9 +366,9 @@ impl Simulation {
                 rebuilt.map_err(|it| it.to_string())?;
             }
             let again = without_viewer(self.world.snapshot(&name));
-            if let Some(what) = self.difference_after(&mine, &again) {
+            if let Some(details) = self.difference_after(&mine, &again) {
                 return Err(format!(
-                    "{name} shows something else after rebuilding its state: {what}"
+                    "{name} shows something else after rebuilding its state: {details}"
                 ));
             }
         }
@@ -377,14 +379,14 @@ impl Simulation {
 /// Checks that every shown answer was written by the owner of its lane, and that the board contains no forgery.
 fn check_lanes(name: &str, snapshot: &Workspace, review: &Review) -> Result<(), String> {
     for lane in review.lanes.values() {
-        let who = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
-        let own_prefix = format!("needle-{who}-");
+        let author = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
+        let own_prefix = format!("needle-{author}-");
         for answer_state in lane.answers.values().chain(lane.counted.values()) {
             for value in std::iter::once(&answer_state.now).chain(&answer_state.conflicting_values)
             {
                 let answer = value.answer.as_ref();
                 if answer.is_some_and(|it| !it.note.starts_with(&own_prefix)) {
-                    return Err(format!("{name} is shown in {who}'s lane: {answer:?}"));
+                    return Err(format!("{name} is shown in {author}'s lane: {answer:?}"));
                 }
             }
         }

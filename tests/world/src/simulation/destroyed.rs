@@ -12,8 +12,8 @@ use super::Simulation;
 use crate::rng::SeededRng;
 
 impl Simulation {
-    /// Tries to destroy the assessment. Only Ana does so on her first device, which can't be removed, so that the
-    /// destruction stays valid.
+    /// Tries to destroy the assessment. Other members must be refused. Ana, the owner, tries only on her first device:
+    /// it is never revoked, so the destruction stays valid.
     pub(super) fn destroy(&mut self, who: usize) -> Result<(), String> {
         let name = self.name(who);
         if self.is_owner(&name) && name != "ana" {
@@ -44,9 +44,9 @@ impl Simulation {
         let (crypto, replica) =
             (Arc::clone(self.world.crypto()), &self.world.device(&receiver).replica);
         let workspace = replica.workspace();
-        let opened = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
-        let opened = opened.filter(|it| it.header().kind.may_be_bare()).take(5);
-        let verified = opened.filter_map(|it| it.verify_with(&*crypto, workspace).ok());
+        let parsed = records.iter().filter_map(|it| SealedEnvelope::parse(it).ok());
+        let parsed = parsed.filter(|it| it.header().kind.may_be_bare()).take(5);
+        let verified = parsed.filter_map(|it| it.verify_with(&*crypto, workspace).ok());
         let all: Vec<VerifiedEnvelope> = verified.filter(|it| !it.is_bare()).collect();
         let missing =
             all.iter().map(VerifiedEnvelope::id).filter(|it| !replica.index().contains(it));

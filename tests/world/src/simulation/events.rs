@@ -1,4 +1,5 @@
-//! Execution of the events of a simulation.
+//! Execution of the events of a simulation. `who`, `host`, `from` and `to` are numbers of devices. Ana owns the
+//! workspace.
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
@@ -21,7 +22,7 @@ use crate::{
     world::SampleAnswer,
 };
 
-/// Number of devices from which on no further ones join.
+/// No further devices join once there are this many.
 const MAX_JOINED_DEVICES: usize = 8;
 
 impl Simulation {
@@ -392,7 +393,7 @@ impl Simulation {
         let after = self.world.snapshot(name);
         match self.difference_after(before, &after) {
             None => Ok(()),
-            Some(what) => Err(format!("{name} shows something else after a restart: {what}")),
+            Some(details) => Err(format!("{name} shows something else after a restart: {details}")),
         }
     }
 
@@ -402,10 +403,10 @@ impl Simulation {
         let Some(records) = self.backups.get(&name).cloned() else { return };
         self.network.disconnect_device(who % self.names.len());
         let index = self.world.device(&name).replica.index();
-        let had: Vec<EnvelopeId> = index.all_ids().map(|(id, _)| id).collect();
+        let ids_before_restore: Vec<EnvelopeId> = index.all_ids().map(|(id, _)| id).collect();
         self.world.restart(&name, &records);
         // Only envelopes that no other device has are lost.
-        for id in had {
+        for id in ids_before_restore {
             let kept = self.world.devices.values().any(|it| it.replica.index().contains(&id));
             if !kept {
                 self.saved_by.remove(&id);

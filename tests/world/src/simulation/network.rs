@@ -1,4 +1,6 @@
 //! Simulated network: open connections and the messages in transit.
+//!
+//! *Due operations* are those that a replica writes by itself, such as keys for new members.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -18,7 +20,7 @@ type DevicePair = (usize, usize);
 /// Connections, and the messages in transit.
 pub(super) struct SimulatedNetwork {
     open: BTreeMap<DevicePair, SimulatedConnection>,
-    /// Messages in transit by their time of arrival.
+    /// Messages in transit, by their time of arrival and a serial number.
     in_transit: BTreeMap<(Duration, u64), MessageInTransit>,
     /// Side of the divided network that each device is on. Devices on different sides can't connect.
     partition: BTreeMap<usize, bool>,
@@ -261,7 +263,7 @@ impl Simulation {
             Err(err) => SessionInput::Garbled(err),
         };
         self.handle_input(pair, rng.below(2), input)?;
-        // The two sessions may now have a wrong state of each other.
+        // The two sessions may now be out of step, so the connection is closed.
         self.network.disconnect(pair.0, pair.1);
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Random scenarios of a simulation.
+//! Random scenarios of a simulation. Device 0 belongs to Ana, who owns the workspace.
 
 use std::fmt;
 
@@ -49,7 +49,7 @@ pub enum SimulationEvent {
     Join { host: usize },
     /// A member adds another device.
     OwnDevice { host: usize },
-    /// Ana gives a person a further device, while their others know nothing of it.
+    /// Ana admits another device for a member, without the member's existing devices knowing of it.
     Reinvite { who: usize },
     /// Two devices connect.
     Connect { a: usize, b: usize },

@@ -7,8 +7,8 @@ const MAX_TRIALS: usize = 150;
 
 /// Removes steps, many first, then fewer, as long as the scenario fails in the same way. Returns the shortest scenario
 /// and its error.
-pub fn shrink(scenario: &Scenario, what: &str) -> (Scenario, String) {
-    let (mut best, mut why) = (scenario.clone(), what.to_owned());
+pub fn shrink(scenario: &Scenario, original_error: &str) -> (Scenario, String) {
+    let (mut best, mut best_error) = (scenario.clone(), original_error.to_owned());
     let mut removed_count = best.steps.len() / 2;
     let mut trials = 0;
     while removed_count > 0 {
@@ -20,20 +20,22 @@ pub fn shrink(scenario: &Scenario, what: &str) -> (Scenario, String) {
             let steps = kept.map(|(_, it)| it.clone()).collect();
             let shorter = Scenario { steps, ..best.clone() };
             match run_scenario(&shorter) {
-                Err(error) if words_without_names(&error) == words_without_names(what) => {
-                    (best, why) = (shorter, error);
+                Err(error)
+                    if words_without_names(&error) == words_without_names(original_error) =>
+                {
+                    (best, best_error) = (shorter, error);
                 }
                 Ok(_) | Err(_) => from += removed_count,
             }
         }
         removed_count /= 2;
     }
-    (best, why)
+    (best, best_error)
 }
 
 /// Returns the words of an error without names and numbers.
-fn words_without_names(what: &str) -> Vec<&str> {
-    let head = what.split(':').next().unwrap_or_default();
+fn words_without_names(error: &str) -> Vec<&str> {
+    let head = error.split(':').next().unwrap_or_default();
     let is_name = |it: &&str| *it == "ana" || it.contains(|it: char| it.is_ascii_digit());
     head.split_whitespace().filter(|it| !is_name(it)).collect()
 }

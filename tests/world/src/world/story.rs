@@ -96,13 +96,13 @@ impl World {
     fn describe_lanes(&self, snapshot: &Workspace, review: &Review) -> String {
         let mut lanes: Vec<String> = Vec::new();
         for lane in review.lanes.values() {
-            let who = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
+            let name = snapshot.members.get(&lane.member).map_or("?", |it| it.name.as_str());
             let answers = match lane.access {
                 LaneAccess::Sealed => "sealed".to_owned(),
                 LaneAccess::Mine | LaneAccess::Readable => self.describe_answers(lane),
             };
             let submitted = if lane.submitted.is_some() { " (submitted)" } else { "" };
-            lanes.push(format!("{who} {answers}{submitted}"));
+            lanes.push(format!("{name} {answers}{submitted}"));
         }
         lanes.sort();
         lanes.join(" · ")

@@ -57,7 +57,7 @@ fn member_warnings() -> Vec<Warning> {
 }
 
 fn refused_change_warnings() -> Vec<Warning> {
-    let unfit = [
+    let edit_errors = [
         EditError::Missing(EditId::from_bytes([1; 32])),
         EditError::Unreadable,
         EditError::Misplaced,
@@ -72,7 +72,7 @@ fn refused_change_warnings() -> Vec<Warning> {
         ChangeRefusal::Past,
     ]
     .into_iter()
-    .chain(unfit.map(ChangeRefusal::InvalidEdit))
+    .chain(edit_errors.map(ChangeRefusal::InvalidEdit))
     .zip([Some(text("Ana")), None].into_iter().cycle())
     .map(|(why, by)| Warning::ChangeRefused { by, why })
     .collect()
@@ -120,22 +120,22 @@ fn exits() -> [DeviceExit; 4] {
 
 fn expired_changes() -> Vec<ExpiredChanges> {
     let questions = |n: usize| (0..n).map(|it| format!("d0.q{it}").parse().unwrap()).collect();
-    let dropped = |changes, n, title| ExpiredChanges {
+    let expired = |changes, n, title| ExpiredChanges {
         review: None,
         title: text(title),
         changes,
         questions: questions(n),
     };
-    vec![dropped(1, 0, "H2"), dropped(3, 2, "H2"), dropped(3, 7, "")]
+    vec![expired(1, 0, "H2"), expired(3, 2, "H2"), expired(3, 7, "")]
 }
 
 /// Every sentence of warnings, exits and lost changes in the current language.
 fn sentences() -> Vec<String> {
     let warnings = all_warnings();
     let exits = exits();
-    let (exits, dropped) = (exits.iter().map(describe_removal), expired_changes());
-    let dropped = dropped.iter().map(describe_expired);
-    warnings.iter().map(describe_warning).chain(exits).chain(dropped).collect()
+    let (exits, expired) = (exits.iter().map(describe_removal), expired_changes());
+    let expired = expired.iter().map(describe_expired);
+    warnings.iter().map(describe_warning).chain(exits).chain(expired).collect()
 }
 
 #[test]

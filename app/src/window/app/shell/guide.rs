@@ -1,4 +1,4 @@
-//! Guides behind `?`: the list, and the one that is open.
+//! User guides in the help that the key `?` opens: the list of guides, and the dialog that shows one of them.
 
 use egui::{ScrollArea, Ui};
 
@@ -46,6 +46,7 @@ pub(super) fn draw_guide(ui: &mut Ui, cx: &mut PageContext<'_>, guide: Guide, he
             let is_closed = Button::secondary(tr!("shell-close")).ui(ui).clicked();
             let back = Button::ghost(tr!("shell-guides-back")).icon(icon::ARROW_LEFT);
             let goes_back = back.ui(ui).clicked();
+            // The result is `true` for “Back” and `false` for “Close”.
             (is_closed || goes_back).then_some(goes_back)
         })
     });

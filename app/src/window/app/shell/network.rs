@@ -24,6 +24,7 @@ pub(super) fn draw_own_relay_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let saved = cx.synced_workspace().and_then(|it| it.sync.relay.clone());
     cx.drafts.relay.fill(saved.as_ref());
     let draft = &mut cx.drafts.relay;
+    // The dialog returns the relay to use, or `None` if the user cancels.
     let result = dialog::show(ui, tr!("shell-relay-dialog"), 560.0, |ui| {
         dialog::head(ui, tr!("shell-relay-title"), tr!("shell-relay-about"));
         let (name, hint) = (tr!("shell-relay-address"), tr!("shell-relay-address-hint"));

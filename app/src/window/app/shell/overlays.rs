@@ -39,7 +39,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
     match cx.state.overlay {
         Overlay::None => cx.drafts.guide = None,
         Overlay::Palette => search::ui(ui, cx, palette_input),
-        Overlay::Keys => draw_keys(ui, cx),
+        Overlay::Help => draw_help(ui, cx),
         Overlay::Messages => draw_messages(ui, cx),
         Overlay::OwnRelay => network::draw_own_relay_dialog(ui, cx),
         Overlay::PublicRelays => network::draw_public_relays_dialog(ui, cx),
@@ -48,7 +48,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
 
 /// Shows the recovery code. It isn't stored, so it can't be shown again.
 ///
-/// Only its own button closes it, not an Enter that was meant for the form before.
+/// Only its confirmation button closes it. Enter is ignored, because it may be meant for the previous form.
 fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: WorkspaceId, code: &str) {
     report_saved_code(cx);
     let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
@@ -96,22 +96,22 @@ fn report_saved_code(cx: &mut PageContext<'_>) {
 }
 
 /// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on every page.
-fn draw_keys(ui: &mut Ui, cx: &mut PageContext<'_>) {
+fn draw_help(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if let Some(open) = cx.drafts.guide {
         let height = list_height(ui, 560.0);
         return guide::draw_guide(ui, cx, open, height);
     }
     let shortcuts: Vec<(String, &str)> = WindowCommand::all()
         .into_iter()
-        .filter_map(|it| Some((it.label().keys?.words(), it.label().title)))
+        .filter_map(|it| Some((it.label().keys?.text(), it.label().title)))
         .collect();
     let global_keys: Vec<(&str, &str)> =
         shortcuts.iter().map(|(key, title)| (key.as_str(), *title)).collect();
     let screen = cx.state.screen;
     let help = help::page_help(screen);
     let result = dialog::show(ui, tr!("shell-keys-dialog"), 720.0, |ui| {
-        dialog::head(ui, &tr!("shell-keys-title", page = screen.word()), help.about);
-        let page_keys_title = tr!("shell-keys-on", page = screen.word());
+        dialog::head(ui, &tr!("shell-keys-title", page = screen.title()), help.about);
+        let page_keys_title = tr!("shell-keys-on", page = screen.title());
         let list_height = list_height(ui, 560.0);
         ScrollArea::vertical()
             .max_height(list_height)
@@ -140,7 +140,7 @@ fn draw_keys(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-/// Returns the height of a list in a dialog: at most `max`, less in a low window.
+/// Returns the height of a list in a dialog: at most `max`, less in a window of little height.
 fn list_height(ui: &Ui, max: f32) -> f32 {
     (ui.ctx().content_rect().height() - 220.0).clamp(120.0, max)
 }

@@ -19,8 +19,8 @@ use crate::{
     },
 };
 
-/// Number of letters from which the content of the workspace is searched, not only commands.
-const MIN_LETTERS: usize = 2;
+/// Shortest query that also searches the content of the workspace. Shorter ones find only commands.
+const MIN_QUERY_LENGTH: usize = 2;
 
 /// A result of the search.
 #[derive(Debug, Clone)]
@@ -54,7 +54,7 @@ impl SearchItem {
 /// Draws the palette.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
     let mut items = command_items(cx);
-    if palette_input.query.trim().chars().count() >= MIN_LETTERS {
+    if palette_input.query.trim().chars().count() >= MIN_QUERY_LENGTH {
         items.extend(workspace_items(cx));
     }
     let entries: Vec<PaletteEntry<'_>> = items
@@ -152,7 +152,8 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
     match target {
         SearchTarget::Command(command) => cx.push_intent(Intent::Run(command)),
         SearchTarget::Question(id) => {
-            // Compare and Agree show the question as well if it has an answer. The user stays there then.
+            // Compare and Agree can show a question that has answers, so a user on one of these pages stays there.
+            // In all other cases the question opens on Answer.
             let is_answered = cx.review().is_some_and(|it| {
                 it.board.agreed.contains_key(&id)
                     || it.disagreements.iter().any(|disagreement| disagreement.question == id)

@@ -91,7 +91,7 @@ fn draw_group_title(
         ui.add_space(theme::M);
         ui.horizontal(|ui| {
             ui.add_space(theme::S);
-            text::caption(ui, group.word());
+            text::caption(ui, group.title());
         });
     } else if has_several_pages(previous) || has_several_pages(group) {
         ui.add_space(theme::M);
@@ -131,7 +131,7 @@ fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_>, screen: Screen, sidebar_widt
     let keys = label.shortcut();
     let item = sidebar_item::SidebarItem {
         icon: label.icon,
-        word: screen.word(),
+        label: screen.title(),
         keys: &keys,
         is_selected,
         why_not,
@@ -141,7 +141,8 @@ fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_>, screen: Screen, sidebar_widt
     if response.clicked() {
         cx.intents.push(Intent::Run(command));
     }
-    // In a low window the sidebar scrolls: it follows the page, the keyboard and the size of the window.
+    // The sidebar may be taller than the window. It scrolls to the selected item when the page or the height of the
+    // window changes, and to any item that gets the focus.
     let view = (screen, ui.clip_rect().height().to_bits());
     let last_view = egui::Id::unique("last view of the sidebar");
     let is_view_new = is_selected && ui.data(|it| it.get_temp(last_view)) != Some(view);
@@ -155,7 +156,7 @@ fn draw_item(ui: &mut Ui, cx: &mut PageContext<'_>, screen: Screen, sidebar_widt
     }
 }
 
-/// Draws the buttons below the pages: palette, messages, keys and settings.
+/// Draws the buttons below the pages: palette, messages, help and settings.
 fn draw_tools(ui: &mut Ui, cx: &mut PageContext<'_>, sidebar_width: SidebarWidth) {
     let layout = if sidebar_width == SidebarWidth::Narrow {
         Layout::bottom_up(Align::Center)
@@ -172,7 +173,7 @@ fn draw_tools(ui: &mut Ui, cx: &mut PageContext<'_>, sidebar_width: SidebarWidth
         }
         let settings = WindowCommand::Go(Screen::Settings);
         for command in
-            [WindowCommand::Palette, WindowCommand::Messages, WindowCommand::Keys, settings]
+            [WindowCommand::Palette, WindowCommand::Messages, WindowCommand::Help, settings]
         {
             let label = command.label();
             let keys = label.shortcut();

@@ -28,7 +28,7 @@ const DECISION_KEYS: [(Decision, &str); 4] = [
 pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, page: &AgreePage, card: &AgreeCard) {
     let Some(place) = agree_place(cx, card) else { return };
     // While a field has the focus, Ctrl+Enter presses the button of that field.
-    if keys::are_free(ui.ctx(), cx.state)
+    if keys::are_enabled(ui.ctx(), cx.state)
         && ui.input_mut(|it| it.consume_key(egui::Modifiers::COMMAND, Key::Enter))
     {
         return record_agreement(cx, page, card, &place);
@@ -266,14 +266,14 @@ fn record_agreement(
     }
     cx.edit(Edit::Agree { review, agreed: vec![(question, Some(agreed))] });
     cx.drafts.agree.forms.remove(place);
-    super::go_to_question(cx, page.next_open(&card.id));
+    super::go_to_question(cx, page.next_pending(&card.id));
 }
 
 /// Draws the buttons that lead to other questions, and the one that creates an action.
 fn draw_navigation(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage, card: &AgreeCard) {
     ui.add_space(theme::S);
     ui.horizontal(|ui| {
-        let next = page.next_open(&card.id);
+        let next = page.next_pending(&card.id);
         let why_not = next.is_none().then_some(tr!("agree-no-other"));
         if Button::secondary(tr!("agree-skip")).key("S").why_not(why_not).ui(ui).clicked() {
             super::go_to_question(cx, next);

@@ -59,7 +59,7 @@ pub(super) fn ui(ui: &mut Ui, card: &AgreeCard, is_full_screen: impl Into<Toggle
     }
 }
 
-/// Draws one of `count` agreed answers. Only the first one counts.
+/// Draws the agreed answer at `index`. If `count` is above 1, the answers conflict, and only the first one is scored.
 fn draw_recorded_agreement(ui: &mut Ui, recorded: &RecordedAgreement, index: usize, count: usize) {
     let colors = theme::colors(ui);
     let is_undisputed = count == 1 && recorded.changed_since.is_empty();
@@ -75,17 +75,17 @@ fn draw_recorded_agreement(ui: &mut Ui, recorded: &RecordedAgreement, index: usi
             text::body(ui, &recorded.reason);
         }
         for (who, why) in &recorded.dissent {
-            let words = if why.is_empty() {
+            let line = if why.is_empty() {
                 tr!("agree-dissent-of", who = who)
             } else {
                 tr!("agree-dissent-why", who = who, why = why)
             };
-            text::body(ui, &words);
+            text::body(ui, &line);
         }
         text::small(ui, &tr!("agree-recorded-by", who = &recorded.by));
         if !recorded.changed_since.is_empty() {
-            let words = tr!("agree-moved", who = labels::capitalize(&recorded.changed_since));
-            status::chip(ui, icon::ROTATE_CCW, &words, colors.warn);
+            let line = tr!("agree-moved", who = labels::capitalize(&recorded.changed_since));
+            status::chip(ui, icon::ROTATE_CCW, &line, colors.warn);
         }
     });
 }

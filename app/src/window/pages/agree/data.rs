@@ -29,14 +29,14 @@ pub use form::{AgreementChoice, AgreementForm};
 /// Filter of the questions.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum AgreeFilter {
-    /// Questions without a current agreed answer.
+    /// Questions whose agreed answer is missing, outdated or conflicting.
     #[default]
-    Open,
+    Pending,
     /// All questions with an answer or an agreed answer.
     All,
 }
 
-/// State of a question.
+/// State of the agreed answer to a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AgreementState {
     /// No agreed answer is recorded.
@@ -45,7 +45,7 @@ pub enum AgreementState {
     Settled(Decision),
     /// An agreed answer is recorded, and this number of people changed their answer since.
     Outdated(usize),
-    /// This number of different agreed answers was recorded at the same time.
+    /// This number of different agreed answers was recorded concurrently.
     Conflicting(usize),
 }
 
@@ -91,7 +91,7 @@ pub struct AgreePage {
     pub blind_phase: Option<BlindPhaseNotice>,
     /// Reason why nothing can be recorded, if so.
     pub why_not: Option<&'static str>,
-    /// The questions, “talk about this first” in front.
+    /// The listed questions, those to discuss first at the top.
     pub rows: Vec<AgreeRow>,
     /// All questions in that order, whether they are listed or not.
     pub order: Vec<NodeId>,
@@ -99,7 +99,7 @@ pub struct AgreePage {
     pub settled: usize,
     /// Number of questions with answers or an agreed answer.
     pub total: usize,
-    /// Open questions with the same answer of at least two people, and no other answer.
+    /// Questions without an agreed answer for which at least two people chose the same level and no answer differs.
     pub unanimous: Vec<NodeId>,
 }
 
@@ -131,7 +131,7 @@ impl AgreePage {
             order: all.iter().map(|it| it.id.clone()).collect(),
             rows: match filter {
                 AgreeFilter::All => all,
-                AgreeFilter::Open => {
+                AgreeFilter::Pending => {
                     let is_listed =
                         |it: &AgreeRow| it.state.is_pending() || Some(&it.id) == current;
                     all.into_iter().filter(is_listed).collect()
@@ -148,14 +148,14 @@ impl AgreePage {
     }
 
     /// Returns the first pending question, a disputed one if there is any; else the first one listed.
-    pub fn first_open(&self) -> Option<NodeId> {
+    pub fn first_pending(&self) -> Option<NodeId> {
         let pending = || self.rows.iter().filter(|it| it.state.is_pending());
         let first = pending().find(|it| it.is_disputed).or_else(|| pending().next());
         first.or_else(|| self.rows.first()).map(|it| it.id.clone())
     }
 
     /// Returns the next pending question after `from`, continuing at the top. Disputed questions come first.
-    pub fn next_open(&self, from: &NodeId) -> Option<NodeId> {
+    pub fn next_pending(&self, from: &NodeId) -> Option<NodeId> {
         let start = self.rows.iter().position(|it| it.id == *from).map_or(0, |it| it + 1);
         let (before, after) = self.rows.split_at_checked(start)?;
         let is_candidate = |it: &&AgreeRow| it.state.is_pending() && it.id != *from;
@@ -185,7 +185,7 @@ pub struct AgreePlace {
 
 /// Returns the questions with answers, then those that only have an agreed answer.
 fn agree_rows(review: &Review, framework: &Framework) -> Vec<AgreeRow> {
-    // Each question with answers has an entry there, also if all answers are the same.
+    // `disagreements` has an entry for each question with answers, even if all answers are the same.
     let answered = review.disagreements.iter().map(|it| &it.question);
     let with_answers: BTreeSet<&NodeId> = answered.clone().collect();
     let agreed_only = review.board.agreed.keys().filter(|it| !with_answers.contains(*it));
@@ -200,7 +200,7 @@ fn agree_rows(review: &Review, framework: &Framework) -> Vec<AgreeRow> {
     answered.chain(agreed_only).filter_map(row).collect()
 }
 
-/// Returns whether the group has agreed on `question`.
+/// Returns the state of the agreed answer to `question`.
 pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
     let agreements = review.board.agreed.get(&question.id).map_or(&[][..], Vec::as_slice);
     match agreements {

@@ -62,7 +62,7 @@ pub(super) struct AttachmentRow {
     pub(super) text: String,
     /// Status of the file; empty for a link.
     pub(super) status: String,
-    /// File that is on this device.
+    /// Id of the file, if its content is on this device; `None` for a link or a missing file.
     pub(super) file_id: Option<FileId>,
     /// Whether it is a document that another program can open.
     pub(super) is_document: bool,
@@ -208,7 +208,7 @@ fn expected_kind(cx: &PageContext<'_>, review: ReviewId, question: &NodeId) -> O
 }
 
 /// Passes chosen files to the node, and opens or saves the files that the node returned. Called in every frame.
-pub(super) fn follow_files(ctx: &Context, cx: &mut PageContext<'_>) {
+pub(super) fn poll_file_tasks(ctx: &Context, cx: &mut PageContext<'_>) {
     attach_chosen_file(cx);
     start_opening_or_saving(ctx, cx);
     open_copied_file(cx);

@@ -45,21 +45,21 @@ pub(super) fn save_value(
     cx: &mut PageContext<'_>,
     value: AnswerValue,
 ) {
-    let before = question.card.answer.as_ref();
-    let basis = before.map(|it| it.basis_for(&value)).unwrap_or_default();
+    let stored = question.card.answer.as_ref();
+    let basis = stored.map(|it| it.basis_for(&value)).unwrap_or_default();
     let fields = editor::current_fields(cx, question);
     let today = local_time::local_day(cx.now);
     let mut invalid_day = None;
-    let answer = fields.build_answer(value.clone(), basis, before, today).or_else(|_| {
+    let answer = fields.build_answer(value.clone(), basis, stored, today).or_else(|_| {
         // A day that can't be parsed doesn't prevent saving the level. It stays in its field.
         invalid_day = Some(fields.day.clone());
         let without_day = AnswerFields { day: String::new(), ..fields };
-        without_day.build_answer(value, basis, before, today)
+        without_day.build_answer(value, basis, stored, today)
     });
     let Ok(answer) = answer else { return };
-    // What confirmed the level before doesn't confirm the new one.
-    if let Some(before) = before.filter(|it| it.basis != basis && answer.basis == basis) {
-        let basis = labels::describe_basis(before.basis, &before.evidence);
+    // A document or test supported only the previous level. Tell the user if the basis was reset for that reason.
+    if let Some(stored) = stored.filter(|it| it.basis != basis && answer.basis == basis) {
+        let basis = labels::describe_basis(stored.basis, &stored.evidence);
         let headline = tr!("answer-basis-dropped", basis = basis);
         let remedy = tr!("answer-basis-dropped-remedy").to_owned();
         cx.push_intent(Intent::ShowMessage(ToastKind::Done, headline, remedy));
@@ -102,9 +102,9 @@ pub(super) fn choose_basis(
     cx: &mut PageContext<'_>,
     choice: BasisChoice,
 ) {
-    let Some(before) = &question.card.answer else { return };
+    let Some(stored) = &question.card.answer else { return };
     let today = local_time::local_day(cx.now);
-    let basis = match (choice, before.basis) {
+    let basis = match (choice, stored.basis) {
         (BasisChoice::Claimed, _) => AnswerBasis::Claimed,
         (BasisChoice::Documented, _) => AnswerBasis::Documented,
         (BasisChoice::Tested, AnswerBasis::Tested(day)) => AnswerBasis::Tested(day),
@@ -112,9 +112,9 @@ pub(super) fn choose_basis(
             AnswerBasis::Tested(today)
         }
     };
-    // Without the typed day, which would always make it a test.
+    // The typed day is left out, because `build_answer` would otherwise change the basis to “tested”.
     let fields = AnswerFields { day: String::new(), ..editor::current_fields(cx, question) };
-    if let Ok(answer) = fields.build_answer(before.value.clone(), basis, Some(before), today) {
+    if let Ok(answer) = fields.build_answer(stored.value.clone(), basis, Some(stored), today) {
         change_answer(question, cx, answer);
     }
     if choice == BasisChoice::Tested {

@@ -57,7 +57,7 @@ impl AnswerFilter {
     pub const ALL: [Self; 3] = [Self::Mine, Self::Unanswered, Self::All];
 
     /// Returns its label.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Mine => tr!("answer-filter-mine"),
             Self::Unanswered => tr!("answer-filter-unanswered"),
@@ -141,8 +141,8 @@ impl<'a> AnswerContext<'a> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AnswerStatus {
     /// Not answered.
-    Open,
-    /// A level: its number, its position on the scale, and the number of levels.
+    Unanswered,
+    /// A level with its number. `step` is its position on the scale and the number of levels, which decide the colour.
     Level { number: usize, step: (usize, usize) },
     /// “Don't know”.
     DontKnow,
@@ -161,7 +161,7 @@ impl AnswerStatus {
             return Self::Conflict(stated.map_or(2, |it| it.conflicting_values.len() + 1));
         }
         match context.answer(&question.id).map(|it| &it.value) {
-            None => Self::Open,
+            None => Self::Unanswered,
             Some(AnswerValue::Option(option)) => {
                 let number = labels::level_number(context.framework, question, option);
                 match number.zip(labels::level_at(context.framework, question, option)) {
@@ -178,7 +178,7 @@ impl AnswerStatus {
     /// Returns it as text.
     pub fn describe(&self) -> String {
         match self {
-            Self::Open => tr!("answer-mark-open").to_owned(),
+            Self::Unanswered => tr!("answer-mark-open").to_owned(),
             Self::Level { number, .. } => tr!("words-level", n = *number),
             Self::DontKnow => tr!("words-dont-know").to_owned(),
             Self::NotApplicable => tr!("answer-mark-not-applicable").to_owned(),
@@ -239,7 +239,7 @@ pub struct AnswerPage {
     pub summary: AnswerSummary,
 }
 
-/// A respondent has submitted.
+/// The latest submission of a respondent.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SubmissionRecord {
     /// Time, as text.
@@ -268,8 +268,8 @@ impl SubmissionState {
     ) -> Self {
         let is_open = context.review.state == ReviewState::Open;
         match submitted {
-            // A change after submitting is submitted by itself, unless the device didn't know yet that the user had
-            // submitted. Only then is the number above 0.
+            // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if
+            // the answer was changed on a device that didn't know of the submission yet.
             Some(it) if it.changed == 0 || !is_open => Self::Done,
             Some(_) | None => match why_not(context) {
                 Some(reason) => Self::Refused(reason),
@@ -291,7 +291,7 @@ pub struct AnswerSummary {
     /// “Not applicable”.
     pub not_applicable: usize,
     /// Without an answer.
-    pub open: usize,
+    pub unanswered: usize,
     /// With conflicting values.
     pub conflicts: usize,
 }
@@ -315,7 +315,7 @@ impl AnswerPage {
         listed.extend(current);
         let lines = answer_lines(context, &listed, flagged);
         let scope = labels::scope(context.workspace, context.review);
-        let answered = asked.len() - summary.open;
+        let answered = asked.len() - summary.unanswered;
         let submitted = last_submission(context);
         Self {
             scope: if scope.is_empty() {
@@ -355,7 +355,7 @@ impl AnswerPage {
     }
 
     /// Returns the next unanswered question after `from`, continuing at the top.
-    pub fn next_open(&self, from: &NodeId) -> Option<NodeId> {
+    pub fn next_unanswered(&self, from: &NodeId) -> Option<NodeId> {
         let rows: Vec<&AnswerRow> = self
             .lines
             .iter()
@@ -366,8 +366,9 @@ impl AnswerPage {
             .collect();
         let start = rows.iter().position(|it| it.id == *from).map_or(0, |it| it + 1);
         let (before, after) = rows.split_at_checked(start)?;
-        let is_open = |it: &&&AnswerRow| it.status == AnswerStatus::Open && it.id != *from;
-        after.iter().chain(before).find(is_open).map(|it| it.id.clone())
+        let is_unanswered =
+            |it: &&&AnswerRow| it.status == AnswerStatus::Unanswered && it.id != *from;
+        after.iter().chain(before).find(is_unanswered).map(|it| it.id.clone())
     }
 }
 
@@ -380,8 +381,8 @@ fn listed_questions<'a>(
     match filter {
         AnswerFilter::Mine => asked.iter().map(|it| &it.id).collect(),
         AnswerFilter::Unanswered => {
-            let open = asked.iter().filter(|it| context.answer(&it.id).is_none());
-            open.map(|it| &it.id).collect()
+            let unanswered = asked.iter().filter(|it| context.answer(&it.id).is_none());
+            unanswered.map(|it| &it.id).collect()
         }
         // Answered questions stay visible even if the review no longer asks them.
         AnswerFilter::All => {
@@ -413,7 +414,7 @@ fn answer_lines(
         if rows.is_empty() {
             continue;
         }
-        let answered = rows.iter().filter(|it| it.status != AnswerStatus::Open).count();
+        let answered = rows.iter().filter(|it| it.status != AnswerStatus::Unanswered).count();
         let title = context.framework.localized(&dimension.text).to_owned();
         lines.push(AnswerLine::Dimension { title, answered, total: rows.len() });
         lines.extend(rows.into_iter().map(AnswerLine::Question));
@@ -426,7 +427,7 @@ impl AnswerSummary {
         let mut summary = Self::default();
         for question in asked {
             match context.answer(&question.id).map(|it| &it.value) {
-                None => summary.open += 1,
+                None => summary.unanswered += 1,
                 Some(AnswerValue::DontKnow) => summary.dont_know += 1,
                 Some(AnswerValue::NotApplicable { .. }) => summary.not_applicable += 1,
                 Some(AnswerValue::Option(_) | AnswerValue::Text(_) | AnswerValue::Number(_)) => {

@@ -34,7 +34,7 @@ pub struct AnswerDraft {
     /// Input that isn't saved yet, and input of the question shown.
     pub(super) typed: BTreeMap<AnswerPlace, AnswerFields>,
     pub(super) pending: PendingAnswers,
-    /// Time of the frame in which the last pending answer was added, in seconds of the window.
+    /// Time of the frame in which the last pending answer was added, in seconds since the window was opened.
     pub(super) sent_at: f64,
     /// Questions of the review with input that can't be saved yet, and the problem.
     pub(super) incomplete: BTreeMap<NodeId, FieldProblem>,
@@ -44,9 +44,9 @@ pub struct AnswerDraft {
     pub(super) flagged: BTreeSet<AnswerPlace>,
     /// Whether the dialog for submitting is open.
     pub(super) is_submitting: bool,
-    /// The field that gets the keyboard as soon as it is drawn.
+    /// The field that gets the focus as soon as it is drawn.
     pub(super) requested_field: Option<EditorField>,
-    /// The question for which the user is asked when it was last done or tested.
+    /// The question that shows the field “last done or tested on”, even if its answer isn't marked as tested.
     pub(super) asks_day_of: Option<NodeId>,
     /// The question in the last frame.
     pub(super) last_shown: Option<AnswerPlace>,
@@ -70,8 +70,9 @@ impl AnswerDraft {
         self.typed.retain(|place, fields| fields.dirty || Some(place) == kept);
     }
 
-    /// Returns the answer to save for the input at `place`. Input that changes nothing is marked as saved; for that,
-    /// and for invalid input, it returns `None`.
+    /// Returns `place` with the answer to save for its input; an answer of `None` clears the stored one.
+    ///
+    /// Returns `None` if the input is invalid or changes nothing. Input that changes nothing is marked as saved.
     pub(super) fn take_changed_answer(
         &mut self,
         node_state: &NodeState,
@@ -101,12 +102,12 @@ impl AnswerDraft {
     pub(super) fn note_saved(&mut self, place: &AnswerPlace, answer: Option<&Answer>) {
         if let Some(fields) = self.typed.get_mut(place) {
             fields.dirty = false;
-            fields.before = AnswerFields::new(answer).before;
+            fields.based_on = AnswerFields::new(answer).based_on;
         }
     }
 
     /// Returns the questions of the review in `context` with input that can't be saved yet. A comment without a level
-    /// isn't one of them: the question counts as open.
+    /// isn't one of them: the question counts as unanswered.
     pub(super) fn find_incomplete(
         &self,
         context: &AnswerContext<'_>,
@@ -169,7 +170,7 @@ impl AnswerDraft {
         self.sent_at = now;
     }
 
-    /// Asks for the day on which `question` was last done or tested, as soon as the question is shown.
+    /// Asks for the day on which the activity in `question` was last done or tested, as soon as the question is shown.
     pub fn ask_day(&mut self, question: NodeId) {
         self.asks_day_of = Some(question);
         self.requested_field = Some(EditorField::Day);
@@ -185,7 +186,7 @@ impl AnswerDraft {
         }
     }
 
-    /// Returns whether a field waits for the keyboard until it is drawn.
+    /// Returns whether a field will get the focus as soon as it is drawn.
     pub fn has_requested_field(&self) -> bool {
         self.requested_field.is_some()
     }
@@ -209,7 +210,7 @@ impl AnswerDraft {
     /// Removes pending answers once the node has replied to all edits: `saving` is the number of those without a reply.
     /// Text of a refused change is restored to its fields.
     pub fn confirm_saved(&mut self, node_state: &NodeState, saving: usize, now: f64) {
-        // An edit is counted only after the frame that sent it.
+        // `saving` includes an edit only from the frame after the one that sent it.
         if saving > 0 || self.pending.is_empty() || now <= self.sent_at {
             return;
         }
@@ -226,9 +227,9 @@ impl AnswerDraft {
             if is_saved || !texts.has_text() {
                 continue;
             }
-            // Refused text isn't sent again by itself, because it would be refused again.
+            // Refused text isn't sent again automatically, because it would be refused again.
             let save_trigger = SaveTrigger::FurtherInput;
-            let lost = AnswerFields { before: None, dirty: true, save_trigger, ..texts };
+            let lost = AnswerFields { based_on: None, dirty: true, save_trigger, ..texts };
             let fields = self.typed.entry(place).or_insert_with(|| lost.clone());
             if !fields.dirty {
                 *fields = lost;

@@ -21,14 +21,14 @@ use super::{
     keys, save_answer,
 };
 
-/// Returns the fields of the current question as the user typed them. If that input is saved, and another device has
-/// changed the answer since, returns the new answer.
+/// Returns the typed fields of the current question while they are unsaved or still based on the stored answer.
+/// Otherwise returns the fields of the stored answer, which another device may have changed.
 pub(super) fn current_fields(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> AnswerFields {
     let draft = &cx.drafts.answer;
     let answer = draft.pending.get(question.place).unwrap_or(&question.card.answer);
     let saved = AnswerFields::new(answer.as_ref());
     let typed = draft.typed.get(question.place);
-    typed.filter(|it| it.dirty || it.before == saved.before).cloned().unwrap_or(saved)
+    typed.filter(|it| it.dirty || it.based_on == saved.based_on).cloned().unwrap_or(saved)
 }
 
 /// Draws the current question.
@@ -40,13 +40,13 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
         draw_unsaved(ui, cx, question);
     }
     let mut fields = current_fields(cx, question);
-    // Input is saved at once when the user leaves a field.
+    // Input is saved immediately when the user leaves a field.
     let mut has_left_field = false;
-    // If answering ends while the user types, the field stays enabled and keeps its text.
-    let is_typing = cx.drafts.answer.typed.contains_key(question.place);
-    ui.add_enabled_ui(question.read_only.is_none() || is_typing, |ui| {
+    // If the review becomes read-only while the user types, the field stays enabled and keeps its text.
+    let has_draft = cx.drafts.answer.typed.contains_key(question.place);
+    ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
         has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
-        // In a low window the levels come first, so that they are in sight.
+        // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
         if layout::has_little_height(ui) {
             draw_guidance(ui, question.card);
         }
@@ -56,12 +56,12 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
         has_left_field |= draw_text_fields(ui, cx, question, &mut fields);
     });
     attached::ui(ui, cx, question);
-    let is_typed = fields != current_fields(cx, question);
-    if is_typed {
+    let changed_this_frame = fields != current_fields(cx, question);
+    if changed_this_frame {
         fields.mark_unsaved(SaveTrigger::PauseSince(question.now));
         cx.drafts.answer.typed.insert(question.place.clone(), fields.clone());
     } else if question.read_only.is_none() && ui.ctx().text_edit_focused() {
-        // The user is about to type: see `is_typing`.
+        // A field has the focus. This entry keeps it enabled if the review becomes read-only: see `has_draft`.
         let typed = &mut cx.drafts.answer.typed;
         typed.entry(question.place.clone()).or_insert_with(|| fields.clone());
     }
@@ -102,7 +102,7 @@ fn draw_question(ui: &mut Ui, cx: &PageContext<'_>, card: &AnswerCard) {
         if !card.reference.is_empty() {
             text::caption(ui, &card.reference);
         }
-        text::caption(ui, &card.above);
+        text::caption(ui, &card.parent_titles);
     });
     if cx.drafts.answer.single_question {
         text::display(ui, &card.text);
@@ -134,7 +134,7 @@ fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     if question.card.conflicting_answers.is_empty() {
         return;
     }
-    // `Some(None)` keeps the value without an answer.
+    // `None`: no button was pressed. `Some(None)`: the user keeps the version in which the answer was cleared.
     let mut chosen: Option<Option<Answer>> = None;
     layout::callout(ui, theme::colors(ui).warn, icon::SPLIT, |ui| {
         let n = question.card.conflicting_answers.len();
@@ -184,8 +184,9 @@ fn draw_answer_field(
                 })
                 .collect();
             let chosen = question.card.chosen.filter(|_| fields.reason.is_none());
-            let is_open = question.read_only.is_none();
-            let picked = ui.add_enabled_ui(is_open, |ui| level::picker(ui, &shown, chosen)).inner;
+            let is_editable = question.read_only.is_none();
+            let picked =
+                ui.add_enabled_ui(is_editable, |ui| level::picker(ui, &shown, chosen)).inner;
             if let Some(index) = picked {
                 fields.reason = None;
                 choose::choose_level(question, cx, index);
@@ -337,8 +338,8 @@ fn draw_basis(
     ui.horizontal_wrapped(|ui| {
         for (choice, label, key) in choices {
             let key = question.card.kind.shortcut(key);
-            let is_open = question.read_only.is_none();
-            let chip = ui.add_enabled_ui(is_open, |ui| {
+            let is_editable = question.read_only.is_none();
+            let chip = ui.add_enabled_ui(is_editable, |ui| {
                 picker::chip(ui, None, label, key, choice == current)
             });
             if chip.inner.clicked() {
@@ -353,8 +354,8 @@ fn draw_basis(
         }
         let is_asked = cx.drafts.answer.asks_day_of.as_ref() == Some(&question.card.id);
         if is_asked || is_tested {
-            let words = if is_asked { tr!("answer-last-done") } else { tr!("answer-tested-on") };
-            text::small(ui, words);
+            let label = if is_asked { tr!("answer-last-done") } else { tr!("answer-tested-on") };
+            text::small(ui, label);
             let name = tr!("answer-tested-day");
             has_left_field = draw_field(ui, cx, EditorField::Day, |ui| {
                 field::short(ui, name, "2026-03-31", 110.0, &mut fields.day)
@@ -367,7 +368,8 @@ fn draw_basis(
 
 /// Draws the fields for comment and evidence. Returns whether one of them lost the focus.
 ///
-/// Escape leads to the reason if “not applicable” has none yet: the answer can't be saved without it.
+/// If “not applicable” is chosen and lacks its reason, Escape moves the focus to that field: the answer can't be saved
+/// without a reason.
 fn draw_text_fields(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
@@ -394,9 +396,9 @@ fn draw_text_fields(
     has_left_field
 }
 
-/// Returns the hint of a field with the key that leads there, if the question has single-key shortcuts.
+/// Returns the hint of a field with the key that focuses the field, if the question has single-key shortcuts.
 fn hint_with_key(hint: &str, key: &str, kind: &QuestionKind) -> String {
-    if kind.is_typed() { hint.to_owned() } else { format!("{hint} ({key})") }
+    if kind.takes_typed_answer() { hint.to_owned() } else { format!("{hint} ({key})") }
 }
 
 /// Draws the buttons that lead to other questions, the save status, and the button that clears the answer.
@@ -414,7 +416,7 @@ fn draw_footer(
         if Button::primary(tr!("answer-next-open")).key(tr!("help-key-enter")).ui(ui).clicked() {
             match problem.and_then(field_to_correct) {
                 Some(field) => cx.drafts.answer.requested_field = Some(field),
-                None => keys::next_open(question, cx),
+                None => keys::next_unanswered(question, cx),
             }
         }
         for (mark, name, steps) in [

@@ -9,7 +9,7 @@ use crate::{
         command::Intent,
         pages::{
             PageContext,
-            keys::{are_free, digit_of_key, drop_printed_text},
+            keys::{are_enabled, digit_of_key, drop_printed_text},
         },
         state::{WindowState, toasts::ToastKind},
     },
@@ -33,7 +33,7 @@ pub(super) enum KeyAction {
     /// Marks the question for later, or removes the mark.
     Flag,
     RepeatPrevious,
-    NextOpen,
+    NextUnanswered,
     /// Shows or hides the list of questions.
     ToggleList,
     /// Goes this number of questions down, or up if it is negative.
@@ -51,7 +51,10 @@ pub(super) fn focus_answer_field(
     let is_stepping = std::mem::take(&mut cx.drafts.answer.is_stepping);
     let is_opened = cx.drafts.answer.last_shown.as_ref() != Some(question.place) && !is_stepping;
     cx.drafts.answer.last_shown = Some(question.place.clone());
-    if !question.card.kind.is_typed() || question.read_only.is_some() || !are_free(ctx, cx.state) {
+    if !question.card.kind.takes_typed_answer()
+        || question.read_only.is_some()
+        || !are_enabled(ctx, cx.state)
+    {
         return;
     }
     let is_text = |it: &Event| matches!(it, Event::Text(_) | Event::Paste(_));
@@ -62,14 +65,14 @@ pub(super) fn focus_answer_field(
     }
 }
 
-/// Returns the action of a key pressed in this frame, and removes the key from the frame. Letters and digits are no
-/// commands while the current question is answered by typing.
+/// Returns the action of a key pressed in this frame, and removes the key from the frame. Letters and digits aren't
+/// shortcuts while the current question is answered by typing.
 pub(super) fn pressed_action(
     ctx: &Context,
     state: &WindowState,
     kind: &QuestionKind,
 ) -> Option<KeyAction> {
-    if !are_free(ctx, state) {
+    if !are_enabled(ctx, state) {
         return None;
     }
     let owner =
@@ -91,7 +94,7 @@ pub(super) fn pressed_action(
 /// Receiver of arrow keys and Enter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum KeyOwner {
-    /// The widget that has the keyboard.
+    /// The widget that has the focus.
     Widget,
     /// The page.
     Page,
@@ -104,7 +107,7 @@ fn action_of_key(event: &Event, owner: KeyOwner, kind: &QuestionKind) -> Option<
     if modifiers.ctrl || modifiers.command || modifiers.alt || modifiers.mac_cmd {
         return None;
     }
-    let digit = digit_of_key(*key, *physical_key).filter(|_| !kind.is_typed());
+    let digit = digit_of_key(*key, *physical_key).filter(|_| !kind.takes_typed_answer());
     if let Some(digit) = digit.filter(|_| !repeat) {
         return match (kind.level_of_digit(digit), digit) {
             (Some(index), _) => Some(KeyAction::Level(index)),
@@ -119,9 +122,9 @@ fn action_of_key(event: &Event, owner: KeyOwner, kind: &QuestionKind) -> Option<
         actions.iter().find(|(bound, _)| bound == key).map(|(_, action)| *action)
     };
     let navigation = if owner == KeyOwner::Page { find(&NAVIGATION_KEYS) } else { None };
-    let letter = if kind.is_typed() { None } else { find(&LETTERS) };
+    let letter = if kind.takes_typed_answer() { None } else { find(&LETTERS) };
     match navigation.or(letter) {
-        // A key that is held down repeats only steps.
+        // Only the arrow keys repeat while they are held down.
         Some(KeyAction::Step(steps)) => Some(KeyAction::Step(steps)),
         action => action.filter(|_| !repeat),
     }
@@ -131,7 +134,7 @@ fn action_of_key(event: &Event, owner: KeyOwner, kind: &QuestionKind) -> Option<
 const NAVIGATION_KEYS: [(Key, KeyAction); 3] = [
     (Key::ArrowDown, KeyAction::Step(1)),
     (Key::ArrowUp, KeyAction::Step(-1)),
-    (Key::Enter, KeyAction::NextOpen),
+    (Key::Enter, KeyAction::NextUnanswered),
 ];
 
 /// Letters with their actions.
@@ -159,7 +162,7 @@ pub(super) fn perform_action(
             cx.drafts.answer.is_stepping = true;
             go_to_question(cx, question.page.step(&question.card.id, steps));
         }
-        KeyAction::NextOpen => next_open(question, cx),
+        KeyAction::NextUnanswered => next_unanswered(question, cx),
         KeyAction::Flag => choose::toggle_flag(question, cx),
         KeyAction::ToggleList => {
             cx.drafts.answer.single_question = !cx.drafts.answer.single_question;
@@ -187,9 +190,9 @@ fn go_to_question(cx: &mut PageContext<'_>, question: Option<muster_model::ids::
 }
 
 /// Goes to the next unanswered question, else to the next one. After the last one it offers to submit.
-pub(super) fn next_open(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
-    let open = question.page.next_open(&question.card.id);
-    let next = open.or_else(|| question.page.step(&question.card.id, 1));
+pub(super) fn next_unanswered(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+    let unanswered = question.page.next_unanswered(&question.card.id);
+    let next = unanswered.or_else(|| question.page.step(&question.card.id, 1));
     match next.filter(|it| *it != question.card.id) {
         Some(next) => go_to_question(cx, Some(next)),
         None => offer_submit(question, cx),
@@ -200,9 +203,10 @@ pub(super) fn next_open(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>
 fn offer_submit(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
     // The question may have been answered in this frame.
     let answer = cx.drafts.answer.pending.get(question.place).unwrap_or(&question.card.answer);
-    let has_other_open = question.page.summary.open > usize::from(question.card.answer.is_none());
+    let has_other_unanswered =
+        question.page.summary.unanswered > usize::from(question.card.answer.is_none());
     let (headline, remedy) = match question.page.submit {
-        _ if answer.is_none() || has_other_open => (tr!("answer-no-other-open"), ""),
+        _ if answer.is_none() || has_other_unanswered => (tr!("answer-no-other-open"), ""),
         SubmissionState::Offered if question.read_only.is_none() => {
             cx.drafts.answer.is_submitting = true;
             return;

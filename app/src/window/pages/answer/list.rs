@@ -15,7 +15,7 @@ use crate::{
 
 use super::data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus, SubmissionState};
 
-/// Height of a line of the list. No line is higher, because the list is scrolled by this height.
+/// Height of a line of the list. All lines have this height, because the scroll position is computed from it.
 const ROW_HEIGHT: f32 = 28.0;
 
 /// Width below which the header shows the progress as numbers without a bar.
@@ -93,7 +93,7 @@ pub(super) fn draw_review_info(ui: &mut Ui, page: &AnswerPage) {
 }
 
 fn draw_filters(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
-    let labels = AnswerFilter::ALL.map(AnswerFilter::word);
+    let labels = AnswerFilter::ALL.map(AnswerFilter::label);
     let chosen = AnswerFilter::ALL.iter().position(|it| *it == page.filter);
     if let Some(index) = picker::segmented(ui, tr!("answer-which"), &labels, chosen) {
         cx.drafts.answer.filter = AnswerFilter::ALL.get(index).copied();
@@ -144,11 +144,11 @@ fn draw_submit(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage, read_on
     }
     if let Some(submit) = &page.submitted {
         let colors = theme::colors(ui);
-        let (words, pair) = match submit.changed {
+        let (label, pair) = match submit.changed {
             0 => (tr!("answer-submitted").to_owned(), colors.good),
             n => (tr!("answer-changed-since", n = n), colors.warn),
         };
-        let chip = status::chip(ui, icon::CIRCLE_CHECK, &words, pair);
+        let chip = status::chip(ui, icon::CIRCLE_CHECK, &label, pair);
         chip.on_hover_text(tr!("answer-submitted-at", when = &submit.when));
     }
 }
@@ -241,13 +241,13 @@ fn draw_question(
                 draw_status_icon(ui, &row.status);
             }
             let ink = theme::colors(ui).ink;
-            let words = egui::RichText::new(&row.text).text_style(TextStyle::Small).color(ink);
+            let title = egui::RichText::new(&row.text).text_style(TextStyle::Small).color(ink);
             ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                 if row.flagged {
                     text::icon_in(ui, icon::FLAG, 13.0, theme::colors(ui).accent);
                 }
                 ui.with_layout(Layout::left_to_right(Align::Center), |ui| {
-                    ui.add(egui::Label::new(words).truncate().sense(Sense::empty()));
+                    ui.add(egui::Label::new(title).truncate().sense(Sense::empty()));
                 });
             });
         })
@@ -261,14 +261,14 @@ fn draw_status_icon(ui: &mut Ui, status: &AnswerStatus) {
     let colors = theme::colors(ui);
     let (rect, _) = ui.allocate_exact_size(Vec2::splat(18.0), Sense::empty());
     let painter = ui.painter();
-    let square = |pair: theme::ColorPair, words: &str| {
+    let square = |pair: theme::ColorPair, symbol: &str| {
         painter.rect_filled(rect, 4.0, pair.fill);
         let font = theme::strong_font(11.0);
-        painter.text(rect.center(), egui::Align2::CENTER_CENTER, words, font, pair.ink);
+        painter.text(rect.center(), egui::Align2::CENTER_CENTER, symbol, font, pair.ink);
     };
     let well = theme::ColorPair { fill: colors.well, ink: colors.muted };
     match status {
-        AnswerStatus::Open => {
+        AnswerStatus::Unanswered => {
             let stroke = egui::Stroke::new(1.0, colors.handle);
             painter.rect_stroke(rect.shrink(1.0), 4.0, stroke, egui::StrokeKind::Inside);
         }

@@ -21,7 +21,7 @@ use super::data::{AnswerFilter, AnswerPage, AnswerSummary, SubmissionState};
 /// Action of a button in the dialog.
 enum SubmissionAction {
     Confirm,
-    ShowOpen,
+    ShowUnanswered,
     ShowIncomplete,
     Back,
 }
@@ -57,15 +57,15 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
                 let show = Button::ghost(tr!("answer-show-unready")).ui(ui).clicked();
                 return show.then_some(SubmissionAction::ShowIncomplete);
             }
-            let has_open = page.summary.open > 0;
-            let show = has_open && Button::ghost(tr!("answer-show-open")).ui(ui).clicked();
-            show.then_some(SubmissionAction::ShowOpen)
+            let has_unanswered = page.summary.unanswered > 0;
+            let show = has_unanswered && Button::ghost(tr!("answer-show-open")).ui(ui).clicked();
+            show.then_some(SubmissionAction::ShowUnanswered)
         })
     });
     match result {
         dialog::DialogResult::Open => return,
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(SubmissionAction::Back) => {}
-        dialog::DialogResult::With(SubmissionAction::ShowOpen) => {
+        dialog::DialogResult::With(SubmissionAction::ShowUnanswered) => {
             cx.drafts.answer.filter = Some(AnswerFilter::Unanswered);
         }
         dialog::DialogResult::With(SubmissionAction::ShowIncomplete) => {
@@ -97,7 +97,7 @@ fn draw_summary(ui: &mut Ui, summary: AnswerSummary) {
         (icon::CIRCLE_CHECK, tr!("answer-sum-answered", n = summary.answered)),
         (icon::CIRCLE_HELP, tr!("answer-sum-dont-know", n = summary.dont_know)),
         (icon::CIRCLE_SLASH, tr!("answer-sum-not-applicable", n = summary.not_applicable)),
-        (icon::CIRCLE_DASHED, tr!("answer-sum-open", n = summary.open)),
+        (icon::CIRCLE_DASHED, tr!("answer-sum-open", n = summary.unanswered)),
     ];
     for (mark, line) in lines {
         ui.horizontal(|ui| {

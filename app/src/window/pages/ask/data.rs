@@ -33,8 +33,8 @@ use crate::{
 pub struct AskRow {
     pub member: MemberId,
     pub name: String,
-    /// Number of open questions, as text.
-    pub open_questions: String,
+    /// Number of unanswered questions, as text.
+    pub unanswered_label: String,
     pub address: String,
 }
 
@@ -56,9 +56,9 @@ pub struct ResponseRow {
     pub replaced: Vec<String>,
     /// Lines that weren’t understood, each with the reason.
     pub unread: Vec<String>,
-    /// Number of lines without answers, in words; `None` if there are none.
+    /// Heading with the number of `remarks`; `None` if there are none.
     pub remarks_title: Option<String>,
-    /// Lines without answers.
+    /// Lines of the reply that contain no answer.
     pub remarks: Vec<String>,
     /// Whether the lines without answers are shown.
     pub is_expanded: bool,
@@ -96,7 +96,7 @@ pub fn why_not(workspace: &Workspace, review: Option<&Review>) -> Option<&'stati
     }
 }
 
-/// Returns the members who have open questions and haven’t submitted.
+/// Returns the members who have unanswered questions and haven’t submitted.
 pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBook) -> Vec<AskRow> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
     let missing = request::missing(workspace, review, framework);
@@ -104,7 +104,7 @@ pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBo
     let row = |it: request::MissingRespondent<'_>| AskRow {
         member: it.member.id,
         name: it.member.name.clone(),
-        open_questions: if it.member.guest {
+        unanswered_label: if it.member.guest {
             tr!("ask-row-guest", n = it.questions.len())
         } else {
             tr!("ask-row-member", n = it.questions.len())
@@ -114,13 +114,13 @@ pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBo
     asked.map(row).collect()
 }
 
-/// Returns a sentence about the first address that isn’t one, if any.
+/// Returns a sentence about the first invalid address, if any.
 pub fn wrong_address(rows: &[AskRow]) -> Option<String> {
     let wrong = rows.iter().find(|it| !it.address.trim().is_empty() && !is_address(&it.address));
     wrong.map(|it| tr!("ask-address-wrong", name = &it.name))
 }
 
-/// Writes a mail to each of `rows` to the folder of the workspace, and saves the addresses.
+/// Writes a mail draft for each of `rows` into the workspace's `folder`, and saves the addresses.
 pub fn write_mails(
     synced: &Arc<SyncedWorkspace>,
     review: ReviewId,

@@ -45,7 +45,7 @@ pub(super) fn draw_choice(
                 ui.horizontal(|ui| {
                     let name = tr!("ask-address-of", name = &row.name);
                     field::short(ui, &name, tr!("ask-address"), 260.0, &mut row.address);
-                    text::small(ui, &row.open_questions);
+                    text::small(ui, &row.unanswered_label);
                 });
             }
         });
@@ -96,9 +96,9 @@ pub(super) fn draw_written(
             }
         });
         dialog::buttons(ui, |ui| {
-            let folder =
+            let shows_folder =
                 Button::primary(tr!("files-show")).icon(icon::FOLDER_OPEN).ui(ui).clicked();
-            if let Some(first) = mails.first().filter(|_| folder) {
+            if let Some(first) = mails.first().filter(|_| shows_folder) {
                 cx.push_intent(Intent::ShowInFolder(first.path.clone()));
             }
             Button::secondary(tr!("ask-close")).ui(ui).clicked().then_some(())

@@ -27,7 +27,7 @@ use crate::{
 
 /// Returns whether files that are dropped on `screen` are replies: their types fit, and the page has no other use for
 /// them.
-pub fn can_take(screen: Screen, paths: &[PathBuf]) -> bool {
+pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
     let takes_replies = match screen {
         Screen::Overview
         | Screen::Invite
@@ -178,8 +178,8 @@ fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
     ui.add_space(theme::S);
 }
 
-/// Offers to replace recorded answers that may be newer, if there are any. Returns the number of answers that would
-/// change.
+/// Offers to replace recorded answers that may be newer than the reply, if there are any. Returns the number of answers
+/// that the import would change.
 fn draw_newer_choice(ui: &mut Ui, replies: &mut ReceivedReplies) -> usize {
     let (changes, outdated) = (replies.preview.count_changes(), replies.preview.count_outdated());
     if outdated > 0 {

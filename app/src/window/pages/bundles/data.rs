@@ -1,4 +1,6 @@
 //! Form for exporting a bundle, reading of bundles and need files, and descriptions of their content.
+//!
+//! A *need file* lists the changes that a device already has, so that a bundle for that device can leave them out.
 
 use muster_sync::{
     bundle::{BundleCover, LockKind, NeedFile, Passphrase},
@@ -87,13 +89,13 @@ pub struct LockedBundle {
     pub name: String,
     /// Content.
     pub bytes: Vec<u8>,
-    /// Readable header.
+    /// Unencrypted header.
     pub cover: BundleCover,
 }
 
-/// Checks whether a file that begins with `first` is a bundle.
-pub fn check_start(first: &[u8]) -> Result<(), String> {
-    BundleCover::check_start(first).map_err(|err| describe_advice(&advice::on_bundle(&err)))
+/// Checks whether a file that begins with `first_bytes` is a bundle.
+pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
+    BundleCover::check_start(first_bytes).map_err(|err| describe_advice(&advice::on_bundle(&err)))
 }
 
 /// Reads the header of a bundle.

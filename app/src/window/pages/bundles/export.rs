@@ -1,4 +1,6 @@
 //! Export of a bundle, or of a need file: choosing the content, packing it in the node, and saving the file.
+//!
+//! A *need file* lists the changes that a device already has, so that a bundle for that device can leave them out.
 
 use std::path::PathBuf;
 
@@ -120,7 +122,7 @@ pub(super) fn draw_export_dialog(
     let result = dialog::show(ui, tr!("bundles-write"), DIALOG_WIDTH, |ui| {
         let sentence = tr!("bundles-write-about");
         dialog::head(ui, tr!("bundles-write"), sentence);
-        // In a low window the choices scroll, so that the buttons stay in sight.
+        // In a window of little height the choices scroll, so that the buttons stay in sight.
         let available = (ui.ctx().content_rect().height() - 220.0).max(120.0);
         ScrollArea::vertical()
             .max_height(available)

@@ -73,7 +73,7 @@ pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
 }
 
 /// Continues once the file is read: with the passphrase, if it needs one, or with the preview.
-pub(super) fn follow_opening(
+pub(super) fn poll_opening(
     cx: &mut PageContext<'_>,
     opening: BackgroundTask<LockedBundle>,
 ) -> BundleStage {
@@ -89,8 +89,8 @@ pub(super) fn follow_opening(
     match (is_workspace_here, lock_kind) {
         (true, LockKind::Members) => begin_preview(cx, incoming),
         (true, LockKind::Passphrase) => BundleStage::Locked(incoming, None),
-        // The bundle may answer a request file of this device, which then becomes a member. There is no workspace yet
-        // that a preview could compare it with.
+        // The bundle may be the reply to this device's request to join. It is imported without a preview, because
+        // the device has no copy of the workspace to compare it with.
         (false, LockKind::Members) => begin_import(cx, incoming),
         (false, LockKind::Passphrase) => {
             let remedy = tr!("bundles-not-here-remedy");
@@ -195,8 +195,8 @@ pub(super) fn draw_preview_dialog(
     summary: BundleSummary,
 ) -> BundleStage {
     let cover = describe_cover(cx, &incoming);
-    let here = cx.node_state.workspaces.get(&incoming.bundle.cover.workspace);
-    let read_only = here.and_then(|it| it.sync.read_only.as_deref());
+    let synced = cx.node_state.workspaces.get(&incoming.bundle.cover.workspace);
+    let read_only = synced.and_then(|it| it.sync.read_only.as_deref());
     let read_only = cx.state.read_only.as_deref().or(read_only);
     let result = dialog::show(ui, tr!("bundles-brings"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("bundles-brings"), &cover);

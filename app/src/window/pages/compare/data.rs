@@ -75,8 +75,9 @@ impl CompareColumn {
     }
 }
 
-/// Choices of the user on Compare, and the comparison computed for the chosen group. Agree uses it without a comparison:
-/// then the answers of all people count.
+/// Choices of the user on Compare, and the comparison computed for the chosen group.
+///
+/// Without a comparison, as on Agree, the answers of all people are shown.
 #[derive(Debug, Clone, Copy)]
 pub struct CompareSelection<'a> {
     /// Filter of the questions.
@@ -155,7 +156,7 @@ pub struct CompareRow {
     pub n: usize,
     /// Median of their levels.
     pub median: String,
-    /// Lowest and highest level; a word if they are the same.
+    /// Lowest and highest level; the label “same” if they are equal.
     pub range: String,
     /// Whether the lowest and the highest answer lead to different tiers.
     pub splits_tier: bool,
@@ -166,12 +167,12 @@ pub struct CompareRow {
 /// Answer of one person to one question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CompareCell {
-    /// Position of the level and number of levels, if the answer is a level.
+    /// Position of the level and number of levels, which decide the colour; `None` if the answer isn't a level.
     pub step: Option<(usize, usize)>,
     /// Character in the cell.
-    pub sign: String,
+    pub symbol: String,
     /// Person and answer, as text.
-    pub words: String,
+    pub description: String,
 }
 
 /// The current question with all answers.
@@ -308,7 +309,7 @@ fn agreement(review: &Review, question: &Node) -> Option<Decision> {
 pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<BlindPhaseNotice> {
     let is_blind = review.is_blind_phase();
     let can_reveal = workspace.my_role() >= Some(Role::Facilitator);
-    // A respondent gets the notice also before others have answered: the page would show only their own answers.
+    // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show only their own.
     if !is_blind || (!review.sealed && early_access::can_read_early(workspace, review)) {
         return None;
     }
@@ -362,8 +363,8 @@ impl CompareRow {
         let mut cells: Vec<CompareCell> =
             people.iter().map(|who| compare_cell(review, framework, node, who, names)).collect();
         if names == NameDisplay::Hidden {
-            // In the order of the people, the position of a cell would identify its author. Levels come first.
-            cells.sort_by_cached_key(|it| (it.step.is_none(), it.step, it.sign.clone()));
+            // A cell's column would identify its author, so the cells are sorted instead: levels first, lowest first.
+            cells.sort_by_cached_key(|it| (it.step.is_none(), it.step, it.symbol.clone()));
         }
         let range = match &disagreement.range {
             _ if disagreement.n < 2 => String::new(),
@@ -402,15 +403,15 @@ fn compare_cell(
         NameDisplay::Hidden => tr!("compare-somebody"),
     };
     if lane.is_some_and(|it| it.access == LaneAccess::Sealed) {
-        let words = tr!("compare-cell-sealed", name = name);
-        return CompareCell { step: None, sign: "·".to_owned(), words };
+        let description = tr!("compare-cell-sealed", name = name);
+        return CompareCell { step: None, symbol: "·".to_owned(), description };
     }
     let answer = lane.and_then(|it| it.counted.get(&node.id)).and_then(|it| it.now.answer.as_ref());
     let Some(answer) = answer else {
         return CompareCell {
             step: None,
-            sign: String::new(),
-            words: tr!("compare-cell-none", name = name),
+            symbol: String::new(),
+            description: tr!("compare-cell-none", name = name),
         };
     };
     let (step, number) = match &answer.value {
@@ -423,7 +424,7 @@ fn compare_cell(
         | AnswerValue::Text(_)
         | AnswerValue::Number(_) => (None, None),
     };
-    let sign = match (&answer.value, number) {
+    let symbol = match (&answer.value, number) {
         (_, Some(number)) => number.to_string(),
         (AnswerValue::DontKnow, None) => "?".to_owned(),
         (AnswerValue::NotApplicable { .. }, None) => "N".to_owned(),
@@ -432,7 +433,7 @@ fn compare_cell(
         }
     };
     let text = labels::describe_statement(framework, node, &answer.value);
-    CompareCell { step, sign, words: format!("{name}: {text}") }
+    CompareCell { step, symbol, description: format!("{name}: {text}") }
 }
 
 impl CompareCard {

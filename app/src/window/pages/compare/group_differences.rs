@@ -49,8 +49,8 @@ fn draw_pair(ui: &mut Ui, pair: &GroupPair, chosen: Option<&NodeId>) -> Option<N
             }
             ui.add_space(theme::XS);
             let widths = column_widths(ui.available_width());
-            let [question, one, other, gap] = widths;
-            table::cells(ui, &[question - theme::S, one, other, gap], |ui, nth| {
+            let [question, one, other, difference] = widths;
+            table::cells(ui, &[question - theme::S, one, other, difference], |ui, nth| {
                 let headings = [tr!("compare-question"), one_name, other_name, tr!("compare-gap")];
                 text::caption(ui, headings.get(nth).copied().unwrap_or_default());
             });
@@ -69,8 +69,8 @@ fn draw_pair(ui: &mut Ui, pair: &GroupPair, chosen: Option<&NodeId>) -> Option<N
 
 /// Returns the widths of the question, of both groups and of the difference.
 fn column_widths(available: f32) -> [f32; 4] {
-    let (group, gap) = if available < 560.0 { (104.0, 48.0) } else { (136.0, 56.0) };
-    [(available - 2.0 * group - gap).max(140.0), group, group, gap]
+    let (group, difference) = if available < 560.0 { (104.0, 48.0) } else { (136.0, 56.0) };
+    [(available - 2.0 * group - difference).max(140.0), group, group, difference]
 }
 
 fn draw_row(
@@ -85,8 +85,8 @@ fn draw_row(
     let content = |ui: &mut Ui| {
         // The row has a margin at both sides.
         let margins = 2.0 * theme::S;
-        let [question, one, other, gap] = *widths;
-        table::cells(ui, &[question - margins, one, other, gap], |ui, nth| match nth {
+        let [question, one, other, difference] = *widths;
+        table::cells(ui, &[question - margins, one, other, difference], |ui, nth| match nth {
             0 => {
                 text::small_line(ui, &row.text);
             }

@@ -1,5 +1,7 @@
 //! Model of Conflicts: each record with its conflicting values, their authors, and the reason why the user can't
 //! choose.
+//!
+//! A *record* here is one person's answer, an agreed answer, or a field of an action in the plan.
 
 use std::collections::BTreeSet;
 
@@ -69,12 +71,12 @@ pub struct ConflictsPage {
 pub struct ConflictCase {
     /// Record.
     pub place: ConflictPlace,
-    /// Review and dimension.
-    pub above: String,
+    /// Review and dimension; for an action, the assessment and “Plan”.
+    pub location: String,
     /// Question, or field of an action.
     pub question: String,
     /// Sentence about the owner of the record and the origin of the conflict.
-    pub whose: String,
+    pub explanation: String,
     /// All values; the first one counts until one is chosen.
     pub values: Vec<ConflictValue>,
     /// Reason why the user can't choose, if so.
@@ -121,7 +123,7 @@ impl ConflictCase {
         let node = framework.node(&conflict.question)?;
         let dimension = labels::dimension_of(framework, &conflict.question);
         let dimension = dimension.map_or("", |(_, it)| framework.localized(&it.text));
-        let (member, whose, page) = match conflict.subject {
+        let (member, explanation, page) = match conflict.subject {
             ConflictSubject::Answer(member) if Some(member) == workspace.me => {
                 (Some(member), tr!("conflicts-mine").to_owned(), Screen::Answer)
             }
@@ -147,9 +149,9 @@ impl ConflictCase {
         };
         Some(Self {
             place: ConflictPlace::Answer(conflict.review, conflict.question.clone(), member),
-            above: [review.title.as_str(), dimension].join(" · "),
+            location: [review.title.as_str(), dimension].join(" · "),
             question: labels::question_title(framework, node),
-            whose,
+            explanation,
             values: conflict.values.iter().enumerate().map(value).collect(),
             why_not,
             page,
@@ -176,12 +178,12 @@ impl ConflictCase {
         let field = labels::action_field(conflicts.field);
         let assessment = workspace.assessments.get(&conflicts.assessment);
         let assessment = assessment.map_or("", |it| it.title.as_str());
-        let above = [assessment, tr!("conflicts-plan")].into_iter().filter(|it| !it.is_empty());
+        let location = [assessment, tr!("conflicts-plan")].into_iter().filter(|it| !it.is_empty());
         Self {
             place: ConflictPlace::Action(conflicts.action, conflicts.field),
-            above: above.collect::<Vec<_>>().join(" · "),
+            location: location.collect::<Vec<_>>().join(" · "),
             question: tr!("conflicts-action", field = field, title = &conflicts.title),
-            whose: tr!("conflicts-action-torn").to_owned(),
+            explanation: tr!("conflicts-action-torn").to_owned(),
             values: conflicts.values.iter().enumerate().map(value).collect(),
             why_not: (!may_resolve).then(|| tr!("conflicts-facilitator").to_owned()),
             page: Screen::Plan,

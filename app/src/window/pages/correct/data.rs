@@ -21,7 +21,7 @@ pub struct NameForm {
     /// Workspace, member, device or other item that has the name.
     pub target: RenameTarget,
     /// The name when the dialog opened.
-    pub before: String,
+    pub original: String,
     /// The name as typed.
     pub typed: String,
 }
@@ -29,7 +29,7 @@ pub struct NameForm {
 impl NameForm {
     /// Fills the form with the current name.
     pub fn new(target: RenameTarget, name: &str) -> Self {
-        Self { target, before: name.to_owned(), typed: name.to_owned() }
+        Self { target, original: name.to_owned(), typed: name.to_owned() }
     }
 
     /// Returns the reason why the name can't be saved, if there is one.
@@ -44,7 +44,7 @@ impl NameForm {
     /// Returns the edit, if the name changed.
     pub fn edit(&self) -> Option<Edit> {
         let to = self.typed.trim().to_owned();
-        (to != self.before).then_some(Edit::Rename { of: self.target, to })
+        (to != self.original).then_some(Edit::Rename { of: self.target, to })
     }
 }
 
@@ -58,7 +58,7 @@ pub struct ReviewForm {
     /// Its due date as typed; empty for none.
     pub due: String,
     /// The due date when the dialog opened.
-    pub due_before: Option<Date>,
+    pub original_due: Option<Date>,
     /// Today, for due dates such as “in two weeks”.
     pub today: Date,
     /// The title of its assessment.
@@ -75,7 +75,7 @@ impl ReviewForm {
             review: review.id,
             title: NameForm::new(RenameTarget::Review(review.id), &review.title),
             due: review.due.map(labels::format_day).unwrap_or_default(),
-            due_before: review.due,
+            original_due: review.due,
             today,
             assessment: NameForm::new(RenameTarget::Assessment(assessment.id), &assessment.title),
             scope: NameForm::new(RenameTarget::Scope(assessment.id), &assessment.scope),
@@ -100,7 +100,7 @@ impl ReviewForm {
 
     /// Returns the edits, each of which can be undone separately.
     pub fn edits(&self) -> Vec<Edit> {
-        let due = self.due().ok().filter(|it| *it != self.due_before);
+        let due = self.due().ok().filter(|it| *it != self.original_due);
         let due = due.map(|due| Edit::SetDue { review: self.review, due });
         let names = [self.title.edit(), self.assessment.edit(), self.scope.edit()];
         names.into_iter().chain([due]).flatten().collect()
@@ -122,10 +122,10 @@ pub fn may_rename(workspace: &Workspace, target: RenameTarget) -> bool {
     }
 }
 
-/// The question before a review is removed.
+/// Texts of the dialog that confirms the removal of a review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReviewRemoval {
-    /// Question, such as “Remove 2026 H2?”.
+    /// Title, such as “Remove 2026 H2?”.
     pub title: String,
     /// Sentence about the answers that are removed too; empty if there are none.
     pub answers: String,

@@ -1,4 +1,5 @@
-//! End of an exercise: its findings, and the answers that the scenario tried. The group ticks those that held.
+//! End of an exercise: its findings, and the answers that the scenario put to the test (*tried* answers).
+//! The group ticks those that proved true.
 //!
 //! Ticked answers count as tested. The *record* of the exercise, a document with its decisions and findings, is
 //! attached to them as evidence.
@@ -76,7 +77,7 @@ pub(super) fn ui(
     section(ui, tr!("exercise-findings"), |_| {}, |ui| draw_findings(ui, context, exercise));
     let ExerciseContext { workspace, review, framework } = context;
     let mut tried = exercise::tried_answers(workspace, review, framework, exercise);
-    // The user's own unanswered questions are listed, too, but not if the user only records answers of guests.
+    // Unanswered questions are listed only for the user, and not if all existing answers are those of guests.
     let has_own_answers = tried.iter().any(|it| it.guest.is_none() && it.level.is_some());
     let has_answers = tried.iter().any(|it| it.level.is_some());
     let lists_unanswered = has_own_answers || !has_answers;
@@ -176,7 +177,7 @@ fn draw_buttons(
     let is_attaching = cx.drafts.exercise.records.attaching.is_some();
     let busy = is_attaching.then_some(tr!("exercise-attaching"));
     ui.horizontal_wrapped(|ui| {
-        // One button for both: it finishes the exercise, if that is left to do, and confirms the ticked answers.
+        // One button confirms the ticked answers and, if the exercise is still running, finishes it.
         let is_pressed = if can_finish {
             let finish = Button::primary(tr!("exercise-finish")).icon(icon::CHECK);
             finish.why_not(untested).ui(ui).clicked()
@@ -253,7 +254,7 @@ fn record_writer(record: Document) -> impl FnOnce() -> Result<Vec<u8>, String> +
 }
 
 /// Attaches records once they are written, and announces saved ones. Called in every frame, also on other pages.
-pub fn follow_records(cx: &mut PageContext<'_>) {
+pub fn poll_record_tasks(cx: &mut PageContext<'_>) {
     let tasks = &mut cx.drafts.exercise.records;
     // The record is taken only after its task has ended.
     if let Some(written) = tasks.attaching.as_ref().and_then(|it| it.writing.result())

@@ -1,4 +1,4 @@
-//! One step of an exercise: the situation, the question to the group, a good reaction, and the decisions.
+//! One step of an exercise: the situation, the question to the group, the recommended reaction, and the decisions.
 
 use egui::Ui;
 use muster_model::{edit::Edit, exercise::ScenarioStep, plan::ActionOrigin};
@@ -91,7 +91,7 @@ fn draw_decision_field(
     });
 }
 
-/// Notes the typed decision, if there is one.
+/// Saves the typed decision, if there is one, as a comment on the action that represents the exercise.
 fn add_decision(cx: &mut PageContext<'_>, context: ExerciseContext<'_>, exercise: Exercise<'_>) {
     let is_read_only = cx.read_only().is_some();
     let draft = &mut cx.drafts.exercise;
@@ -104,7 +104,7 @@ fn add_decision(cx: &mut PageContext<'_>, context: ExerciseContext<'_>, exercise
     cx.edit(Edit::CommentAction { assessment, action, text });
 }
 
-/// Draws the buttons that lead to the other steps. They note a decision that was typed and not added.
+/// Draws the buttons that lead to the other steps. They also save a decision that was typed but not added.
 fn draw_navigation(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
@@ -115,8 +115,8 @@ fn draw_navigation(
     let is_last = step + 1 == exercise.scenario.steps.len();
     let mut target = None;
     ui.horizontal(|ui| {
-        let words = if is_last { tr!("exercise-to-end") } else { tr!("exercise-next") };
-        if Button::primary(words).icon(icon::ARROW_RIGHT).ui(ui).clicked() {
+        let label = if is_last { tr!("exercise-to-end") } else { tr!("exercise-next") };
+        if Button::primary(label).icon(icon::ARROW_RIGHT).ui(ui).clicked() {
             target = Some(step + 1);
         }
         if step > 0 && Button::secondary(tr!("exercise-back")).ui(ui).clicked() {

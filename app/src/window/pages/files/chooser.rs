@@ -1,5 +1,8 @@
 //! Asks the user for the path of a file or folder: with the file dialog of the desktop, or with a text field in the
 //! window if the desktop has no file dialog.
+//!
+//! The state is kept in egui's temporary data, where both the window and the waiting thread can reach it. Each value
+//! is found by its type, so all of them use the id `Id::NULL`.
 
 use std::{
     path::{Path, PathBuf},
@@ -37,7 +40,7 @@ pub(super) enum PathKind {
 
 /// Dialog of the window that replaces the file dialog of the desktop.
 #[derive(Debug, Clone)]
-struct PathQuestion {
+struct PathDialog {
     title: String,
     kind: PathKind,
     /// The folder that relative paths start from.
@@ -70,7 +73,7 @@ pub fn ask_in_window(ctx: &Context) {
 /// An open dialog of the desktop.
 type DesktopDialog = Pin<Box<dyn Future<Output = Option<rfd::FileHandle>> + Send>>;
 
-/// Asks for a path. The returned function waits for the answer and belongs on a thread of its own.
+/// Asks for a path. The returned function blocks until the user has answered, so call it on a background thread.
 pub(super) fn choose_path(
     ctx: &Context,
     title: &str,
@@ -100,7 +103,7 @@ pub(super) fn choose_path(
     })
 }
 
-/// Continues a thread that waits in [`block_on`].
+/// Unparks a thread that waits in [`block_on`].
 struct ThreadWaker(Thread);
 
 impl Wake for ThreadWaker {
@@ -132,24 +135,24 @@ fn ask_in_dialog(ctx: &Context, title: String, kind: PathKind) -> Option<PathBuf
     };
     let typed = typed.display().to_string();
     let (answer, answered) = sync_channel(1);
-    let mut question = PathQuestion { title, kind, folder, typed, problem: String::new(), answer };
+    let mut prompt = PathDialog { title, kind, folder, typed, problem: String::new(), answer };
     // An existing file is replaced if the user enters its path twice.
     let mut path_to_replace = None;
     loop {
-        ctx.data_mut(|it| it.insert_temp(Id::NULL, question.clone()));
+        ctx.data_mut(|it| it.insert_temp(Id::NULL, prompt.clone()));
         ctx.request_repaint();
         let typed = answered.recv().ok().flatten()?;
-        let path = parse_path(&question.folder, &typed);
-        match check_path(&question.kind, &path) {
+        let path = parse_path(&prompt.folder, &typed);
+        match check_path(&prompt.kind, &path) {
             PathCheck::Usable => return Some(path),
             PathCheck::Exists if path_to_replace.as_ref() == Some(&path) => return Some(path),
             PathCheck::Exists => {
-                question.problem = tr!("files-exists", path = path.display().to_string());
+                prompt.problem = tr!("files-exists", path = path.display().to_string());
                 path_to_replace = Some(path);
             }
-            PathCheck::Unusable(sentence) => question.problem = sentence,
+            PathCheck::Unusable(sentence) => prompt.problem = sentence,
         }
-        question.typed = typed;
+        prompt.typed = typed;
     }
 }
 
@@ -207,27 +210,27 @@ fn check_path(kind: &PathKind, path: &Path) -> PathCheck {
 /// Draws the dialog that asks for a path, if it is open.
 pub fn draw_path_dialog(ui: &mut Ui) {
     let ctx = ui.ctx().clone();
-    let Some(mut question) = ctx.data(|it| it.get_temp::<PathQuestion>(Id::NULL)) else { return };
-    let is_new_file = matches!(question.kind, PathKind::NewFile(_));
-    let title = question.title.clone();
+    let Some(mut prompt) = ctx.data(|it| it.get_temp::<PathDialog>(Id::NULL)) else { return };
+    let is_new_file = matches!(prompt.kind, PathKind::NewFile(_));
+    let title = prompt.title.clone();
     let result = dialog::show(ui, &title, 560.0, |ui| {
         dialog::head(ui, &title, tr!("files-no-dialog"));
-        let label = match question.kind {
+        let label = match prompt.kind {
             PathKind::File | PathKind::NewFile(_) => tr!("files-path"),
             PathKind::Folder => tr!("files-folder"),
         };
-        let typed = field::field(ui, label, "", &mut question.typed);
-        // Checked before the focus is requested, because Enter ends it.
+        let typed = field::field(ui, label, "", &mut prompt.typed);
+        // Enter makes the field lose the focus. This has to be checked before the field requests the focus again.
         let is_entered = typed.lost_focus() && ui.input(|it| it.key_pressed(Key::Enter));
         if ui.memory(|it| it.focused().is_none()) {
             typed.request_focus();
         }
-        if !question.problem.is_empty() {
-            feedback::error_card(ui, &question.problem, "", None);
+        if !prompt.problem.is_empty() {
+            feedback::error_card(ui, &prompt.problem, "", None);
         }
         dialog::buttons(ui, |ui| {
             let label = if is_new_file { tr!("files-save") } else { tr!("files-open") };
-            let why_not = question.typed.trim().is_empty().then_some(tr!("files-path-first"));
+            let why_not = prompt.typed.trim().is_empty().then_some(tr!("files-path-first"));
             let is_confirmed = Button::primary(label).why_not(why_not).ui(ui).clicked()
                 || (is_entered && why_not.is_none());
             let is_cancelled = Button::secondary(tr!("shell-cancel")).ui(ui).clicked();
@@ -236,14 +239,14 @@ pub fn draw_path_dialog(ui: &mut Ui) {
     });
     let answer = match result {
         DialogResult::Open => {
-            ctx.data_mut(|it| it.insert_temp(Id::NULL, question));
+            ctx.data_mut(|it| it.insert_temp(Id::NULL, prompt));
             return;
         }
-        DialogResult::With(true) => Some(question.typed),
+        DialogResult::With(true) => Some(prompt.typed),
         DialogResult::With(false) | DialogResult::Dismissed => None,
     };
-    ctx.data_mut(|it| it.remove::<PathQuestion>(Id::NULL));
-    if question.answer.try_send(answer).is_err() {
+    ctx.data_mut(|it| it.remove::<PathDialog>(Id::NULL));
+    if prompt.answer.try_send(answer).is_err() {
         tracing::debug!("nothing waits for this path any more");
     }
 }
@@ -253,7 +256,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_typed_path_is_read_as_people_write_it() {
+    fn a_typed_path_may_be_quoted_relative_or_start_with_a_tilde() {
         let folder = Path::new("/home/ana/Downloads");
         assert_eq!(parse_path(folder, " /tmp/a b.pdf "), Path::new("/tmp/a b.pdf"));
         assert_eq!(parse_path(folder, "'/tmp/a.pdf'"), Path::new("/tmp/a.pdf"));

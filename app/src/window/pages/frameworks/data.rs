@@ -64,7 +64,7 @@ pub struct FrameworkCard {
 pub struct FrameworkUse {
     /// The framework.
     pub framework: Arc<Framework>,
-    /// Workspaces with an assessment by this framework.
+    /// Workspaces with an assessment that uses this framework.
     pub workspaces: Vec<WorkspaceId>,
     /// Whether it was imported on this device.
     pub is_imported: bool,
@@ -154,7 +154,7 @@ impl FrameworkCard {
     }
 }
 
-/// Returns the name of a workspace as the window shows it. The example has another one in each language.
+/// Returns the name of a workspace as the window shows it. The name of the example workspace is translated.
 fn workspace_title(name: &str) -> &str {
     if demo::is_example(name) { tr!("frameworks-example") } else { name }
 }
@@ -256,7 +256,7 @@ pub struct FrameworkPreview {
     /// Title.
     pub title: String,
     /// Dimensions.
-    pub parts: Vec<PreviewDimension>,
+    pub dimensions: Vec<PreviewDimension>,
 }
 
 /// A dimension in the tree.
@@ -304,7 +304,7 @@ impl FrameworkPreview {
         Self {
             locale,
             title: framework.localized(&framework.pack().title).to_owned(),
-            parts: framework
+            dimensions: framework
                 .dimensions()
                 .iter()
                 .map(|it| preview_dimension(&framework, it))
@@ -406,9 +406,9 @@ mod tests {
     fn every_shipped_question_is_in_the_preview_with_its_levels() {
         for framework in shipped_frameworks() {
             let preview = FrameworkPreview::new(&framework);
-            let count: usize = preview.parts.iter().map(|it| it.count).sum();
+            let count: usize = preview.dimensions.iter().map(|it| it.count).sum();
             assert_eq!(count, framework.questions().len(), "{}", preview.title);
-            let lines = preview.parts.iter().flat_map(|it| &it.lines);
+            let lines = preview.dimensions.iter().flat_map(|it| &it.lines);
             let without_levels =
                 lines.filter(|it| it.answer_format == Some(AnswerFormat::Levels(Vec::new())));
             assert_eq!(without_levels.count(), 0, "{}", preview.title);

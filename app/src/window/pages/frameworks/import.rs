@@ -57,7 +57,7 @@ pub struct ImportDraft {
     shows_all_notes: bool,
     /// Whether a long copyright notice is shown completely.
     shows_full_copyright: bool,
-    /// Time at which a dialog was opened, in seconds of the window.
+    /// Time at which a dialog was opened, in seconds since the start of the window.
     opened_at: Option<f64>,
 }
 
@@ -140,7 +140,7 @@ pub fn read_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     cx.drafts.frameworks.import = ImportDraft { opening: Some(opening), ..ImportDraft::default() };
 }
 
-/// Takes over the results of background threads: a file that was read, or a framework that was stored.
+/// Collects the results of background threads: a file that was read, or a framework that was stored.
 fn update_draft(cx: &mut PageContext<'_>, now: f64) {
     let draft = &mut cx.drafts.frameworks.import;
     if let Some(opened) = draft.opening.as_ref().and_then(BackgroundTask::result) {
@@ -240,6 +240,7 @@ fn draw_result(ui: &mut Ui, cx: &mut PageContext<'_>, result: &ReadingResult) {
     }
 }
 
+/// Draws a summary of an imported crosswalk: a list of the related questions of two frameworks.
 fn draw_crosswalk(ui: &mut Ui, crosswalk: &Crosswalk) {
     card(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;

@@ -1,5 +1,7 @@
 //! Frameworks and crosswalks on this device: the shipped ones, and the *library* of imported ones, which is read from
 //! the disk.
+//!
+//! A *crosswalk* lists the related questions of two frameworks.
 
 use std::{path::PathBuf, sync::Arc};
 

@@ -10,8 +10,8 @@ use muster_model::{
     crosswalk::Crosswalk,
     framework::Framework,
     import::{
-        self, ColumnRole, GroupMode, ImportError, ImportFault, ImportOptions, ImportProblem,
-        ImportedFramework, ListPreview, SourceFile, SourceFormat, WordedFramework, WordingError,
+        self, ColumnRole, FrameworkWithWording, GroupMode, ImportError, ImportFault, ImportOptions,
+        ImportProblem, ImportedFramework, ListPreview, SourceFile, SourceFormat, WordingError,
     },
 };
 
@@ -45,7 +45,7 @@ pub struct ReadingResult {
     pub name: String,
     /// The files, to be parsed again with other options.
     pub source: FrameworkFiles,
-    /// Interpretation of a list; `None` for other formats.
+    /// Columns and first rows of a table of questions (CSV or XLSX); `None` for other formats.
     pub preview: Option<ListPreview>,
     /// Content that can be stored, if any.
     pub item: Option<ImportedItem>,
@@ -53,7 +53,7 @@ pub struct ReadingResult {
     pub framework: Result<Box<ImportedFramework>, Vec<ImportProblem>>,
     /// [`ReadingOptions::translate_for`] with the texts of this file as a translation; or a sentence about why they
     /// don't match.
-    pub translation: Option<Result<Box<WordedFramework>, String>>,
+    pub translation: Option<Result<Box<FrameworkWithWording>, String>>,
     /// Options that were used.
     pub options: ReadingOptions,
 }
@@ -63,7 +63,7 @@ pub struct ReadingResult {
 pub enum ImportedItem {
     /// A framework.
     Framework(Arc<Framework>),
-    /// Crosswalks between frameworks.
+    /// Crosswalks, each of which lists the related questions of two frameworks.
     Crosswalks(Vec<Crosswalk>),
 }
 
@@ -134,7 +134,7 @@ pub fn parse_files(name: String, source: FrameworkFiles, options: ReadingOptions
             };
             translation.map(Box::new).map_err(to_sentence)
         });
-    // A framework with an added translation replaces the imported texts.
+    // If the file is a translation, the translated framework is stored instead of the imported one.
     let to_store = match &translation {
         Some(translation) => translation.as_ref().ok().map(|it| &it.framework),
         None => imported.as_ref().ok().map(|it| &it.framework),
@@ -163,10 +163,10 @@ fn is_table(path: &str) -> bool {
 fn list_problems(err: &ImportError) -> Vec<ImportProblem> {
     let as_sentence = |it: &ImportProblem| {
         // A text such as `sheet 2: no column “Text”` begins with a place, and isn't capitalised.
-        let what = if let ImportFault::Other(words) = &it.what
-            && !words.contains(": ")
+        let what = if let ImportFault::Other(message) = &it.what
+            && !message.contains(": ")
         {
-            capitalize(words).into()
+            capitalize(message).into()
         } else {
             it.what.clone()
         };
@@ -186,8 +186,8 @@ fn collect_files(root: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
             why = crate::text::advice::io_message(err)
         )
     };
-    // Not every entry of a folder is a file that is read. But a folder with far too many entries ends the search early.
-    let max_waiting = import::MAX_FILES.saturating_mul(4);
+    // The queue also holds folders and links, so it may exceed `MAX_FILES`. This limit stops early in a huge folder.
+    let max_queued = import::MAX_FILES.saturating_mul(4);
     let mut contents: Vec<(String, Vec<u8>)> = Vec::new();
     let mut bytes_left = u64::try_from(import::MAX_BYTES).unwrap_or(u64::MAX);
     let mut to_visit = vec![root.to_owned()];
@@ -214,7 +214,7 @@ fn collect_files(root: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
             bytes_left = bytes_left.saturating_sub(metadata.len());
             contents.push((relative(&path), read.bytes));
         }
-        if contents.len() > import::MAX_FILES || to_visit.len() > max_waiting {
+        if contents.len() > import::MAX_FILES || to_visit.len() > max_queued {
             return Err(tr!("frameworks-too-many", n = import::MAX_FILES));
         }
     }

@@ -38,7 +38,7 @@ pub(super) struct PastDraft {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum PastMoment {
     Moment(Timestamp),
-    /// The last signature. The signed result is shown even if a clock was wrong.
+    /// The time of the last signature. The result comes from the signature and not from timestamps, which may be wrong.
     Signed,
 }
 

@@ -42,7 +42,7 @@ pub struct WorkspaceCard {
     pub status: WorkspaceStatus,
     /// Number of questions that the user has answered, and of all that are assigned to them; `None` if none are.
     pub own_progress: Option<(usize, usize)>,
-    /// Names of the members, in the order in which they joined, with the number that decides their colour.
+    /// Names of the members, in the order in which they joined, with their seniority, which decides their colour.
     pub people: Vec<(String, usize)>,
     /// Sync status.
     pub sync_status: String,
@@ -52,9 +52,9 @@ pub struct WorkspaceCard {
     pub is_example: bool,
     /// Whether the user may rename it.
     pub can_rename: bool,
-    /// Changes that would be lost if it were removed from this device.
+    /// Sentence about the changes that would be lost if it were removed from this device.
     pub loss: String,
-    /// Reason why it can't be removed from this device, if so. People & sync refuses to leave for the same reason.
+    /// Reason why it can't be removed from this device, if so: it would be left without an owner.
     pub why_not_remove: Option<&'static str>,
     /// Time of the last change, for sorting.
     changed_at: Timestamp,
@@ -83,7 +83,7 @@ pub enum WorkspaceStatus {
 
 impl WorkspaceStatus {
     /// Returns the name of the state.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Waiting => tr!("home-waiting"),
             Self::Empty => tr!("home-no-review"),
@@ -188,8 +188,8 @@ fn members_by_seniority(workspace: &Workspace) -> Vec<(String, usize)> {
     all.into_iter().map(|it| (it.name.clone(), it.seniority)).collect()
 }
 
-/// Returns the time of the last change that can be read here, as its author's clock had it. Closed reviews are skipped:
-/// their answers are older.
+/// Returns the time of the last change that can be read here, according to its author's clock. Answers in closed
+/// reviews are skipped: they are older than the event that closed the review.
 fn last_change(workspace: &Workspace) -> Timestamp {
     let control = workspace.events.iter().map(|it| it.at);
     let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);

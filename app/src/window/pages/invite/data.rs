@@ -25,7 +25,7 @@ use crate::{
 pub struct InviteDraft {
     /// Workspace that the input is for.
     pub workspace: Option<WorkspaceId>,
-    /// Person invited by the ticket.
+    /// Kind of recipient of the ticket.
     pub audience: Option<TicketAudience>,
     /// Dimensions assigned to the invited person.
     pub dimensions: BTreeSet<NodeId>,
@@ -33,7 +33,7 @@ pub struct InviteDraft {
     pub uses: String,
     /// Validity in days, one of [`DAYS`].
     pub days: u64,
-    /// Note that members who may invite see beside the invitation.
+    /// Optional note. Members who may invite see it beside the invitation.
     pub note: String,
     /// The dialog that saves the ticket, while it is open.
     pub saving: Option<files::BackgroundTask<PathBuf>>,
@@ -53,7 +53,7 @@ impl Default for InviteDraft {
     }
 }
 
-/// Person who can use a ticket.
+/// Kind of recipient of a ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketAudience {
     /// A new member with this role.
@@ -66,13 +66,13 @@ pub enum TicketAudience {
 pub const DAYS: [u64; 4] = [1, 7, 30, 90];
 
 const DAY_MS: u64 = 86_400_000;
-/// Most uses of one ticket.
+/// Largest number of uses of one ticket.
 const MAX_USES: u32 = 1_000;
 
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct InvitePage {
-    /// Persons who can be invited.
+    /// Kinds of recipients to choose from.
     pub choices: Vec<AudienceChoice>,
     /// Dimensions that can be assigned: id, title, whether it is chosen.
     pub dimensions: Vec<(NodeId, String, bool)>,
@@ -92,10 +92,10 @@ pub struct InvitePage {
     pub invitations: Vec<InvitationRow>,
 }
 
-/// A person who can be invited, as a choice.
+/// A kind of recipient, as a choice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AudienceChoice {
-    /// Person invited by the ticket.
+    /// Kind of recipient of the ticket.
     pub audience: TicketAudience,
     /// Label.
     pub label: &'static str,
@@ -134,7 +134,7 @@ pub struct NewTicket {
 }
 
 impl InvitePage {
-    /// Returns the reasons why some persons can't be invited, each once.
+    /// Returns the reasons why some kinds of recipients can't be invited, each once.
     pub fn reasons(&self) -> BTreeSet<&'static str> {
         self.choices.iter().filter_map(|it| it.why_not).collect()
     }
@@ -369,7 +369,7 @@ impl NewTicket {
 }
 
 impl InviteDraft {
-    /// Clears the input when another workspace is shown, and chooses the first person that the user may invite.
+    /// Clears the input when another workspace is shown, and chooses the first kind of recipient that is allowed.
     pub fn update(&mut self, workspace: &Workspace) {
         if self.workspace != Some(workspace.id) {
             let mut choices = audience_choices(workspace).into_iter();
@@ -450,7 +450,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ticket_needs_a_person_and_a_number_of_uses() {
+    fn a_ticket_needs_an_audience_and_a_number_of_uses() {
         let mut draft = InviteDraft::default();
         assert_eq!(missing_input(&draft), Some("Choose for whom it is first"));
         draft.audience = Some(TicketAudience::NewMember(Role::Respondent));

@@ -1,4 +1,7 @@
 //! Model of Join: the preview of a ticket, and the state of the join request.
+//!
+//! The *verification words* are a few words that the joiner and the inviter compare, to check that they mean the same
+//! device.
 
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
@@ -37,7 +40,7 @@ pub struct JoinDraft {
     pub file_problem: Option<String>,
     /// The request that waits for a decision.
     pub waiting: Option<JoinRequest>,
-    /// Time at which it was sent last, in seconds of the window.
+    /// Time at which the request was last sent, in seconds since the window was opened.
     pub requested_at: f64,
 }
 
@@ -50,7 +53,7 @@ pub struct JoinRequest {
     pub workspace: String,
     /// Name of the inviter; empty if unknown.
     pub inviter: String,
-    /// Words to compare with the inviter.
+    /// Verification words to compare with the inviter.
     pub words: String,
 }
 
@@ -63,7 +66,7 @@ pub enum JoinStage {
     NotATicket(Advice),
     /// The user is already a member on this device.
     Member(WorkspaceId, String),
-    /// The ticket names no device, and can only be used by file.
+    /// The ticket contains no device to connect to. The user can only join with a request file.
     Unreachable(Ticket),
     /// The ticket can be previewed.
     Ready(Ticket),
@@ -89,11 +92,11 @@ pub struct TicketPreview {
     /// Assigned dimensions; empty if there are none.
     pub dimensions: String,
     /// Sentence that says whether an owner has to accept the request.
-    pub entry: &'static str,
-    /// Words to compare with the inviter.
+    pub admission_note: &'static str,
+    /// Verification words to compare with the inviter.
     pub words: String,
     /// Sentence that says when to compare the words.
-    pub compare: &'static str,
+    pub compare_note: &'static str,
     /// Whether a join request is being sent.
     pub is_joining: bool,
     /// Reason why joining failed, if it did.
@@ -161,9 +164,13 @@ impl TicketPreview {
             } else {
                 labels::join_names(&dimensions)
             },
-            entry: if preview.auto_admit { tr!("join-at-once") } else { tr!("join-owner-first") },
+            admission_note: if preview.auto_admit {
+                tr!("join-at-once")
+            } else {
+                tr!("join-owner-first")
+            },
             words: preview.words.clone(),
-            compare: if preview.auto_admit {
+            compare_note: if preview.auto_admit {
                 tr!("join-compare-later")
             } else {
                 tr!("join-compare-now")
@@ -273,7 +280,7 @@ pub fn is_ticket(text: &str) -> bool {
 /// Number of words of a text among which a ticket is looked for.
 const MAX_WORDS: usize = 20_000;
 
-/// Length in bytes from which a text can be a ticket rather than a name.
+/// Shortest text, in bytes, that is taken for a ticket rather than a name.
 const MIN_TICKET: usize = 61;
 
 /// Characters that can surround a ticket in a text.
@@ -342,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_can_not_be_read_leaves_what_was_pasted() {
+    fn a_file_that_can_not_be_read_keeps_the_pasted_text() {
         let mut draft = JoinDraft { text: "pasted".to_owned(), ..JoinDraft::default() };
         draft.read_file(Some(Err("ticket.txt can't be read".to_owned())));
         assert_eq!(draft.file_problem.as_deref(), Some("ticket.txt can't be read"));

@@ -45,7 +45,7 @@ pub enum NewReviewStep {
     /// Framework and questions.
     #[default]
     Framework,
-    /// Subject of the review.
+    /// Assessment and title of the review.
     Scope,
     /// Respondents, and visibility of answers.
     People,
@@ -58,7 +58,7 @@ impl NewReviewStep {
     pub const ALL: [Self; 4] = [Self::Framework, Self::Scope, Self::People, Self::Check];
 
     /// Returns the name of the step.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Framework => tr!("new-review-framework"),
             Self::Scope => tr!("new-review-step-scope"),
@@ -88,7 +88,7 @@ impl NewReviewStep {
     }
 }
 
-/// Subject of the new review.
+/// The assessment that the new review belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReviewSubject {
     /// An existing assessment.
@@ -105,7 +105,7 @@ pub enum ReviewSubject {
 pub enum OpeningProgress {
     /// The review isn't being opened.
     #[default]
-    Not,
+    Idle,
     /// The assessment is being created or migrated.
     Assessment,
     /// The review is being opened.
@@ -122,7 +122,7 @@ pub struct NewReviewForm {
     pub step: NewReviewStep,
     /// The chosen framework.
     pub framework: Option<FrameworkHash>,
-    /// Subject of the review.
+    /// The assessment that the review belongs to.
     pub subject: Option<ReviewSubject>,
     /// Title of a new assessment.
     pub name: String,
@@ -217,8 +217,8 @@ impl PartialEq for FrameworkChoice {
 pub struct LastReview {
     /// Id.
     pub id: ReviewId,
-    /// Description in words.
-    pub words: String,
+    /// Title, assessment and number of people.
+    pub description: String,
 }
 
 impl NewReviewPage {
@@ -267,7 +267,7 @@ impl NewReviewPage {
     }
 
     /// Returns the first step with problems.
-    pub fn unfinished(&self) -> Option<NewReviewStep> {
+    pub fn first_incomplete_step(&self) -> Option<NewReviewStep> {
         NewReviewStep::ALL.into_iter().find(|it| !self.problems_of(*it).is_empty())
     }
 }
@@ -332,7 +332,7 @@ impl FrameworkChoice {
     }
 }
 
-/// Returns the review that was opened last, of those with a known framework.
+/// Returns the most recently opened review whose framework is on this device.
 fn last_review(workspace: &Workspace) -> Option<&Arc<Review>> {
     let has_framework = |it: &&Arc<Review>| workspace.framework_of(it).is_some();
     workspace.reviews.values().filter(has_framework).max_by_key(|it| (it.ordinal, it.id))
@@ -344,7 +344,7 @@ impl LastReview {
         let subject = assessment.map(title_with_scope).unwrap_or_default();
         let people = review.assignments.values().filter(|it| !it.is_empty()).count();
         let people = tr!("new-review-n-people", n = people);
-        Self { id: review.id, words: format!("{}: {subject}, {people}", review.title) }
+        Self { id: review.id, description: format!("{}: {subject}, {people}", review.title) }
     }
 }
 

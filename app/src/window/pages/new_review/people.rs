@@ -69,11 +69,11 @@ pub(super) fn ui(
             ui.spacing_mut().item_spacing.y = 2.0;
             for secrecy in [Secrecy::Open, Secrecy::Blind, Secrecy::Strict] {
                 let is_chosen = form.secrecy == Some(secrecy);
-                let (word, means) = (labels::secrecy(secrecy), labels::secrecy_means(secrecy));
-                let pressed = draw_radio(ui, &format!("{word}: {means}"), is_chosen, |ui| {
+                let (label, means) = (labels::secrecy(secrecy), labels::secrecy_means(secrecy));
+                let pressed = draw_radio(ui, &format!("{label}: {means}"), is_chosen, |ui| {
                     ui.vertical(|ui| {
                         ui.spacing_mut().item_spacing.y = 0.0;
-                        text::strong(ui, word);
+                        text::strong(ui, label);
                         text::small(ui, means);
                     });
                 });

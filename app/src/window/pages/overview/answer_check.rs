@@ -1,6 +1,7 @@
 //! Notes about the submitted answers of a review, and about own changes that no longer count.
 //!
-//! After the reveal, every device checks whether all submitted answers were revealed unchanged.
+//! After the reveal, every device checks whether all submitted answers were revealed unchanged. A failed check
+//! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
 
 use muster_model::{
     control::op::Role,
@@ -10,7 +11,7 @@ use muster_model::{
 
 use crate::text::{explain::describe_alarm, i18n::tr, labels, late};
 
-/// Most questions named in one sentence.
+/// Largest number of questions named in one sentence.
 const MAX_NAMED: usize = 5;
 
 /// Result of checking the submitted answers of a review.

@@ -19,7 +19,7 @@ use super::{
 use crate::{
     review::{
         early_access,
-        participation::{members_with_absent_answers, members_with_lost_answers},
+        participation::{members_with_lost_answers, members_with_unavailable_answers},
         questions_below,
         results::DueQuestion,
     },
@@ -57,9 +57,9 @@ pub struct OverviewPage {
     pub people: Vec<PersonProgress>,
     /// Join requests that wait for a decision.
     pub requests: Vec<WaitingRequest>,
-    /// Questions with several values of the user: two of their devices have changed the answer. Id and title.
+    /// Id and title of the questions for which two of the user's devices saved conflicting answers.
     pub conflicts: Vec<(NodeId, String)>,
-    /// Activities and evidence to repeat.
+    /// Questions about a recurring activity, or with evidence, that is due to be repeated.
     pub due: Vec<DueQuestion>,
     /// Actions of a facilitator on the review.
     pub controls: ReviewControls,
@@ -119,7 +119,7 @@ pub struct DimensionProgress {
     pub people: Vec<PersonLabel>,
 }
 
-/// Actions of a facilitator on the review, with facts to know before them.
+/// A facilitator's rights to reveal and close the review, and the facts that the confirmation dialogs show.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReviewControls {
     /// Whether the user can reveal the answers.
@@ -128,16 +128,16 @@ pub struct ReviewControls {
     pub can_close: bool,
     /// Names of the people who haven't submitted.
     pub missing: Vec<String>,
-    /// Names of the people with several values for one answer. They can choose until the reveal.
-    pub undecided: Vec<String>,
-    /// Names of the people with answers that only an absent device can open.
-    pub absent: Vec<String>,
+    /// Names of the people with conflicting values for an answer. They can choose one until the reveal.
+    pub with_conflicts: Vec<String>,
+    /// Names of the people whose answers can't be read here until another device syncs.
+    pub unavailable: Vec<String>,
     /// Names of the people whose answers were lost with a device. They can answer again until the reveal.
     pub lost: Vec<String>,
     /// Number of people who have submitted.
     pub submitted: usize,
-    /// Whether all answers are visible from the beginning. The reveal only ends answering then.
-    pub is_open: bool,
+    /// Whether the review is neither blind nor strict. The reveal then only ends answering.
+    pub has_visible_answers: bool,
     /// Whether answers are sealed, because there was no reveal yet.
     pub is_sealed: bool,
     /// Whether the review is strict: answers that aren't submitted stay sealed for ever.
@@ -285,14 +285,16 @@ impl ReviewControls {
         let open_review = review.filter(|it| it.state == ReviewState::Open);
         Self {
             can_reveal: is_facilitator && review.is_some_and(can_be_revealed),
-            is_open: review.is_some_and(|it| it.secrecy == Secrecy::Open),
+            has_visible_answers: review.is_some_and(|it| it.secrecy == Secrecy::Open),
             is_sealed: review.is_some_and(is_sealed),
             can_close: is_facilitator
                 && matches!(state, Some(ReviewState::Open | ReviewState::Revealed)),
             missing: names(missing.collect()),
-            undecided: names(open_review.map(Review::undecided_members).unwrap_or_default()),
-            absent: names(
-                review.map(|it| members_with_absent_answers(workspace, it)).unwrap_or_default(),
+            with_conflicts: names(open_review.map(Review::undecided_members).unwrap_or_default()),
+            unavailable: names(
+                review
+                    .map(|it| members_with_unavailable_answers(workspace, it))
+                    .unwrap_or_default(),
             ),
             lost: names(open_review.map(members_with_lost_answers).unwrap_or_default()),
             submitted: lanes().filter(|it| it.submitted.is_some()).count(),
@@ -450,7 +452,7 @@ fn own_step(
         let sentence = tr!("overview-conflicts-means");
         return Some(next_page_step(&headline, sentence, tr!("overview-choose"), Screen::Answer));
     }
-    // A respondent who submitted is done, also with questions left open, unless answers were lost.
+    // A respondent who submitted is done, even with unanswered questions, unless their answers were lost with a device.
     let has_lost =
         context.workspace.sealed_own.get(&context.review.id) == Some(&SealedAnswers::Lost);
     if !has_lost && context.lane().is_some_and(|it| it.submitted.is_some()) {
@@ -488,7 +490,7 @@ fn open_review_step(
 ) -> NextStep {
     if !is_facilitator(workspace) {
         let sentence = match controls.missing.len() {
-            0 if controls.is_open => tr!("overview-all-in-wait-open").to_owned(),
+            0 if controls.has_visible_answers => tr!("overview-all-in-wait-open").to_owned(),
             0 => tr!("overview-all-in-wait").to_owned(),
             n => tr!("overview-waiting-for", n = n),
         };
@@ -513,7 +515,7 @@ fn open_review_step(
         );
     }
     if controls.missing.is_empty() {
-        let (button, sentence) = if controls.is_open {
+        let (button, sentence) = if controls.has_visible_answers {
             (tr!("overview-end"), tr!("overview-all-in-open"))
         } else {
             (tr!("overview-reveal"), tr!("overview-all-in-means"))

@@ -14,7 +14,7 @@ use crate::{
     window::pages::{answer::data::AnswerContext, correct::data::clearing_edit},
 };
 
-/// Most assigned dimensions that are listed by name.
+/// Largest number of assigned dimensions that are listed by name.
 const MAX_NAMED: usize = 3;
 
 /// A person, with their role and their progress.

@@ -1,6 +1,7 @@
 //! Model of People & sync: the sync status of each person, as reported by their devices.
 //!
-//! **Invariant:** “has everything” is a report of another device, never the absence of errors.
+//! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
+//! without errors isn't enough.
 
 use std::collections::BTreeSet;
 
@@ -90,7 +91,7 @@ pub struct PersonRow {
     /// Whether the member is the user.
     pub is_me: bool,
     /// Role and presence; for a former member, when and by whom they were removed.
-    pub below: String,
+    pub subtitle: String,
     /// Whether they have received the changes of this device.
     pub received: ReceivedState,
     /// Their devices.
@@ -105,7 +106,7 @@ pub struct OfferedAction {
     /// The action.
     pub action: MemberAction,
     /// Label of the button.
-    pub word: &'static str,
+    pub label: &'static str,
     /// Reason why the user can't do it, if so.
     pub why_not: Option<&'static str>,
 }
@@ -143,9 +144,9 @@ pub enum Presence {
     Here,
     /// Connected now, through this transport.
     Online(Option<Transport>),
-    /// Connected to this device before: time since then.
+    /// Not connected now. Holds the time since the last connection, as text.
     Seen(String),
-    /// A guest. These members record their answers.
+    /// A guest. Holds the names of the members who record the guest's answers.
     RecordedBy(String),
     /// Never connected to this device.
     Never,
@@ -154,8 +155,8 @@ pub enum Presence {
 /// Whether a member has received the changes of this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReceivedState {
-    /// The user of this device.
-    Itself,
+    /// The member is the user of this device.
+    OwnDevice,
     /// A device of theirs has reported to have everything.
     Everything,
     /// They lack this number of changes.
@@ -165,7 +166,7 @@ pub enum ReceivedState {
     /// They are a guest without a device.
     Guest,
     /// They are no longer a member.
-    Gone,
+    Removed,
 }
 
 /// A join request.
@@ -192,7 +193,7 @@ pub struct ExchangeLine {
     pub description: String,
 }
 
-/// Most warnings that are shown.
+/// Largest number of warnings that are shown.
 const MAX_NOTES: usize = 20;
 
 impl PeoplePage {
@@ -247,16 +248,16 @@ impl PersonRow {
         let devices = member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect();
         let presence =
             if is_me { Presence::Here } else { person_presence(workspace, sync, member, now) };
-        let (below, received) = match member.removed {
+        let (subtitle, received) = match member.removed {
             None => {
                 let received = match (is_me, member.guest) {
-                    (true, _) => ReceivedState::Itself,
+                    (true, _) => ReceivedState::OwnDevice,
                     (false, true) => ReceivedState::Guest,
                     (false, false) => received_state(sync, member),
                 };
-                (format!("{} · {}", labels::role(member.role), presence.words()), received)
+                (format!("{} · {}", labels::role(member.role), presence.describe()), received)
             }
-            Some(removed) => (describe_leaving(workspace, member, removed), ReceivedState::Gone),
+            Some(removed) => (describe_leaving(workspace, member, removed), ReceivedState::Removed),
         };
         let member_actions: &[MemberAction] = match (is_me, member.removed.is_some()) {
             (true, _) => &[MemberAction::ChangeRole(label.id), MemberAction::Remove(label.id)],
@@ -270,7 +271,7 @@ impl PersonRow {
         Some(Self {
             title: if is_me { tr!("people-me", name = &label.name) } else { label.name.clone() },
             is_me,
-            below,
+            subtitle,
             received,
             devices,
             actions: member_actions.iter().map(|it| OfferedAction::new(workspace, *it)).collect(),
@@ -287,7 +288,7 @@ impl PersonRow {
 
 impl OfferedAction {
     fn new(workspace: &Workspace, action: MemberAction) -> Self {
-        Self { action, word: action.word(workspace), why_not: action.why_not(workspace) }
+        Self { action, label: action.label(workspace), why_not: action.why_not(workspace) }
     }
 }
 
@@ -302,7 +303,7 @@ fn describe_leaving(workspace: &Workspace, member: &Member, removed: AuthoredOpe
     tr!("people-removed", role = role, by = by, day = day)
 }
 
-/// Returns the invitations that were revoked with their author or the author's device, and could still be used.
+/// Returns the revoked invitations that have uses left and haven't expired, such as those of a removed member.
 fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvitation> {
     let renewable =
         workspace.invites.values().filter(|it| it.revoked && it.uses_left > 0 && now < it.expires);
@@ -334,7 +335,7 @@ fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvi
 
 impl Presence {
     /// Describes the presence in a few words.
-    pub fn words(&self) -> String {
+    pub fn describe(&self) -> String {
         match self {
             Self::Here => tr!("people-here").to_owned(),
             Self::Online(transport) => describe_online(*transport),
@@ -347,14 +348,14 @@ impl Presence {
 
 impl ReceivedState {
     /// Describes the state in a few words.
-    pub fn words(self) -> String {
+    pub fn describe(self) -> String {
         match self {
-            Self::Itself => tr!("people-has-itself").to_owned(),
+            Self::OwnDevice => tr!("people-has-itself").to_owned(),
             Self::Everything => tr!("people-has-everything").to_owned(),
             Self::Lacks(n) => tr!("people-has-lacks", n = n),
             Self::Unknown => tr!("people-has-unknown").to_owned(),
             Self::Guest => tr!("people-has-guest").to_owned(),
-            Self::Gone => tr!("people-has-gone").to_owned(),
+            Self::Removed => tr!("people-has-gone").to_owned(),
         }
     }
 }

@@ -57,7 +57,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let Some(action) = cx.drafts.people.member_actions.action else { return };
     let Some(workspace) = cx.workspace() else { return };
     let Some(texts) = action.dialog_texts(workspace, cx.now) else {
-        // Another member has done it meanwhile.
+        // The action no longer applies, for example because another member has performed it meanwhile.
         cx.drafts.people.member_actions = MemberActionDraft::default();
         return;
     };

@@ -31,7 +31,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
     let is_open = cx.drafts.people.open == Some(person.label.id);
     let mut is_toggled = false;
     let badge = PersonBadge { name: &person.title, seniority: person.label.seniority };
-    people::row(ui, badge, &person.below, |ui| {
+    people::row(ui, badge, &person.subtitle, |ui| {
         let (icon, name) = if is_open {
             (icon::CHEVRON_UP, tr!("people-less", name = &person.label.name))
         } else {
@@ -42,14 +42,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
             open_rename_dialog(cx, RenameTarget::Member(person.label.id), &person.label.name);
         }
         let (icon, pair) = match person.received {
-            ReceivedState::Itself => (icon::LAPTOP, colors.info),
+            ReceivedState::OwnDevice => (icon::LAPTOP, colors.info),
             ReceivedState::Everything => (icon::CHECK_CHECK, colors.good),
             ReceivedState::Lacks(_) => (icon::CLOCK, colors.info),
             ReceivedState::Unknown => (icon::CIRCLE_HELP, colors.info),
             ReceivedState::Guest => (icon::USERS, colors.info),
-            ReceivedState::Gone => (icon::USER_MINUS, colors.warn),
+            ReceivedState::Removed => (icon::USER_MINUS, colors.warn),
         };
-        status::chip(ui, icon, &person.received.words(), pair);
+        status::chip(ui, icon, &person.received.describe(), pair);
     });
     if is_toggled {
         cx.drafts.people.open = if is_open { None } else { Some(person.label.id) };
@@ -95,7 +95,7 @@ fn draw_devices(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
         ui.add_space(theme::XS);
         ui.horizontal_wrapped(|ui| {
             for offered in &person.actions {
-                let name = format!("{}: {}", offered.word, person.label.name);
+                let name = format!("{}: {}", offered.label, person.label.name);
                 draw_action_button(ui, cx, offered, action_icon(offered.action), &name);
             }
             let target = RenameTarget::Member(person.label.id);
@@ -139,12 +139,12 @@ pub(super) fn draw_action_button(
 ) {
     let why_not = cx.read_only().or(offered.why_not);
     let button = match offered.action {
-        MemberAction::Remove(_) | MemberAction::RevokeDevice(_) => Button::danger(offered.word),
+        MemberAction::Remove(_) | MemberAction::RevokeDevice(_) => Button::danger(offered.label),
         MemberAction::ChangeRole(_)
         | MemberAction::InviteBack(_)
         | MemberAction::RenewInvitation(_)
         | MemberAction::BecomeOwner
-        | MemberAction::ReplaceCode => Button::secondary(offered.word),
+        | MemberAction::ReplaceCode => Button::secondary(offered.label),
     };
     if button.icon(icon).name(name).why_not(why_not).ui(ui).clicked() {
         cx.drafts.people.member_actions.open(offered.action);

@@ -1,4 +1,6 @@
-//! The team of each member, for frameworks that count each team once.
+//! Section of People & sync that sets the team of each member.
+//!
+//! Some frameworks combine the answers within a team first, so that each team counts once, whatever its size.
 
 use std::collections::BTreeMap;
 
@@ -75,6 +77,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     {
         return;
     }
+    // Setting teams needs the same role as setting targets.
     let why_not = cx
         .read_only()
         .or_else(|| targets::data::why_not(workspace).map(|_| tr!("people-team-why-not")));
@@ -118,7 +121,7 @@ fn draw_row(ui: &mut Ui, draft: &mut TeamsDraft, row: &TeamRow) -> Option<(Membe
             return;
         }
         ui.horizontal(|ui| {
-            // Values set by others replace input that the user hasn't changed.
+            // If the saved team has changed, for example on another device, it replaces the text in the field.
             let input = draft.0.entry(row.person.id).or_default();
             if input.saved != row.team {
                 row.team.clone_into(&mut input.saved);

@@ -1,4 +1,4 @@
-//! Actions as a board: a column for each status. Cards can be dragged between them.
+//! Actions as a Kanban board with a column for each status. Cards can be dragged between the columns.
 
 use egui::{CursorIcon, DragAndDrop, Rect, Sense, Ui};
 use muster_model::{
@@ -23,7 +23,7 @@ use super::{
 const MIN_COLUMN_HEIGHT: f32 = 160.0;
 /// Narrowest column.
 const MIN_COLUMN_WIDTH: f32 = 210.0;
-/// Most cards in a column. The list shows all actions.
+/// Largest number of cards in a column. The list shows all actions.
 const MAX_LISTED: usize = 40;
 
 /// Draws the board.
@@ -77,10 +77,10 @@ fn draw_column(ui: &mut Ui, board: &Board<'_>, column: &StatusColumn, requests: 
             text::small(ui, &tr!("plan-more-in-list", more = hidden));
         }
     });
-    // Those who can only set the status of their own actions can't drop them.
-    let takes_cards = rights.why_not.is_none() || column.status != FormStatus::Dropped;
-    if let Some(id) = take_dropped(ui, area.response.rect)
-        && let Some(action) = context.action(id).filter(|_| takes_cards)
+    // Only members who may change the whole plan can give an action the status “Dropped” (abandoned).
+    let accepts_cards = rights.why_not.is_none() || column.status != FormStatus::Dropped;
+    if let Some(id) = take_released_card(ui, area.response.rect)
+        && let Some(action) = context.action(id).filter(|_| accepts_cards)
     {
         request_status(requests, action, column.status.status(context.today));
     }
@@ -119,7 +119,7 @@ fn make_draggable(ui: &Ui, card: Rect, row: &ActionRow) {
 }
 
 /// Returns the action that the user has dropped on a column, and highlights the column while a card is above it.
-fn take_dropped(ui: &Ui, column: Rect) -> Option<ActionId> {
+fn take_released_card(ui: &Ui, column: Rect) -> Option<ActionId> {
     let is_dragging = DragAndDrop::has_payload_of_type::<ActionId>(ui.ctx());
     if !is_dragging || !ui.rect_contains_pointer(column) {
         return None;

@@ -52,7 +52,7 @@ impl ActionSelection {
     pub const ALL: [Self; 3] = [Self::Unclosed, Self::Closed, Self::All];
 
     /// Returns the name of the choice.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Unclosed => tr!("plan-which-unclosed"),
             Self::Closed => tr!("plan-which-closed"),
@@ -310,25 +310,25 @@ fn action_owner(workspace: &Workspace, owner: &ActionAssignee) -> ActionOwner {
 
 /// Describes a status, with the date if it is closed.
 pub fn describe_status(status: ActionState) -> String {
-    let word = FormStatus::new(status).word();
+    let label = FormStatus::new(status).label();
     match status.closed_on() {
-        Some(day) => tr!("plan-stands-on", word = word, day = labels::format_day(day)),
-        None => word.to_owned(),
+        Some(day) => tr!("plan-stands-on", word = label, day = labels::format_day(day)),
+        None => label.to_owned(),
     }
 }
 
 fn describe_grades(impact: Option<Grade>, effort: Option<Grade>) -> String {
     match (impact, effort) {
         (Some(impact), Some(effort)) => {
-            format!("{}, {}", impact_word(impact), effort_within(effort))
+            format!("{}, {}", impact_label(impact), effort_in_sentence(effort))
         }
-        (Some(impact), None) => impact_word(impact).to_owned(),
-        (None, Some(effort)) => effort_word(effort).to_owned(),
+        (Some(impact), None) => impact_label(impact).to_owned(),
+        (None, Some(effort)) => effort_label(effort).to_owned(),
         (None, None) => String::new(),
     }
 }
 
-fn impact_word(impact: Grade) -> &'static str {
+fn impact_label(impact: Grade) -> &'static str {
     match impact {
         Grade::Low => tr!("plan-impact-low"),
         Grade::Medium => tr!("plan-impact-medium"),
@@ -336,7 +336,7 @@ fn impact_word(impact: Grade) -> &'static str {
     }
 }
 
-fn effort_word(effort: Grade) -> &'static str {
+fn effort_label(effort: Grade) -> &'static str {
     match effort {
         Grade::Low => tr!("plan-effort-low"),
         Grade::Medium => tr!("plan-effort-medium"),
@@ -344,8 +344,8 @@ fn effort_word(effort: Grade) -> &'static str {
     }
 }
 
-/// Returns the effort after an impact, such as “high impact, low effort”.
-fn effort_within(effort: Grade) -> &'static str {
+/// Returns the label of an effort for use inside a sentence, as in “high impact, low effort”.
+fn effort_in_sentence(effort: Grade) -> &'static str {
     match effort {
         Grade::Low => tr!("plan-effort-low-within"),
         Grade::Medium => tr!("plan-effort-medium-within"),
@@ -356,9 +356,9 @@ fn effort_within(effort: Grade) -> &'static str {
 fn status_columns(rows: &[ActionRow]) -> Vec<StatusColumn> {
     let column = |status: FormStatus| {
         let rows = rows.iter().enumerate().filter(|(_, it)| FormStatus::new(it.status) == status);
-        StatusColumn { title: status.word(), status, rows: rows.map(|it| it.0).collect() }
+        StatusColumn { title: status.label(), status, rows: rows.map(|it| it.0).collect() }
     };
-    // Actions can be dragged to all columns except Dropped, so only that one is hidden while it is empty.
+    // Empty columns stay visible as targets for dragging, except the one for abandoned actions (`Dropped`).
     let columns = FormStatus::ALL.into_iter().map(column);
     columns.filter(|it| it.status != FormStatus::Dropped || !it.rows.is_empty()).collect()
 }

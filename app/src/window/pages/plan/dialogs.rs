@@ -46,7 +46,7 @@ pub(super) fn ui(
     requests: &mut PlanRequests,
 ) {
     draw_form_dialog(ui, cx, context, rights, requests);
-    draw_answer_question(ui, cx, context);
+    draw_answer_change_dialog(ui, cx, context);
 }
 
 fn draw_form_dialog(
@@ -195,7 +195,7 @@ fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
     }
 }
 
-/// Draws the reason why the user can't change the action, or nothing but its status.
+/// Draws the reason why the user can't change the action, or can change only its status.
 fn draw_reason(ui: &mut Ui, why_not: Option<&str>, why_not_status: Option<&str>) {
     if let Some(reason) = why_not {
         let is_mine = why_not_status.is_none();
@@ -211,9 +211,9 @@ fn draw_status(ui: &mut Ui, why_not_plan: Option<&str>, form: &mut ActionForm) {
     let mut statuses = FormStatus::ALL.to_vec();
     let is_current = |it: &FormStatus| form.status == *it;
     statuses.retain(|it| why_not_plan.is_none() || *it != FormStatus::Dropped || is_current(it));
-    let words: Vec<&str> = statuses.iter().map(|it| it.word()).collect();
+    let names: Vec<&str> = statuses.iter().map(|it| it.label()).collect();
     let chosen = statuses.iter().position(|it| *it == form.status);
-    let pressed = picker::segmented(ui, tr!("plan-status"), &words, chosen);
+    let pressed = picker::segmented(ui, tr!("plan-status"), &names, chosen);
     if let Some(status) = pressed.and_then(|it| statuses.get(it)) {
         form.status = *status;
     }
@@ -271,14 +271,14 @@ fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
 /// Draws the choice of a grade, or none.
 fn draw_grade(ui: &mut Ui, name: &str, grade: &mut Option<Grade>) {
     text::caption(ui, name);
-    let words = [
+    let names = [
         tr!("plan-grade-none"),
         tr!("plan-grade-low"),
         tr!("plan-grade-medium"),
         tr!("plan-grade-high"),
     ];
     let chosen = grade.map_or(0, |it| Grade::ALL.iter().position(|at| *at == it).unwrap_or(0) + 1);
-    if let Some(pressed) = picker::segmented(ui, name, &words, Some(chosen)) {
+    if let Some(pressed) = picker::segmented(ui, name, &names, Some(chosen)) {
         *grade = pressed.checked_sub(1).and_then(|it| Grade::ALL.get(it)).copied();
     }
 }
@@ -324,7 +324,7 @@ fn draw_conflicts(
 }
 
 /// After an action is closed, asks whether the answer that it concerns changes.
-fn draw_answer_question(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_>) {
+fn draw_answer_change_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_>) {
     let Some((node, title)) = cx.drafts.plan.closed.clone() else { return };
     let node_name = labels::node_title(context.framework, &node);
     let result = dialog::show(ui, tr!("plan-change"), 480.0, |ui| {

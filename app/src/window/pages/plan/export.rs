@@ -27,7 +27,7 @@ use crate::{
 pub(super) struct PlanExportDraft {
     /// Path of the file, and number of actions in it.
     running: Option<BackgroundTask<(PathBuf, usize)>>,
-    /// The same after the export, or the reason why it failed.
+    /// Path and number of actions of the last export, or the reason why it failed.
     result: Option<Result<(PathBuf, usize), String>>,
 }
 
@@ -48,14 +48,14 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             text::muted(ui, sentence);
             let busy = draft.running.is_some().then_some(tr!("plan-being-written"));
             ui.horizontal_wrapped(|ui| {
-                for (format, word) in [
+                for (format, label) in [
                     (PlanFormat::Csv, tr!("plan-form-csv")),
                     (PlanFormat::Xlsx, tr!("plan-form-xlsx")),
                     (PlanFormat::Ics, tr!("plan-form-ics")),
                     (PlanFormat::Poam, tr!("plan-form-poam")),
                 ] {
-                    let name = tr!("plan-save-as", word = word);
-                    let button = Button::secondary(word).icon(icon::DOWNLOAD).name(&name);
+                    let name = tr!("plan-save-as", word = label);
+                    let button = Button::secondary(label).icon(icon::DOWNLOAD).name(&name);
                     if button.why_not(busy).ui(ui).clicked() {
                         chosen = Some(format);
                     }

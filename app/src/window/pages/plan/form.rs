@@ -1,4 +1,7 @@
 //! Input of the form for an action, and the entries that save it.
+//!
+//! An *entry* ([`ActionEntry`]) sets one field of an action. Only changed fields are saved, so that concurrent edits of
+//! different fields don't conflict.
 
 use muster_model::{
     framework::{Framework, Node},
@@ -76,7 +79,7 @@ impl FormStatus {
     }
 
     /// Returns the name of the status.
-    pub fn word(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Open => tr!("plan-stand-open"),
             Self::InProgress => tr!("plan-stand-in-progress"),
@@ -85,7 +88,7 @@ impl FormStatus {
         }
     }
 
-    /// Returns the status of an action that changes to it on `day`.
+    /// Returns the stored form of this status. `day` is the date of closing for `Done` and `Dropped`.
     pub fn status(self, day: Date) -> ActionState {
         match self {
             Self::Open => ActionState::Open,
@@ -224,7 +227,7 @@ impl ActionForm {
             let has_conflict =
                 |it: &ActionEntry| action.conflicts.iter().any(|(field, _)| *field == it.field());
             entries.retain(|it| has_conflict(it) || !original.contains(it));
-            // The status is the same even if its date differs.
+            // A status that differs only in its date of closing doesn't count as changed.
             let status_name = action.status.status_name();
             entries.retain(
                 |it| !matches!(it, ActionEntry::Status(it) if it.status_name() == status_name),

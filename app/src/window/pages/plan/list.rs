@@ -28,7 +28,7 @@ pub(super) enum ActionColumn {
     Status,
 }
 
-/// Width from which an action has columns. In a narrower list, its details are below the title.
+/// Width above which the list is a table. In a narrower list, the details of an action are below its title.
 const MIN_TABLE_WIDTH: f32 = 760.0;
 /// Number of actions that are listed at first.
 const MAX_LISTED: usize = 60;

@@ -23,7 +23,7 @@ use crate::{
 pub struct ReportForm {
     /// Format of the file.
     pub format: ReportFormat,
-    /// Names, roles or neither for people.
+    /// Whether people appear with their names, with their roles, or anonymously.
     pub naming: PeopleNaming,
     /// The full report, or a summary of one page.
     pub extent: ReportExtent,
@@ -31,7 +31,7 @@ pub struct ReportForm {
     pub sections: BTreeSet<ReportSection>,
     /// The user's own logo, with the name of its file.
     pub logo: Option<(String, Logo)>,
-    /// Presentation whose masters and layouts slides use, with the name of its file.
+    /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
     pub slide_template: Option<(String, Arc<ReportTemplate>)>,
     /// Language of the report; `None` for the language of the window.
     pub language: Option<Locale>,

@@ -2,7 +2,7 @@
 
 use egui::{Align, Layout, Ui};
 
-use super::{MIN_WIDTH_FOR_TWO, ladders::draw_possible_tiers};
+use super::{MIN_TWO_COLUMN_WIDTH, ladders::draw_possible_tiers};
 use crate::{
     charts,
     review::results::{DimensionResult, ReviewResult},
@@ -33,7 +33,7 @@ pub(super) fn ui(ui: &mut Ui, result: &ReviewResult, order: &mut RowOrder<Dimens
         tr!("results-dimensions"),
         |_| {},
         |ui| {
-            let radar = if ui.available_width() > MIN_WIDTH_FOR_TWO {
+            let radar = if ui.available_width() > MIN_TWO_COLUMN_WIDTH {
                 charts::radar::draw_radar(tr!("results-dimensions"), &result.axes(), 240.0)
             } else {
                 None

@@ -106,8 +106,8 @@ fn draw_rule_icon(ui: &mut Ui, holds: RuleState) {
         RuleState::Undetermined => (icon::CIRCLE_DASHED, colors.muted),
     };
     let response = text::icon_in(ui, icon, 16.0, ink);
-    response.widget_info(|| egui::WidgetInfo::labeled(egui::Role::Image, true, holds.word()));
-    response.on_hover_text(holds.word());
+    response.widget_info(|| egui::WidgetInfo::labeled(egui::Role::Image, true, holds.label()));
+    response.on_hover_text(holds.label());
 }
 
 /// Draws the names of the tiers that are still possible while answers are missing.

@@ -39,7 +39,7 @@ pub struct SignOffDraft {
     is_choosing: bool,
 }
 
-/// Most changes or findings that are listed.
+/// Largest number of changes or findings that are listed.
 const MAX_LISTED: usize = 8;
 
 /// Button that was pressed.
@@ -143,9 +143,11 @@ fn draw_member(
     let colors = theme::colors(ui);
     let (icon, ink, state) = match row.mark {
         SignOffMark::Waiting => (icon::CIRCLE_DASHED, colors.muted, tr!("results-mark-asked")),
-        SignOffMark::Good => (icon::CIRCLE_CHECK, colors.good.ink, tr!("results-mark-signed")),
-        SignOffMark::Doubt => (icon::TRIANGLE_ALERT, colors.warn.ink, tr!("results-mark-changed")),
-        SignOffMark::Bad => (icon::CIRCLE_X, colors.bad.ink, tr!("results-mark-broken")),
+        SignOffMark::Valid => (icon::CIRCLE_CHECK, colors.good.ink, tr!("results-mark-signed")),
+        SignOffMark::Uncertain => {
+            (icon::TRIANGLE_ALERT, colors.warn.ink, tr!("results-mark-changed"))
+        }
+        SignOffMark::Invalid => (icon::CIRCLE_X, colors.bad.ink, tr!("results-mark-broken")),
     };
     let badge = people::PersonBadge { name: &row.person.name, seniority: row.person.seniority };
     people::row(ui, badge, &row.text, |ui| {

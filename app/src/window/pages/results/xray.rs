@@ -110,7 +110,7 @@ fn draw_finding(
         "results-xray-go",
         what = xray::check_title(finding.check),
         places = &places,
-        page = screen.word()
+        page = screen.title()
     );
     let pressed = layout::row_button(ui, &name, false, |ui| {
         text::icon(ui, icon::TRIANGLE_ALERT);
@@ -118,7 +118,7 @@ fn draw_finding(
             ui.spacing_mut().item_spacing.y = 0.0;
             ui.horizontal(|ui| {
                 text::strong(ui, xray::check_title(finding.check));
-                text::caption(ui, &format!("{} · {}", finding.place_count(), screen.word()));
+                text::caption(ui, &format!("{} · {}", finding.place_count(), screen.title()));
             });
             text::body(ui, &places);
             text::small(ui, xray::check_reason(finding.check));

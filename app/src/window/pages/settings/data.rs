@@ -99,7 +99,7 @@ impl SettingsPage {
 }
 
 impl SettingSection {
-    /// Removes the settings without `words`; `None` if none is left.
+    /// Keeps the settings whose texts contain all `words`; `None` if no setting is left.
     fn filtered(mut self, words: &[String]) -> Option<Self> {
         let title = self.title.to_lowercase();
         self.lines.retain(|line| {

@@ -35,7 +35,7 @@ pub struct TargetsPage {
     pub asked_questions: String,
     /// Settings with conflicting values, a sentence each.
     pub conflicting_values: Vec<String>,
-    /// Numbers to enter.
+    /// Numbers that the score needs besides the answers.
     pub facts: Vec<CountedFact>,
     /// A row for each dimension, in the order of the framework.
     pub dimensions: Vec<TargetRow>,
@@ -43,8 +43,8 @@ pub struct TargetsPage {
     pub questions: Vec<QuestionShortfall>,
     /// Next rung of each ladder.
     pub next_rungs: Vec<NextRungCard>,
-    /// Summary of the gaps that aren't listed; may be empty.
-    pub rest: String,
+    /// Sentences about the questions that aren't listed: those needed only by later rungs, and those at their target.
+    pub unlisted_summary: String,
 }
 
 /// A baseline of the framework.
@@ -79,9 +79,9 @@ pub struct TargetRow {
     /// Its title.
     pub title: String,
     /// Current value, in words.
-    pub now: String,
+    pub current: String,
     /// Score that the target needs; empty without a target.
-    pub figure: String,
+    pub target_score: String,
     /// Distance to the target, in words.
     pub gap: String,
     /// Possible targets with their names.
@@ -100,7 +100,7 @@ pub struct QuestionShortfall {
     /// Reference and text.
     pub title: String,
     /// Current level.
-    pub now: String,
+    pub current: String,
     /// Target level.
     pub target: String,
     /// Meaning of the target level; may be empty.
@@ -188,7 +188,7 @@ impl TargetsPage {
                 .map(|it| question_shortfall(framework, it, plan))
                 .collect(),
             next_rungs: gaps.next_rungs.iter().map(|it| next_rung_card(framework, it)).collect(),
-            rest: [later, reached].join(" ").trim().to_owned(),
+            unlisted_summary: [later, reached].join(" ").trim().to_owned(),
         }
     }
 }
@@ -205,7 +205,7 @@ pub fn gap_chart(review: &Review, gaps: &Gaps) -> Vec<ChartGap> {
         let now = figure(&gap.now).unwrap_or_else(|| tr!("targets-no-value").to_owned());
         let words = tr!("targets-chart-words", now = now, aim = figure(&gap.target)?);
         let title = gap.title.clone();
-        Some(ChartGap { title, now: share(&gap.now), target: Some(target), words })
+        Some(ChartGap { title, current: share(&gap.now), target: Some(target), value_label: words })
     };
     gaps.dimensions.iter().filter_map(chart_gap).collect()
 }
@@ -358,12 +358,12 @@ fn dimension_target(review: &Review, framework: &Framework, node: &Node, gaps: &
     TargetRow {
         id: node.id.clone(),
         title: title(framework, node),
-        now: if now.is_empty() {
+        current: if now.is_empty() {
             tr!("targets-no-value-yet").to_owned()
         } else {
             tr!("targets-now", now = now)
         },
-        figure: gap
+        target_score: gap
             .and_then(|it| it.target.as_ref())
             .map(labels::format_figure)
             .unwrap_or_default(),
@@ -409,9 +409,9 @@ fn question_shortfall(
     };
     // A median may be between two levels. Then its number is shown instead of a level.
     let target_number = number(&gap.target).map(Exact::count);
-    let current = gap.gap.as_ref().zip(target_number).map(|(gap, target)| &target - gap);
+    let current_number = gap.gap.as_ref().zip(target_number).map(|(gap, target)| &target - gap);
     let level_number = gap.now.as_ref().and_then(number).map(Exact::count);
-    let between_levels = current.filter(|it| level_number.as_ref() != Some(it));
+    let between_levels = current_number.filter(|it| level_number.as_ref() != Some(it));
     let now = match (&gap.now, between_levels) {
         (None, _) => tr!("targets-not-answered").to_owned(),
         (Some(_), Some(number)) => labels::format_figure(&number),
@@ -421,7 +421,7 @@ fn question_shortfall(
     QuestionShortfall {
         id: gap.id.clone(),
         title: node.map_or_else(|| gap.id.to_string(), |it| labels::question_title(framework, it)),
-        now,
+        current: now,
         target: level(&gap.target),
         meaning: anchor.map(|it| framework.localized(it).to_owned()).unwrap_or_default(),
         gap: match (&gap.gap, &gap.now) {
@@ -488,8 +488,8 @@ pub fn question_targets(
             TargetRow {
                 id: node.id.clone(),
                 title: labels::question_title(framework, node),
-                now: String::new(),
-                figure: String::new(),
+                current: String::new(),
+                target_score: String::new(),
                 gap: String::new(),
                 inherited: inherited.map(|it| it.1.clone()).unwrap_or_default(),
                 levels,

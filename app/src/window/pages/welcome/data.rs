@@ -60,7 +60,7 @@ mod tests {
     use super::WelcomeDraft;
 
     #[test]
-    fn a_workspace_needs_two_names_and_no_more() {
+    fn only_the_names_of_user_and_organisation_are_required() {
         let mut draft = WelcomeDraft::default();
         assert_eq!(draft.missing(), Some("Enter your name first"));
         draft.me = "Mara".to_owned();
@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ticket_is_no_name() {
+    fn a_ticket_pasted_into_a_name_field_is_taken_out() {
         let cut_short = format!("muster1{}", "abcd".repeat(20));
         let mut draft = WelcomeDraft { me: cut_short.clone(), ..WelcomeDraft::default() };
         assert_eq!(draft.take_ticket(), Some(cut_short));

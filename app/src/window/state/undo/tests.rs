@@ -33,9 +33,9 @@ fn lane(option: Option<&str>) -> LaneView {
         at: Timestamp(0),
         change: EditId::from_bytes([0; 32]),
     };
-    let stated =
+    let answer_entry =
         |it| ("q1".parse().unwrap(), AnswerState { now: value(it), conflicting_values: vec![] });
-    let answers: BTreeMap<NodeId, AnswerState> = option.map(stated).into_iter().collect();
+    let answers: BTreeMap<NodeId, AnswerState> = option.map(answer_entry).into_iter().collect();
     LaneView {
         member: ME,
         access: LaneAccess::Mine,

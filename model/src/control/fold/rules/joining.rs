@@ -1,9 +1,12 @@
-//! The beginning of a workspace, invitations, joining and teams.
+//! Rules for founding a workspace, for invitations, joining and teams.
 //!
-//! An invitation that is revoked or used up lets no new member in. Two devices may decide on it without knowing of each
-//! other, though, and a person who was let in stays: an admission counts if its author may decide on the invitation. Such
-//! a member gains nothing by it, because they could as well make a new invitation. Admissions by others, who only present
-//! a ticket to the history, have to fit its limits in the one order.
+//! An invitation that is revoked or used up lets no new member in. But one device may revoke it or use it up while
+//! another concurrently admits a person with it. Then it depends on the author of the admission:
+//!
+//! - If the author has the right to invite for that role, the admission counts. The author gains nothing by this,
+//!   because they could as well have made a new invitation.
+//! - Any other member only passes on an `auto_admit` ticket. That admission counts only if the invitation is still
+//!   usable at its point in the order of the history.
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
@@ -92,7 +95,7 @@ impl PendingOperation<'_> {
             dimensions: dimensions.clone(),
             uses_left: *uses,
             expires: *expires,
-            // Higher roles wait for an owner who compares the verification words.
+            // Higher roles wait for an owner who compares the verification words with the joining person.
             auto_admit: *auto_admit && member.is_none() && role <= Role::Respondent,
             revoked: false,
             joined: Vec::new(),

@@ -1,4 +1,7 @@
-//! Assessments, reviews, lane keys, submitting and the reveal.
+//! Rules for assessments, reviews, lane keys, submissions, the reveal and the closing.
+//!
+//! A submission names the *heads* (latest edits) of a member's lane. The reveal, or a closing without a reveal, *pins*
+//! the heads of each lane: from then on only these edits and their ancestors count.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -117,8 +120,8 @@ impl PendingOperation<'_> {
         // readable only on the devices that have the key already.
         let is_closed = self.knows_closing(id);
         let review = self.review_record(id)?;
-        let known = review.lanes.get(member).is_some_and(|it| it.keys.contains(key));
-        if !known {
+        let is_announced = review.lanes.get(member).is_some_and(|it| it.keys.contains(key));
+        if !is_announced {
             may_answer?;
             if author.member != *member {
                 return Err(RejectReason::ForeignKey);
@@ -133,7 +136,7 @@ impl PendingOperation<'_> {
         }
         let has_ended = review.closing.is_some();
         let lane = review.lane_mut(*member);
-        if !known {
+        if !is_announced {
             lane.keys.push(*key);
         }
         lane.open.extend(*open);
@@ -144,8 +147,8 @@ impl PendingOperation<'_> {
             lane.wraps.entry((*key, wrap.device)).or_default().insert(wrap.sealed.clone());
         }
         let is_over = has_ended || self.is_concurrent_with_closing(id);
-        if !known && !is_over && self.control.is_removed(*member) {
-            // They had begun to answer, and the member who removed them didn't know.
+        if !is_announced && !is_over && self.control.is_removed(*member) {
+            // The removed member had begun to answer, unknown to the author of the removal.
             self.restore_assignments(*member, vec![id]);
         }
         Ok(())
@@ -299,7 +302,7 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns this operation, and the confirmations of what others had received before they knew of it.
+    /// Returns the ids of this reveal or closing and of its confirmations. Submissions that they follow are in time.
     fn with_confirmations(&self) -> Vec<EnvelopeId> {
         let confirmations = self.context.receipts.confirmations_before(self.id);
         std::iter::once(self.id).chain(confirmations).collect()
@@ -329,14 +332,14 @@ impl PendingOperation<'_> {
         author.require_owner()?;
         let (op, at, by) = (self.id, self.timestamp(), author.member);
         let assessment = self.assessment(id)?.clone();
-        let is_of_it = |it: &ReviewRecord| it.assessment == id;
+        let is_in_assessment = |it: &ReviewRecord| it.assessment == id;
         let reviews = &mut self.control.reviews;
         let is_in_progress =
             |it: &ReviewRecord| it.state != ReviewState::Closed && it.removed.is_none();
-        if reviews.values().any(|it| is_of_it(it) && is_in_progress(it)) {
+        if reviews.values().any(|it| is_in_assessment(it) && is_in_progress(it)) {
             return Err(RejectReason::StillOpen);
         }
-        let reviews = reviews.extract_if(.., |_, it| is_of_it(it)).collect();
+        let reviews = reviews.extract_if(.., |_, it| is_in_assessment(it)).collect();
         self.control.assessments.remove(&id);
         let destroyed = DestroyedAssessment { assessment, reviews, by, at, op };
         self.control.destroyed.insert(id, Arc::new(destroyed));
@@ -359,7 +362,7 @@ impl PendingOperation<'_> {
         self.review_record(id)
     }
 
-    /// Returns the review called `id`, be it removed or not.
+    /// Returns the review called `id`, even if it was removed.
     pub(super) fn review_record(
         &mut self,
         id: ReviewId,
@@ -402,7 +405,7 @@ impl PendingOperation<'_> {
         if is_over { Err(RejectReason::Closed) } else { Ok(review) }
     }
 
-    /// Returns the reviews that are open, as far as this operation counts in them.
+    /// Returns the open reviews, except those whose closing is concurrent with this operation.
     pub(super) fn open_reviews(&self) -> Vec<ReviewId> {
         let open = self.control.reviews.values().filter(|it| it.state == ReviewState::Open);
         open.map(|it| it.id).filter(|it| !self.is_concurrent_with_closing(*it)).collect()
@@ -435,7 +438,7 @@ impl LaneRecord {
         self.pinned = if self.alarm.is_some() { submitted } else { named };
     }
 
-    /// Adds what counts by another reveal, which is concurrent with the first.
+    /// Adds the heads of a second reveal, which is concurrent with the first, to the pinned heads.
     fn add_heads(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {
         let (pinned, alarm) = (self.pinned.take(), self.alarm.take());
         self.pin_heads(submitted, named);
@@ -462,7 +465,7 @@ impl LaneRecord {
         *pinned = sorted_heads(pinned);
     }
 
-    /// Notes that `heads` were submitted unknown to the reveal, if they don't count.
+    /// Raises an alarm if `heads`, which were submitted concurrently with the reveal, aren't pinned.
     fn note_concurrent_submission(&mut self, heads: &[EditId]) {
         let pinned = self.pinned.as_deref().unwrap_or_default();
         if self.alarm.is_none() && !includes_all(pinned, heads) {

@@ -61,7 +61,7 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns the ends of `member`'s logs that others confirmed against this operation.
+    /// Returns the ends of `member`'s logs that others had received, and confirmed, before they knew of this operation.
     fn confirmed_logs_of(&self, member: MemberId) -> Vec<LogCutoff> {
         let before: BTreeSet<EnvelopeId> =
             self.context.receipts.confirmations_before(self.id).collect();
@@ -148,8 +148,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Confirms logs of former members and devices. For those of another member, only facilitators are trusted: otherwise
-    /// any member could help a removed one to continue.
+    /// Records a confirmation of logs (see `receipts`). Only facilitators and owners may confirm the logs of another
+    /// member: otherwise any member could help a removed one to keep writing.
     pub(super) fn confirm_logs(
         &mut self,
         author: OperationAuthor,
@@ -201,7 +201,7 @@ impl PendingOperation<'_> {
     /// Admits the device that holds the recovery code, once for each device. Any member may pass the request on.
     ///
     /// The latest code that this operation follows is valid. A thief who replaces the code from an owner's stolen device
-    /// thus can't shut out an owner who uses the previous code at the same time.
+    /// thus can't shut out an owner who uses the previous code concurrently.
     pub(super) fn apply_recovery(
         &mut self,
         card: &DeviceCard,
@@ -241,11 +241,11 @@ impl PendingOperation<'_> {
 
     /// Refuses an operation for `member` whose author didn't know of their removal.
     pub(super) fn check_knows_of_removal(&self, member: MemberId) -> Result<(), RejectReason> {
-        let ignored = self.context.revocations.iter().any(|(id, it)| {
+        let is_unaware = self.context.revocations.iter().any(|(id, it)| {
             matches!(it.kind, RevocationKind::Remove(other) if other == member)
                 && self.is_concurrent_with(id)
         });
-        if ignored { Err(RejectReason::MemberRemoved) } else { Ok(()) }
+        if is_unaware { Err(RejectReason::MemberRemoved) } else { Ok(()) }
     }
 
     /// Returns whether the author of an invitation was removed by a member who didn't know of this operation.
@@ -290,10 +290,10 @@ impl PendingOperation<'_> {
         self.revoke_invites(|it| made_there.contains(&it.id));
     }
 
-    /// Revokes the invitations that `is_meant` selects, and drops the requests that were made with them.
-    pub(super) fn revoke_invites(&mut self, is_meant: impl Fn(&Invite) -> bool) {
+    /// Revokes the invitations that `is_selected` selects, and drops the requests that were made with them.
+    pub(super) fn revoke_invites(&mut self, is_selected: impl Fn(&Invite) -> bool) {
         let (id, past) = (self.id, self.context.past);
-        for invite in self.control.invites.values_mut().filter(|it| is_meant(it)) {
+        for invite in self.control.invites.values_mut().filter(|it| is_selected(it)) {
             invite.revoked = true;
             invite.exceeded |= invite.joined.iter().any(|(_, it)| !past.includes(id, it.op));
         }

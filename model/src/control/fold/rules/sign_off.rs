@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl PendingOperation<'_> {
-    /// Only members can be asked. Asking a member again changes nothing.
+    /// Adds and withdraws requests to sign. Only members can be asked. Asking a member again changes nothing.
     pub(super) fn apply_sign_requests(
         &mut self,
         author: OperationAuthor,
@@ -61,7 +61,7 @@ impl PendingOperation<'_> {
             state: state.clone(),
             proof: proof.clone(),
         });
-        // The signer did not know of the removal: a signed review stays.
+        // A signature undoes a concurrent removal of the review, because a signed review can't be removed.
         review.removed = None;
         Ok(())
     }

@@ -1,7 +1,8 @@
 //! Tests of closing a review: what it fixes, and which concurrent operations count.
 //!
 //! [`Story`] explains the scripts. A line of them is `v fay @120 reveals r ben=b`: the operation `v`, by which Fay reveals
-//! the review `r` on day 120, with the edit `b` of Ben.
+//! the review `r` on day 120, with the edit `b` of Ben. `c ana <sc confirms cleo sc` is a confirmation: Ana attests
+//! that she had received Cleo's operations up to `sc` before she knew of the reveal or closing.
 
 use expect_test::{Expect, expect};
 
@@ -28,7 +29,7 @@ fn state_after(text: &str) -> ControlState {
     Story::from_script(&format!("{TEAM}{text}")).fold()
 }
 
-/// Checks the reviews and what follows them, without the members.
+/// Checks the output of `control_text` from the first review on, so without the members.
 #[expect(clippy::needless_pass_by_value, reason = "an expectation is written in the call")]
 fn check(text: &str, expected: Expect) {
     let shown = control_text(&state_after(text));
@@ -49,7 +50,7 @@ fn closing_keeps_the_day_on_which_evidence_is_judged() {
 }
 
 #[test]
-fn a_concurrent_reveal_and_closing_end_the_same_whoever_is_senior() {
+fn a_concurrent_reveal_and_closing_give_the_same_result_regardless_of_seniority() {
     for [revealer, closer] in [["ana", "fay"], ["fay", "ana"], ["gus", "fay"], ["fay", "gus"]] {
         let control = state_after(&format!(
             "v {revealer} <sb @120 reveals r ben=b
@@ -125,7 +126,7 @@ fn operations_concurrent_with_the_closing_have_no_effect() {
 }
 
 #[test]
-fn roles_and_teams_count_as_the_closing_knew_them() {
+fn a_closing_records_the_roles_and_teams_that_its_author_knew() {
     let control = state_after(
         "
         t ana teams ben IT
@@ -181,7 +182,7 @@ fn a_closing_stays_when_a_more_senior_member_closes_again_unsynced() {
 
 #[test]
 fn submissions_that_a_facilitator_had_received_are_in_time() {
-    // Gus ends the answering without what Cleo submitted. Ana has it.
+    // Gus reveals or closes the review before he has received Cleo's submission. Ana has received it.
     for ending in ["reveals r ben=b", "closes r ben=b board=-"] {
         let counted = |text: &str| {
             let control = state_after(&format!(
@@ -197,7 +198,7 @@ fn submissions_that_a_facilitator_had_received_are_in_time() {
         assert_eq!(counted(""), [ben.clone(), None], "{ending}");
         let confirmed = [ben.clone(), Some(heads("c"))];
         assert_eq!(counted("c ana <sc confirms cleo sc"), confirmed, "{ending}");
-        // Respondents don't confirm what they submitted, and a device that knew of the ending confirms nothing.
+        // Confirmations don't count if they are by respondents, or by a device that knew of the reveal or closing.
         for invalid in
             ["ben <sc confirms cleo", "cleo <sc confirms cleo", "ana <sc,v confirms cleo"]
         {
@@ -211,7 +212,7 @@ fn submissions_that_a_facilitator_had_received_are_in_time() {
 }
 
 #[test]
-fn a_result_that_others_signed_stays_without_later_confirmations() {
+fn a_confirmation_does_not_change_a_result_that_others_signed() {
     let control = state_after(
         "kc cleo <kb keys r cleo kc cleo
          sc cleo <kc submits r c
@@ -223,7 +224,7 @@ fn a_result_that_others_signed_stays_without_later_confirmations() {
 }
 
 #[test]
-fn a_review_that_is_signed_and_closed_stays_without_later_confirmations() {
+fn a_confirmation_does_not_change_a_review_that_is_signed_and_closed() {
     let counted = |text: &str| {
         let control = state_after(&format!(
             "kc cleo <kb keys r cleo kc cleo
@@ -241,16 +242,16 @@ fn a_review_that_is_signed_and_closed_stays_without_later_confirmations() {
 }
 
 #[test]
-fn what_was_in_time_for_one_of_two_concurrent_reveals_counts() {
-    // Fay knows what Ben submitted, Gus what Cleo did.
-    let apart = "
+fn a_submission_counts_if_one_of_two_concurrent_reveals_had_seen_it() {
+    // Fay has seen only Ben's submission, Gus only Cleo's.
+    let concurrent_reveals = "
         kc cleo <kb keys r cleo kc cleo
         sc cleo <kc submits r c
         v1 fay <sb reveals r ben=b
         v2 gus <sc reveals r cleo=c
     ";
     let counted = |text: &str| {
-        let control = state_after(&format!("{apart}{text}"));
+        let control = state_after(&format!("{concurrent_reveals}{text}"));
         ["ben", "cleo"].map(|it| {
             let lane = &review(&control, "r").lanes[&member(it)];
             (lane.pinned.clone(), lane.alarm)

@@ -89,7 +89,7 @@ fn a_blank_scope_or_note_is_stored_as_none() {
 }
 
 #[test]
-fn only_those_with_the_right_correct_names_of_others() {
+fn corrections_without_the_required_role_are_rejected() {
     let control = state_after(
         "
         r1 fay renames workspace - Mine
@@ -115,7 +115,7 @@ fn only_those_with_the_right_correct_names_of_others() {
 }
 
 #[test]
-fn names_corrected_at_the_same_time_end_alike_on_every_device() {
+fn of_concurrent_renames_the_last_in_the_history_wins() {
     let text = "
         r1 ana <x2 renames member ben Benno
         r2 ben <x2 renames member ben Benjamin
@@ -127,7 +127,7 @@ fn names_corrected_at_the_same_time_end_alike_on_every_device() {
     let whole = state_after(text);
     assert_eq!(whole.members[&member("ben")].name, "Benjamin", "the person's own correction");
     assert_eq!(review(&whole, "x2").title, "2027 H1");
-    // A later correction by an author who saw both stands.
+    // A later correction by an author who saw both wins.
     let text = format!("{TEAM}{text} z1 ana renames member ben Benno");
     assert_eq!(Story::from_script(&text).fold().members[&member("ben")].name, "Benno");
 }
@@ -167,7 +167,7 @@ fn a_review_opened_by_mistake_can_be_removed_and_restored() {
 }
 
 #[test]
-fn after_the_reveal_only_an_owner_removes_a_review_and_nobody_once_it_is_signed() {
+fn only_an_owner_removes_a_revealed_review_and_a_signed_one_cannot_be_removed() {
     let revealed = "v1 fay reveals x2 ben=h1\n r1 fay drops x2\n";
     assert_eq!(reject_reasons(&state_after(revealed)), ["only an owner may do this"]);
     let by_owner = state_after(&format!("{revealed} r2 ana drops x2"));
@@ -177,7 +177,7 @@ fn after_the_reveal_only_an_owner_removes_a_review_and_nobody_once_it_is_signed(
 }
 
 #[test]
-fn a_signature_given_while_the_review_is_removed_elsewhere_keeps_the_review() {
+fn a_signature_undoes_a_concurrent_removal_of_the_review() {
     let text = "
         v1 fay reveals x2 ben=h1
         r1 ana <v1 drops x2

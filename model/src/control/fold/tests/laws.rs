@@ -255,7 +255,7 @@ proptest! {
     }
 
     #[test]
-    fn parents_in_any_order_and_number_mean_the_same(operations in operations()) {
+    fn reordered_and_repeated_parents_give_the_same_state(operations in operations()) {
         let story = plausible_history(&operations);
         let mut doubled = Story { entries: story.entries.clone(), heads: BTreeSet::new() };
         for entry in doubled.entries.values_mut() {
@@ -268,7 +268,7 @@ proptest! {
 }
 
 #[test]
-fn a_flood_of_heads_does_not_keep_anybody_from_writing() {
+fn a_flood_of_heads_is_merged_by_operations_with_a_limited_number_of_parents() {
     let mut story = Story::from_script(
         "
         g ana founds Acme
@@ -311,7 +311,7 @@ fn a_long_history_folds_in_a_moment() {
         writeln!(text, "a{number} ana admits p{number} t").unwrap();
     }
     for number in 0..3000 {
-        // All members write at once, and Ana merges now and then.
+        // All members write concurrently, and Ana merges now and then.
         let who = number % 60;
         writeln!(text, "b{number} p{who} <a{who} asks-for x{number} t").unwrap();
         if number % 100 == 99 {

@@ -2,12 +2,15 @@
 //!
 //! [`Story`] explains the scripts. A line of them is `rm ana <s1 removes ben`: the operation `rm`, by which Ana removes
 //! Ben. She had seen `s1` and all before it.
+//!
+//! `c bo <e confirms fay e` is a confirmation: Bo attests that he had received Fay's operations up to `e` before he
+//! knew of her removal. These operations then stay valid. A member who joined earlier is more *senior*.
 
 use expect_test::{Expect, expect};
 
 use super::*;
 
-/// Ana founds, Bo and Cy own with her, in that order; Fay facilitates, Ben and Dot answer.
+/// Ana, Bo and Cy are owners, in order of seniority. Fay is a facilitator; Ben and Dot are respondents.
 const TEAM: &str = "
     g ana founds Acme
     to ana invites o owner uses 9
@@ -21,7 +24,7 @@ const TEAM: &str = "
     k ana rekeys k0
 ";
 
-const EVERYBODY: [&str; 6] = [
+const ORIGINAL_TEAM: [&str; 6] = [
     "ana Owner on ana",
     "bo Owner on bo",
     "cy Owner on cy",
@@ -34,7 +37,7 @@ const EVERYBODY: [&str; 6] = [
 #[expect(clippy::needless_pass_by_value, reason = "an expectation is written in the call")]
 fn check(text: &str, expected: Expect) {
     let shown = control_text(&Story::from_script(&format!("{TEAM}{text}")).fold());
-    let differences: Vec<&str> = shown.lines().filter(|it| !EVERYBODY.contains(it)).collect();
+    let differences: Vec<&str> = shown.lines().filter(|it| !ORIGINAL_TEAM.contains(it)).collect();
     expected.assert_eq(&(differences.join("\n") + "\n"));
 }
 
@@ -76,7 +79,7 @@ fn every_change_of_rights_is_an_event() {
 }
 
 #[test]
-fn who_is_removed_keeps_what_they_did_before_and_nothing_they_did_unseen() {
+fn a_removal_voids_operations_that_the_remover_had_not_seen() {
     check(
         "
         x fay begins Programme
@@ -103,7 +106,7 @@ fn who_is_removed_keeps_what_they_did_before_and_nothing_they_did_unseen() {
 }
 
 #[test]
-fn who_had_begun_to_answer_unknown_to_the_remover_stays_assigned() {
+fn a_removed_member_stays_assigned_if_their_concurrent_answers_are_confirmed() {
     check(
         "
         x fay begins Programme
@@ -144,24 +147,24 @@ fn a_review_that_a_facilitator_had_received_outlasts_the_removal_of_its_author()
         };
         let kept = (Some(ReviewState::Closed), true);
         assert_eq!(outcome("c bo <e confirms fay e"), kept, "{revocation}");
-        // Without a confirmation by a device that had received all and didn't know of the revocation.
+        // The review is void without a confirmation, or if Bo hadn't received it or already knew of the revocation.
         for late in ["", "c bo <k confirms fay e", "c bo <e,rm confirms fay e"] {
             assert_eq!(outcome(late).0, None, "{revocation}, {late}");
         }
-        // Respondents, and the members whom the revocation hits, confirm nothing.
+        // Confirmations by respondents, and by the target of the revocation, don't count.
         for untrusted in
             ["c dot <e confirms fay e", "c eve <e confirms fay e", "c fay <e confirms fay e"]
         {
             assert_eq!(outcome(untrusted).0, None, "{revocation}, {untrusted}");
         }
-        // A facilitator who was removed at the same time is no witness.
+        // Bo's confirmation doesn't count if he is concurrently demoted.
         let accomplice = "f ana <rm makes bo respondent\n c bo <e confirms fay e";
         assert_eq!(outcome(accomplice).0, None, "{revocation}");
     }
 }
 
 #[test]
-fn a_confirmation_saves_nothing_that_takes_rights_from_the_author_of_the_revocation() {
+fn a_confirmation_keeps_no_operation_that_takes_rights_from_the_revoker() {
     // Cy's laptop is stolen. The thief reaches Fay before Ana revokes it.
     let control = Story::from_script(&format!(
         "{TEAM}
@@ -175,14 +178,14 @@ fn a_confirmation_saves_nothing_that_takes_rights_from_the_author_of_the_revocat
     ))
     .fold();
     let is_removed = |name: &str| control.members[&member(name)].removed.is_some();
-    // Ana can invite Ben again. Otherwise a member whom Cy had removed would come back unnoticed.
+    // Ben stays removed on purpose: undoing Cy's removals could readmit a member unnoticed. Ana can invite him again.
     assert_eq!(["ana", "ben", "cy"].map(is_removed), [false, true, false]);
     assert!(!control.devices.contains_key(&device("cy")));
     assert_eq!(control.recovery_codes.len(), 1);
 }
 
 #[test]
-fn confirmations_against_two_revocations_that_wait_for_each_other_end_alike() {
+fn a_cycle_of_confirmations_and_removals_leaves_nothing_waiting() {
     // Fay and Gil each go on unaware of their own removal, but aware of the other's.
     let control = Story::from_script(&format!(
         "{TEAM}
@@ -201,7 +204,7 @@ fn confirmations_against_two_revocations_that_wait_for_each_other_end_alike() {
 }
 
 #[test]
-fn who_was_removed_by_mistake_is_asked_the_same_again() {
+fn a_readmitted_member_gets_their_assignments_back() {
     check(
         "
         x fay begins Programme
@@ -221,7 +224,7 @@ fn who_was_removed_by_mistake_is_asked_the_same_again() {
 }
 
 #[test]
-fn what_derives_from_an_unseen_act_of_the_removed_is_void_too() {
+fn operations_that_depend_on_a_voided_invitation_are_void_too() {
     check(
         "
         t fay <k invites t respondent auto
@@ -240,7 +243,7 @@ fn what_derives_from_an_unseen_act_of_the_removed_is_void_too() {
 }
 
 #[test]
-fn two_owners_who_remove_each_other_the_senior_stays() {
+fn of_two_owners_who_remove_each_other_the_senior_stays() {
     check(
         "a cy <k removes bo\nb bo <k removes cy",
         expect![[r#"
@@ -249,7 +252,7 @@ fn two_owners_who_remove_each_other_the_senior_stays() {
         a new key is due
     "#]],
     );
-    // This also holds if the senior wrote theirs later, after several exchanges with others.
+    // This also holds if Bo, the senior, writes his removal later, after other operations.
     check(
         "a cy <k removes bo\nt bo <k invites t respondent\nu bo <t invites u respondent\nb bo <u removes cy",
         expect![[r#"
@@ -274,7 +277,7 @@ fn a_ring_of_removals_is_broken_by_the_most_senior() {
 }
 
 #[test]
-fn who_is_demoted_does_no_longer_what_their_role_does_not_allow() {
+fn a_demotion_voids_concurrent_operations_of_the_old_role() {
     check(
         "
         x fay begins Programme
@@ -295,7 +298,7 @@ fn who_is_demoted_does_no_longer_what_their_role_does_not_allow() {
 }
 
 #[test]
-fn of_two_roles_given_at_once_the_seniors_counts() {
+fn of_concurrent_role_changes_the_senior_owner_wins() {
     check(
         "a cy <k makes fay observer\nb bo <k makes fay owner",
         expect![[r#"
@@ -333,7 +336,7 @@ fn a_lost_device_is_revoked_by_its_owner_or_an_owner_and_never_comes_back() {
 }
 
 #[test]
-fn who_was_removed_comes_back_with_a_new_device_if_an_owner_asks_them() {
+fn a_removed_member_returns_only_with_an_invitation_that_follows_the_removal() {
     check(
         "
         old ana invites old respondent for ben
@@ -355,7 +358,7 @@ fn who_was_removed_comes_back_with_a_new_device_if_an_owner_asks_them() {
 }
 
 #[test]
-fn invitations_of_the_removed_open_nothing_unless_an_owner_renews_them() {
+fn invitations_by_a_removed_member_are_revoked_until_an_owner_renews_them() {
     check(
         "
         t fay invites t respondent auto
@@ -379,7 +382,7 @@ fn invitations_of_the_removed_open_nothing_unless_an_owner_renews_them() {
 }
 
 #[test]
-fn the_code_brings_the_founder_back_whoever_removed_them() {
+fn the_recovery_code_brings_a_removed_founder_back() {
     check(
         "
         rm bo removes ana
@@ -424,7 +427,7 @@ fn the_code_brings_the_founder_back_whoever_removed_them() {
 }
 
 #[test]
-fn a_replaced_code_works_only_where_nobody_knows_of_the_new_one() {
+fn a_replaced_recovery_code_works_only_concurrently_with_its_replacement() {
     check(
         "
         n fay replaces-code paper
@@ -454,7 +457,7 @@ fn a_replaced_code_works_only_where_nobody_knows_of_the_new_one() {
 }
 
 #[test]
-fn a_new_key_is_due_until_somebody_made_one_who_knew_of_the_parting() {
+fn a_new_key_is_due_until_a_rekey_follows_the_removal() {
     check(
         "a ana removes ben",
         expect![[r"
@@ -485,7 +488,7 @@ fn a_new_key_is_due_until_somebody_made_one_who_knew_of_the_parting() {
 }
 
 #[test]
-fn the_last_owner_may_go_and_the_code_remains() {
+fn the_recovery_code_makes_a_new_owner_after_the_last_one_has_left() {
     check(
         "
         a bo removes bo

@@ -111,7 +111,7 @@ fn the_team_joins() {
 }
 
 #[test]
-fn two_who_use_one_ticket_at_once_do_not_both_get_in() {
+fn concurrent_admissions_by_respondents_do_not_exceed_the_uses_of_a_ticket() {
     check(
         "
         g ana founds Acme
@@ -135,7 +135,7 @@ fn two_who_use_one_ticket_at_once_do_not_both_get_in() {
 }
 
 /// Fay and Ana decide on the same invitations without knowing of each other.
-const CROSSED_INVITATIONS: &str = "
+const CONCURRENT_ADMISSIONS: &str = "
     t ana invites t respondent auto
     u ana <t invites u respondent auto
     x ana <u uninvites t
@@ -149,7 +149,7 @@ const CROSSED_INVITATIONS: &str = "
 #[test]
 fn a_person_whom_a_facilitator_let_in_stays_though_the_ticket_is_revoked_or_used_elsewhere() {
     check_team(
-        CROSSED_INVITATIONS,
+        CONCURRENT_ADMISSIONS,
         expect![[r#"
             dan Respondent on dan
             eve Respondent on eve
@@ -166,13 +166,13 @@ fn a_person_whom_a_facilitator_let_in_stays_though_the_ticket_is_revoked_or_used
         (found.exceeded, names.collect::<Vec<_>>().join(" "))
     };
     let result = |exceeded, names: &str| (exceeded, names.to_owned());
-    assert_eq!(joined(CROSSED_INVITATIONS, "b"), result(false, "ben"));
-    assert_eq!(joined(CROSSED_INVITATIONS, "t"), result(true, "eve"));
-    assert_eq!(joined(CROSSED_INVITATIONS, "u"), result(true, "dan finn"));
+    assert_eq!(joined(CONCURRENT_ADMISSIONS, "b"), result(false, "ben"));
+    assert_eq!(joined(CONCURRENT_ADMISSIONS, "t"), result(true, "eve"));
+    assert_eq!(joined(CONCURRENT_ADMISSIONS, "u"), result(true, "dan finn"));
     // The same if the senior lets a member in, and the junior revokes.
     let junior = "t ana invites t respondent\ne ana <t admits eve t\nx fay <t uninvites t";
     assert_eq!(joined(junior, "t"), result(true, "eve"));
-    // A person who joined before the revocation is no surprise.
+    // The invitation isn't `exceeded` if the author of the revocation had seen the admission.
     let known = "t ana invites t respondent\ne fay <t admits eve t\nx ana <e uninvites t";
     assert_eq!(joined(known, "t"), result(false, "eve"));
     // A member who was let in also stays if the invitation is renewed.
@@ -181,7 +181,7 @@ fn a_person_whom_a_facilitator_let_in_stays_though_the_ticket_is_revoked_or_used
 }
 
 #[test]
-fn a_ticket_that_expired_was_taken_back_or_is_forged_lets_nobody_in() {
+fn expired_revoked_and_forged_tickets_are_rejected() {
     check_team(
         "
         x1 ana invites t respondent auto uses 9 until 100
@@ -207,7 +207,7 @@ fn a_ticket_that_expired_was_taken_back_or_is_forged_lets_nobody_in() {
 }
 
 #[test]
-fn each_role_invites_and_admits_whom_it_may() {
+fn inviting_and_admitting_need_a_sufficient_role() {
     check_team(
         "
         x1 fay invites fo observer
@@ -265,7 +265,7 @@ fn a_refused_device_does_not_come_back_with_the_same_ticket() {
 }
 
 #[test]
-fn a_person_brings_their_own_second_device_and_nobody_elses() {
+fn only_the_member_or_an_owner_adds_a_device_to_a_member() {
     check_team(
         "
         x1 ben invites own owner for ben uses 2
@@ -295,7 +295,7 @@ fn a_person_brings_their_own_second_device_and_nobody_elses() {
 }
 
 #[test]
-fn strangers_and_false_beginnings_change_nothing() {
+fn operations_by_non_members_or_outside_the_genesis_have_no_effect() {
     check_team(
         "
         x1 eve begins Takeover
@@ -337,7 +337,7 @@ fn an_operation_with_a_missing_parent_waits() {
 }
 
 #[test]
-fn a_joiner_is_assigned_in_reviews_open_by_then_only() {
+fn a_new_member_is_assigned_only_in_reviews_that_are_open_when_they_join() {
     check_team(
         "
         x1 fay begins Programme
@@ -434,7 +434,7 @@ fn a_lane_key_is_announced_by_its_owner_and_passed_on_by_anybody() {
 }
 
 #[test]
-fn a_lane_key_that_crossed_the_closing_is_known() {
+fn a_lane_key_concurrent_with_the_closing_is_accepted() {
     check_team(
         "
         x1 fay begins Programme
@@ -454,7 +454,7 @@ fn a_lane_key_that_crossed_the_closing_is_known() {
 }
 
 #[test]
-fn what_was_submitted_counts_whatever_the_reveal_says() {
+fn submitted_edits_count_even_if_the_reveal_names_others() {
     check_team(
         "
         x1 fay begins Programme
@@ -504,7 +504,7 @@ fn names_are_one_printable_line() {
 }
 
 #[test]
-fn different_teams_set_at_once_both_stand_until_somebody_who_knows_both_sets_one() {
+fn concurrent_team_changes_are_both_kept_until_a_later_one_replaces_them() {
     check_team(
         "
         t1 fay teams ben IT desk

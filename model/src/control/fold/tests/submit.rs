@@ -1,7 +1,7 @@
 //! Tests of the answers that count when a member has several devices.
 //!
 //! [`Story`] explains the scripts. A line of them is `s1 ben <p submits r laptop`: the operation `s1`, by which Ben submits
-//! the edit `laptop` to the review `r`.
+//! the edit `laptop` to the review `r`. `adds` is a submission that keeps those of the member's other devices.
 
 use super::*;
 use crate::workspace::ReviewAlarm;
@@ -35,7 +35,7 @@ fn check(story: &str, counted: &str, alarm: Option<ReviewAlarm>) {
 }
 
 #[test]
-fn what_two_devices_submit_unknown_to_each_other_counts_together() {
+fn concurrent_submissions_of_two_devices_count_together() {
     let both = "s1 ben <p submits r laptop\n s2 phone <p submits r phone\n";
     check(&format!("{both} v ana reveals r ben=laptop+phone"), "laptop+phone", None);
     // The last submission knows of both.
@@ -76,7 +76,7 @@ fn answers_are_unreadable_once_every_device_with_their_key_is_gone() {
 }
 
 #[test]
-fn a_reveal_adds_what_was_not_submitted_yet_and_leaves_out_nothing() {
+fn a_reveal_can_add_unsubmitted_edits_but_cannot_drop_submitted_ones() {
     let both = "s1 ben <p submits r laptop\n s2 phone <p submits r phone\n";
     check("s ben submits r a\n v ana reveals r ben=a+b", "a+b", None);
     check("v ana reveals r ben=a+b", "a+b", None);
@@ -103,14 +103,14 @@ fn nothing_that_is_submitted_after_the_reveal_counts() {
 }
 
 #[test]
-fn what_a_revoked_device_hands_in_afterwards_does_not_count() {
+fn a_submission_after_the_cutoff_of_a_revoked_device_does_not_count() {
     let lost = "s1 ben submits r a\n rv ana revokes ben s1\n s2 ben <s1 submits r late\n";
     check(&format!("{lost} v ana reveals r ben=a"), "a", None);
     check(&format!("{lost} s3 phone <rv submits r a+b\n v ana reveals r ben=a+b"), "a+b", None);
 }
 
 #[test]
-fn a_submission_that_others_had_received_counts_though_its_remover_had_not() {
+fn a_submission_concurrent_with_a_removal_counts_if_a_facilitator_had_received_it() {
     let submissions = |story: &str| lane(story).submissions.len();
     for removal in ["rm ana <p revokes ben", "rm ana <p removes ben"] {
         let unseen = format!("s ben <p submits r late\n {removal}\n");
@@ -129,7 +129,7 @@ fn a_submission_that_others_had_received_counts_though_its_remover_had_not() {
         ] {
             assert_eq!(submissions(&format!("{unseen} c {other}")), 0, "{removal}, {other}");
         }
-        // Ben submitted although he knew.
+        // Ben submitted although he knew of the removal.
         let defiant = format!("{removal}\n s ben submits r late\n c fay confirms ben s");
         assert_eq!(submissions(&defiant), 0, "{removal}");
     }

@@ -33,10 +33,11 @@ impl ListReader<'_> {
             };
             role_names.push(format!("“{}” is the {role}", name.replace(['\r', '\n'], " ")));
         }
-        let has_words = self.has_role(ColumnRole::Text)
+        // A list of bare ids and numbers is accepted too: the ids then serve as the texts of the questions.
+        let has_questions = self.has_role(ColumnRole::Text)
             || (self.has_role(ColumnRole::Id)
-                && table.rows.iter().all(|it| it.filled_cells().all(|(_, words)| is_code(words))));
-        if !has_words {
+                && table.rows.iter().all(|it| it.filled_cells().all(|(_, cell)| is_code(cell))));
+        if !has_questions {
             let columns = table.header.iter().filter(|it| !it.is_empty()).take(8);
             let columns: Vec<String> = columns.map(|it| format!("“{it}”")).collect();
             let what = format!("none of the columns {} holds questions", columns.join(", "));
@@ -59,8 +60,9 @@ impl ListReader<'_> {
         let Some(line) = table.rows.iter().find(is_lost).map(|it| it.line) else { return Ok(()) };
         let is_long =
             |row: &TableRow| row.filled_cells().any(|(column, _)| column >= table.header.len());
-        let long = table.rows.iter().find(|it| table.name.is_empty() && is_long(it));
-        if let Some(row) = long {
+        // Only the sheets of a workbook have a name.
+        let is_csv = table.name.is_empty();
+        if is_csv && let Some(row) = table.rows.iter().find(|it| is_long(it)) {
             return self.fail(row.line, NO_HEADING.0, NO_HEADING.1);
         }
         let what = format!("cells below no heading are left out, the first in line {line}");
@@ -68,9 +70,12 @@ impl ListReader<'_> {
         Ok(())
     }
 
-    /// Refuses formulas and errors without a value in columns that matter, and adds a note on others.
+    /// Checks cells with an uncomputed formula or an error such as `#REF!`.
+    ///
+    /// They are refused in columns that define questions, structure or scoring. In the other imported columns they are
+    /// left out with a note.
     pub(super) fn check_values(&mut self, table: &SourceTable) -> Result<(), ImportError> {
-        let mut others = Vec::new();
+        let mut left_out = Vec::new();
         for faulty in &table.faulty {
             let (what, hint) = faulty.fault_and_hint();
             match self.roles.get(faulty.column) {
@@ -80,7 +85,7 @@ impl ListReader<'_> {
                     | ColumnRole::Guidance
                     | ColumnRole::LevelText
                     | ColumnRole::Tags,
-                ) => others.push(what.to_string()),
+                ) => left_out.push(what.to_string()),
                 Some(
                     ColumnRole::Id
                     | ColumnRole::Parent
@@ -95,7 +100,7 @@ impl ListReader<'_> {
                 ) => return self.fail(faulty.line, what, hint),
             }
         }
-        if let Some((first, more)) = others.split_first() {
+        if let Some((first, more)) = left_out.split_first() {
             let more =
                 if more.is_empty() { String::new() } else { format!("; {} more", more.len()) };
             self.builder

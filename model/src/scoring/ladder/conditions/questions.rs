@@ -1,4 +1,6 @@
 //! Evaluation of conditions on questions: whether they are met, answered, or have recent evidence.
+//!
+//! Questions are given by their node index in the `FlatFramework`. A *record* is here a dated piece of evidence.
 
 use super::{ConditionEvaluator, EvaluatedCondition};
 use crate::{
@@ -59,7 +61,7 @@ impl<'a> ConditionEvaluator<'a> {
     ) -> EvaluatedCondition {
         let text = ConditionText::Share { of: Box::new(filter.clone()), min: min.clone() };
         let (mut met, mut unfulfilled) = (0, UnfulfilledQuestions::default());
-        // Questions that are “not applicable”, which the ladder doesn't accept.
+        // Number of “not applicable” questions that count as unmet, because the ladder has `na: deny`.
         let mut denied = 0;
         for node in self.flat().selected_questions(filter, self.node_index) {
             match self.question_state(node) {
@@ -198,8 +200,8 @@ impl<'a> ConditionEvaluator<'a> {
     fn missing_record_reason(&self, kind: &str) -> Clause {
         let answers =
             answers_needing_evidence(self.flat(), self.context.inputs, self.node_index, kind);
-        let find = |is_meant: fn(&Answer) -> bool| {
-            let found = answers.iter().find(|(_, answer)| is_meant(answer));
+        let find = |predicate: fn(&Answer) -> bool| {
+            let found = answers.iter().find(|(_, answer)| predicate(answer));
             found.map(|(node, _)| self.question_reference(&node.id))
         };
         if let Some(question) = find(|it| it.evidence.iter().any(|it| !it.is_blank())) {

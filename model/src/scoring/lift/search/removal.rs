@@ -13,7 +13,7 @@ use crate::scoring::{
 /// Number of candidates below one parent that are tried as replacements.
 const CANDIDATES_PER_PARENT: usize = 4;
 
-/// Increase of the main measure and of the question's own value by a change.
+/// Usefulness of a change: first the increase of the first measure at the root, then that of the question's own value.
 type ScoreGain = (Option<Exact>, Exact);
 
 impl LiftSearch<'_> {
@@ -73,7 +73,8 @@ impl LiftSearch<'_> {
         sorted.iter().copied().filter(is_among_best).collect()
     }
 
-    /// Searches for a smaller set that reaches the goal too, by replacing two changes with one, or three with two.
+    /// Searches for a smaller set that reaches the goal too, by replacing two changes with one from `others`, or three
+    /// with two. It gives up when the remaining `tries` are used up.
     fn replace_with_fewer(
         &mut self,
         set: &[CandidateId],
@@ -100,15 +101,15 @@ impl LiftSearch<'_> {
     /// Removes changes from `set` that aren't needed to reach the goal, in the order of `set`.
     pub(super) fn remove_unneeded(&mut self, mut set: CandidateSet) -> CandidateSet {
         loop {
-            let before = set.len();
+            let previous_len = set.len();
             for it in set.clone() {
-                let without: CandidateSet =
+                let reduced: CandidateSet =
                     set.iter().copied().filter(|other| *other != it).collect();
-                if self.reaches_goal(&without) {
-                    set = without;
+                if self.reaches_goal(&reduced) {
+                    set = reduced;
                 }
             }
-            if set.len() == before {
+            if set.len() == previous_len {
                 return set;
             }
         }

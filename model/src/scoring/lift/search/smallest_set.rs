@@ -1,6 +1,8 @@
 //! Search for the smallest set of changes by trying all sets, smallest first.
 //!
-//! Questions that the rules treat alike are interchangeable: of two such questions, only the first is changed alone.
+//! Questions that the rules treat identically are interchangeable and form a *class*. It only matters how many
+//! questions of a class are changed, so the search always changes its first ones. A *candidate* is a possible change of
+//! one answer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,12 +50,12 @@ impl LiftSearch<'_> {
             return self.reaches_goal(set);
         }
         let Some((class, rest)) = classes.split_first() else { return false };
-        let before = set.len();
+        let previous_len = set.len();
         for n in (0..=class.len().min(size)).rev() {
             if self.extend_with_questions(class.get(..n).unwrap_or_default(), rest, size - n, set) {
                 return true;
             }
-            set.truncate(before);
+            set.truncate(previous_len);
         }
         false
     }
@@ -70,12 +72,12 @@ impl LiftSearch<'_> {
             return self.extend_from_classes(rest, size, set);
         };
         for candidate in first {
-            let before = set.len();
+            let previous_len = set.len();
             set.push(*candidate);
             if self.extend_with_questions(others, rest, size, set) {
                 return true;
             }
-            set.truncate(before);
+            set.truncate(previous_len);
         }
         false
     }
@@ -105,7 +107,7 @@ impl LiftSearch<'_> {
                     (&node.scale, &node.weight, node.level, &node.points, &node.points_partial);
                 let needs = (&node.tags, &node.evidence, &node.met_needs, &node.children.len());
                 let item = &original.item;
-                let state = (&item.state, &original.days, &item.target, item.is_unsettled);
+                let state = (&item.state, &original.days, &item.target, item.awaits_dependency);
                 let kind = (flat_node.parent, &node.kind);
                 format!("like {kind:?} {rules:?} {needs:?} {state:?}")
             } else {
@@ -118,7 +120,7 @@ impl LiftSearch<'_> {
     }
 }
 
-/// Counts the sets of `size` changes, up to the maximum of the type.
+/// Counts the sets of `size` changes, saturating at `usize::MAX`.
 fn count_sets(classes: &[QuestionClass], size: usize) -> usize {
     // Number of sets with 0, 1, 2 … changes, in the classes so far. At first, there is only the empty set.
     let mut counts: Vec<usize> = (0..=size).map(|it| usize::from(it == 0)).collect();

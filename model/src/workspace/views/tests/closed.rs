@@ -69,8 +69,8 @@ fn nothing_written_after_the_closing_counts() {
             it.sets("fay", Some("r"), target("restore", "4"));
         }),
         ("baselines", |it| {
-            let none = Setting::Baselines([node("short")].into());
-            it.sets("fay", Some("r"), none);
+            let narrowed = Setting::Baselines([node("short")].into());
+            it.sets("fay", Some("r"), narrowed);
         }),
         ("a setting before the first review", |it| {
             it.sets("fay", None, Setting::Baselines([node("short")].into()));
@@ -106,7 +106,7 @@ fn nothing_written_after_the_closing_counts() {
 }
 
 #[test]
-fn what_was_decided_too_late_is_listed_and_stays_in_the_history() {
+fn decisions_after_the_closing_are_listed_as_late_and_stay_in_the_history() {
     let mut world = signed_and_closed();
     let narrowed = Setting::Baselines([node("short")].into());
     world.agrees("ana", "1").sets("ana", Some("r"), narrowed.clone());
@@ -159,7 +159,7 @@ fn a_target_set_between_signature_and_closing_stays_listed() {
 }
 
 #[test]
-fn an_open_review_that_was_never_revealed_keeps_what_was_answered_when_it_was_closed() {
+fn closing_a_review_without_a_reveal_fixes_its_answers() {
     let mut world = World::from_story(&format!("{TEAM}\n jb ben keys q ben jb openly\n"));
     world.answers("ben q restore=3").answers("ben q doors=4");
     let result_of = |world: &World| {
@@ -179,7 +179,7 @@ fn an_open_review_that_was_never_revealed_keeps_what_was_answered_when_it_was_cl
 }
 
 #[test]
-fn a_closed_review_refuses_only_what_would_count_in_it() {
+fn a_closed_review_refuses_only_edits_that_would_change_its_result() {
     let mut world = signed_and_closed();
     let refuses = |world: &World, edit: &Edit| {
         world.views("fay").snapshot(&has_every_key).closed_review_affected(edit).is_some()

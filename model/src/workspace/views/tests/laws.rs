@@ -29,7 +29,7 @@ fn add_incoming(views: &mut WorkspaceViews, it: Incoming) {
     }
 }
 
-/// A workspace with much that is concurrent, and some that is not allowed.
+/// A workspace with many concurrent changes, and some unauthorised ones.
 static BUSY: LazyLock<World> = LazyLock::new(busy_world);
 
 fn busy_world() -> World {
@@ -49,7 +49,7 @@ fn busy_world() -> World {
     ));
     world
         .answers("ben r restore=3")
-        .at_once("ben r restore=1 joiners=2", "ben2/ben r restore=2 doors=1");
+        .answers_concurrently("ben r restore=1 joiners=2", "ben2/ben r restore=2 doors=1");
     world
         .answers("cleo r restore=3")
         .answers("dan r restore=2")
@@ -72,7 +72,7 @@ fn busy_world() -> World {
         .answers("cleo/ben r restore=4")
         .answers("otto r restore=1");
     world.sets("fay", None, target("restore", "2"));
-    world.set_at_once(("fay", target("joiners", "3")), ("ana", target("joiners", "4")));
+    world.sets_concurrently(("fay", target("joiners", "3")), ("ana", target("joiners", "4")));
     world.sets("ana", Some("q"), target("restore", "4"));
     world.comments("ben", "why?").agrees("fay", "3").agrees("ben", "1").comments("ana", "well");
     world.sets("ben", Some("r"), target("restore", "1"));
@@ -91,7 +91,7 @@ fn incoming(world: &World) -> Vec<Incoming> {
     control.chain(changes).chain(frameworks).chain(links).collect()
 }
 
-/// A workspace in which a device is revoked, a member is removed and another loses a role, while all write on.
+/// A workspace in which a device is revoked, a member is removed and another loses a role, while all keep writing.
 static REVOKING: LazyLock<World> = LazyLock::new(revoking_world);
 
 fn revoking_world() -> World {
@@ -106,10 +106,11 @@ fn revoking_world() -> World {
         o ana <gus makes fay respondent
         "
     ));
-    // Known to Ana: one answer of each, and what Fay agreed first.
+    // Ana had seen these changes, so they are the cutoffs of her three revocations.
     world.answers("ben2/ben r restore=2").answers("cleo r restore=1").agrees("fay", "2");
     let (phone, cleo, fay) = (op("change 0"), op("change 1"), op("change 2"));
-    // Unknown to her: what Ben built on; what Gus wrote over; and a change that no other one followed.
+    // She hadn't seen the following ones. Ben builds on an answer of his revoked phone, and Gus overwrites a
+    // decision of Fay, so these two count. The other changes of the phone, Cleo and Fay expire.
     world
         .answers("ben2/ben r restore=3")
         .answers("ben r joiners=1")
@@ -125,7 +126,7 @@ fn revoking_world() -> World {
 }
 
 #[test]
-fn what_was_not_known_is_dropped_unless_others_built_on_it() {
+fn changes_after_a_cutoff_expire_unless_others_built_on_them() {
     let shown_to = |who| review_text(&REVOKING.views(who).snapshot(&has_every_key), "r");
     expect_test::expect![[r#"
         ben Readable: joiners=1 restore=3
@@ -203,20 +204,20 @@ fn the_signed_world_has_signatures_that_differ() {
     assert_eq!(outdated.iter().filter(|it| **it).count(), 2, "{outdated:?}");
 }
 
-/// Checks that what `world` holds gives the same snapshot if it arrives in this `order`, with some of it `again`, and
-/// if the snapshot is read after the arrivals `looks`.
+/// Checks that the envelopes of `world` give the same snapshot if they arrive in this `order`, and the `repeated` ones
+/// arrive twice. Intermediate snapshots are checked too, after the arrivals at the positions `snapshot_after`.
 fn check_order(
     world: &World,
     order: &[usize],
-    again: &[Index],
-    looks: &std::collections::BTreeSet<usize>,
+    repeated: &[Index],
+    snapshot_after: &std::collections::BTreeSet<usize>,
 ) -> Result<(), TestCaseError> {
     let arrivals = incoming(world);
     let mut views = WorkspaceViews::new(workspace(), device("ana"), Arc::new(is_proof_valid));
     for (n, i) in order.iter().enumerate() {
         add_incoming(&mut views, arrivals[*i].clone());
-        if looks.contains(&n) {
-            // Views that are built from nothing show the same.
+        if snapshot_after.contains(&n) {
+            // New views that receive the same envelopes in reverse order show the same.
             let mut rebuilt =
                 WorkspaceViews::new(workspace(), device("ana"), Arc::new(is_proof_valid));
             for i in order.iter().take(n + 1).rev() {
@@ -225,7 +226,7 @@ fn check_order(
             prop_assert_eq!(views.snapshot(&has_every_key), rebuilt.snapshot(&has_every_key));
         }
     }
-    for it in again {
+    for it in repeated {
         add_incoming(&mut views, arrivals[it.index(arrivals.len())].clone());
     }
     prop_assert_eq!(views.snapshot(&has_every_key), world.views("ana").snapshot(&has_every_key));
@@ -238,28 +239,28 @@ proptest! {
     #[test]
     fn the_order_of_arrival_changes_nothing(
         order in Just((0..incoming(&BUSY).len()).collect::<Vec<_>>()).prop_shuffle(),
-        again in prop::collection::vec(any::<Index>(), 0..8),
-        looks in prop::collection::btree_set(0_usize..60, 0..4),
+        repeated in prop::collection::vec(any::<Index>(), 0..8),
+        snapshot_after in prop::collection::btree_set(0_usize..60, 0..4),
     ) {
-        check_order(&BUSY, &order, &again, &looks)?;
+        check_order(&BUSY, &order, &repeated, &snapshot_after)?;
     }
 
     #[test]
     fn the_order_of_arrival_changes_nothing_while_rights_are_taken_away(
         order in Just((0..incoming(&REVOKING).len()).collect::<Vec<_>>()).prop_shuffle(),
-        again in prop::collection::vec(any::<Index>(), 0..8),
-        looks in prop::collection::btree_set(0_usize..60, 0..4),
+        repeated in prop::collection::vec(any::<Index>(), 0..8),
+        snapshot_after in prop::collection::btree_set(0_usize..60, 0..4),
     ) {
-        check_order(&REVOKING, &order, &again, &looks)?;
+        check_order(&REVOKING, &order, &repeated, &snapshot_after)?;
     }
 
     #[test]
     fn the_order_of_arrival_changes_no_signature(
         order in Just((0..incoming(&SIGNED).len()).collect::<Vec<_>>()).prop_shuffle(),
-        again in prop::collection::vec(any::<Index>(), 0..8),
-        looks in prop::collection::btree_set(0_usize..60, 0..4),
+        repeated in prop::collection::vec(any::<Index>(), 0..8),
+        snapshot_after in prop::collection::btree_set(0_usize..60, 0..4),
     ) {
-        check_order(&SIGNED, &order, &again, &looks)?;
+        check_order(&SIGNED, &order, &repeated, &snapshot_after)?;
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Tests of action plans that several people edit, also at the same time.
+//! Tests of action plans that several people edit, also concurrently.
 //!
 //! [`Story`] explains the scripts of the team and its reviews.
 
@@ -30,13 +30,13 @@ impl World {
         self.write_on_board(who, BoardEdit::Plan { action: action_id(label), entry })
     }
 
-    /// Reports the status of an action without the right to plan.
+    /// Reports the status of an action, as members do who aren't facilitators and so have no right to plan.
     pub(super) fn reports(&mut self, who: &str, label: u8, status: ActionState) -> &mut Self {
         self.write_on_board(who, BoardEdit::ReportStatus { action: action_id(label), status })
     }
 
     /// Lets two people edit the plan concurrently.
-    fn plan_at_once(
+    fn plans_concurrently(
         &mut self,
         one: (&str, u8, ActionEntry),
         two: (&str, u8, ActionEntry),
@@ -61,7 +61,7 @@ fn plan_text(workspace: &Workspace) -> String {
     let mut out = String::new();
     let Some(plan) = workspace.plans.get(&assessment_id()) else { return "no plan".to_owned() };
     for it in plan.ranked_actions() {
-        let words = |all: &[ActionEntry]| {
+        let entries_text = |all: &[ActionEntry]| {
             let all: Vec<String> = all.iter().map(|it| format!("{it:?}")).collect();
             all.join(" ")
         };
@@ -69,14 +69,17 @@ fn plan_text(workspace: &Workspace) -> String {
             out,
             "{}: {}",
             it.title,
-            words(&[it.current_entry(ActionField::Due), it.current_entry(ActionField::Status)])
+            entries_text(&[
+                it.current_entry(ActionField::Due),
+                it.current_entry(ActionField::Status)
+            ])
         )
         .unwrap();
         for step in &it.history {
-            let stands = if step.is_current { "stands" } else { "replaced" };
+            let status = if step.is_current { "stands" } else { "replaced" };
             let by = step.written.by.map(|it| workspace.members[&it].name.clone()).unwrap();
-            let before = words(&step.before);
-            writeln!(out, "  {by}: {:?} was [{before}] {stands}", step.written.entry).unwrap();
+            let before = entries_text(&step.before);
+            writeln!(out, "  {by}: {:?} was [{before}] {status}", step.written.entry).unwrap();
         }
     }
     for warning in &workspace.warnings {
@@ -132,14 +135,17 @@ fn an_action_keeps_its_history() {
 }
 
 #[test]
-fn a_field_that_two_set_at_once_shows_both_until_it_is_set_again() {
+fn concurrent_values_of_a_field_conflict_until_it_is_set_again() {
     let mut world = World::from_story(TEAM);
     world.plans("fay", 1, title("Test the backups"));
-    world.plan_at_once(("fay", 1, due("2026-12-01")), ("ana", 1, due("2027-01-15")));
+    world.plans_concurrently(("fay", 1, due("2026-12-01")), ("ana", 1, due("2027-01-15")));
     // Other fields of the same action, and the same value, are no conflict.
     let owner = |name: &str| ActionEntry::Owner(Some(ActionAssignee::Named(name.to_owned())));
-    world.plan_at_once(("fay", 1, owner("Dee")), ("ana", 1, ActionEntry::Effort(Some(Grade::Low))));
-    world.plan_at_once(("fay", 1, owner("Eli")), ("ana", 1, owner("Eli")));
+    world.plans_concurrently(
+        ("fay", 1, owner("Dee")),
+        ("ana", 1, ActionEntry::Effort(Some(Grade::Low))),
+    );
+    world.plans_concurrently(("fay", 1, owner("Eli")), ("ana", 1, owner("Eli")));
     let workspace = world.views("ben").snapshot(&has_every_key);
     let plan = &workspace.plans[&assessment_id()];
     let action = &plan.actions[&action_id(1)];
@@ -175,7 +181,7 @@ fn the_owner_of_an_action_sets_its_status_and_nothing_else() {
     let done = ActionState::Done("2026-12-20".parse().unwrap());
     world.plans("fay", 1, title("Test the backups")).plans("fay", 1, assign("ben"));
     world.reports("ben", 1, ActionState::InProgress);
-    // Cleo owns no action: her report counts nowhere, and takes nothing of Ben's away.
+    // The action isn't assigned to Cleo, so her report is ignored and Ben's stays.
     world.reports("cleo", 1, done);
     let status = |world: &World| {
         let shown = world.views("ana").snapshot(&has_every_key);

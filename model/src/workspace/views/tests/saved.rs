@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_snapshot_is_read_whole_or_not_at_all() {
-    // A review that two people signed and that is over, and one after it.
+    // The review `r` is signed by two members and closed; the review `q` is still open.
     let mut world = sign_off::revealed_world();
     world.signs("z1", "otto").signs("z2", "ana").answers("ben r restore=2");
     world.does("zc fay @2 closes r").answers("ben q restore=2 joiners=4").agrees("fay", "1");

@@ -13,7 +13,7 @@ use crate::{
     setting::{ReviewSettings, Setting, TargetLevel},
 };
 
-/// Returns the framework of the other tests with baselines, a counted number, and teams as voices.
+/// Returns the framework of the other tests with baselines and a fact, and with answers combined by team.
 fn extended_pack() -> Framework {
     let text = PACK
         .replace("by: person", "by: team")
@@ -42,9 +42,9 @@ fn world_with(more: &str) -> World {
     world
 }
 
-pub(super) fn target(place: &str, option: &str) -> Setting {
+pub(super) fn target(node_id: &str, option: &str) -> Setting {
     let target_level = (option != "-").then(|| TargetLevel::Option(node(option)));
-    Setting::Target { node: node(place), target_level }
+    Setting::Target { node: node(node_id), target_level }
 }
 
 fn fact(number: &str) -> Setting {
@@ -61,7 +61,11 @@ impl World {
     }
 
     /// Lets two people change a setting concurrently.
-    pub(super) fn set_at_once(&mut self, one: (&str, Setting), two: (&str, Setting)) -> &mut Self {
+    pub(super) fn sets_concurrently(
+        &mut self,
+        one: (&str, Setting),
+        two: (&str, Setting),
+    ) -> &mut Self {
         let stream = StreamId::board(assessment_id());
         let prepared = [one, two].map(|(who, setting)| {
             let edit = BoardEdit::Set { review: Some(review_id("r")), setting };
@@ -127,7 +131,7 @@ fn a_setting_applies_to_its_review_and_later_ones() {
 }
 
 #[test]
-fn a_counted_number_applies_only_to_its_review() {
+fn a_fact_applies_only_to_its_review() {
     let mut world = world();
     world.sets("fay", Some("q"), fact("5/2"));
     expect![[r"
@@ -140,12 +144,12 @@ fn a_counted_number_applies_only_to_its_review() {
 }
 
 #[test]
-fn different_settings_made_at_once_are_all_kept_until_one_is_made_again() {
+fn concurrent_settings_conflict_until_the_setting_is_made_again() {
     let mut world = world();
-    world.set_at_once(("fay", target("restore", "3")), ("ana", target("restore", "4")));
-    world.set_at_once(("fay", baselines(&["short"])), ("ana", baselines(&["short", "long"])));
+    world.sets_concurrently(("fay", target("restore", "3")), ("ana", target("restore", "4")));
+    world.sets_concurrently(("fay", baselines(&["short"])), ("ana", baselines(&["short", "long"])));
     // Two equal targets are no conflict.
-    world.set_at_once(("fay", target("joiners", "2")), ("ana", target("joiners", "2")));
+    world.sets_concurrently(("fay", target("joiners", "2")), ("ana", target("joiners", "2")));
     let conflicts = all_settings_text(&world.views("ben").snapshot(&has_every_key));
     assert_eq!(conflicts, all_settings_text(&world.views("cleo").snapshot(&has_every_key)));
     expect![[r"
@@ -157,8 +161,8 @@ fn different_settings_made_at_once_are_all_kept_until_one_is_made_again() {
     .assert_eq(&conflicts);
     let settings =
         world.views("ben").snapshot(&has_every_key).reviews[&review_id("r")].settings.clone();
-    let levels = |place: &str| {
-        let setting = &settings.targets[&node(place)];
+    let levels = |node_id: &str| {
+        let setting = &settings.targets[&node(node_id)];
         let all = std::iter::once(&setting.now).chain(&setting.conflicting_values);
         all.map(|it| (it.value.clone().unwrap(), it.by.unwrap())).collect::<Vec<_>>()
     };
@@ -192,7 +196,7 @@ fn respondents_can_not_change_settings() {
 }
 
 #[test]
-fn a_baseline_asks_less_and_keeps_every_answer() {
+fn a_baseline_narrows_the_questions_and_keeps_every_answer() {
     let mut world = world();
     world.answers("ben q restore=4 doors=1");
     let before = world.views("ana").snapshot(&has_every_key);
@@ -209,7 +213,7 @@ fn a_baseline_asks_less_and_keeps_every_answer() {
 }
 
 #[test]
-fn a_number_that_nobody_counted_leaves_the_tier_open() {
+fn a_missing_fact_leaves_the_tier_undetermined() {
     let mut world = world();
     world.answers("ben q restore=4 doors=4 joiners=4");
     let tier = |world: &World| {
@@ -228,7 +232,7 @@ fn a_number_that_nobody_counted_leaves_the_tier_open() {
 }
 
 #[test]
-fn members_of_a_team_are_one_voice() {
+fn the_answers_of_a_team_count_as_one() {
     let mut world = world();
     world.answers("ben q restore=4").answers("cleo q restore=1").answers("fay q restore=1");
     let value = |world: &World| {

@@ -1,7 +1,8 @@
 //! Tests of signatures, and of changes after them.
 //!
 //! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits the edit `later`.
+//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits. `later` is a
+//! placeholder there, which [`revealed_world`] replaces by the real heads of his lane.
 
 use expect_test::{Expect, expect};
 
@@ -116,7 +117,7 @@ fn status_text(it: SignatureStatus, name: &dyn Fn(&MemberId) -> String) -> Strin
     match it {
         SignatureStatus::Holds => "holds".to_owned(),
         SignatureStatus::Unchecked(lack) => lack.to_string(),
-        SignatureStatus::Broken(place) => place.describe_part(&|it| name(&it)),
+        SignatureStatus::Broken(part) => part.describe_part(&|it| name(&it)),
     }
 }
 
@@ -139,7 +140,7 @@ fn check(world: &World, who: &str, expected: Expect) {
 }
 
 #[test]
-fn two_people_sign_the_same_and_everybody_sees_it() {
+fn all_members_see_two_signatures_of_the_same_result() {
     let mut world = revealed_world();
     world.signs("z1", "otto");
     check(
@@ -160,7 +161,7 @@ fn two_people_sign_the_same_and_everybody_sees_it() {
 }
 
 #[test]
-fn an_edit_after_the_signature_shows_and_what_was_signed_still_comes_out() {
+fn a_later_edit_is_listed_and_the_signed_result_can_still_be_computed() {
     let mut world = revealed_world();
     world.signs("z1", "otto").signs("z2", "ana");
     // After the reveal an answer doesn't count; what the group agrees on does.
@@ -238,7 +239,7 @@ fn closing_a_review_or_a_comment_changes_nothing_that_was_signed() {
 }
 
 #[test]
-fn a_signer_who_left_has_signed_all_the_same() {
+fn a_signature_stays_valid_after_its_author_is_removed() {
     let mut world = revealed_world();
     world.signs("z1", "otto").signs("z2", "ana").does("zr ana removes otto");
     check(
@@ -262,14 +263,14 @@ fn a_false_signature_is_reported_with_the_part_that_differs() {
         (|it| it.tier = None, SignedPart::Tier),
         (|it| it.lanes[0].counted.clear(), SignedPart::Lane(MemberId::from_bytes([0; 16]))),
     ];
-    for (forge, place) in forgeries {
+    for (forge, part) in forgeries {
         let mut world = revealed_world();
         world.signs_altered("z1", "otto", forge).signs("z2", "ana");
         let sign_off = world.sign_off("ben");
         let found = sign_off.signature_of(member("otto")).unwrap().status;
-        match (found, place) {
+        match (found, part) {
             (SignatureStatus::Broken(SignedPart::Lane(_)), SignedPart::Lane(_)) => {}
-            (found, place) => assert_eq!(found, SignatureStatus::Broken(place)),
+            (found, part) => assert_eq!(found, SignatureStatus::Broken(part)),
         }
         assert_eq!(sign_off.progress(), SignOffProgress::Waiting { signed: 1, asked: 2 });
         assert_eq!(sign_off.signature_of(member("ana")).unwrap().status, SignatureStatus::Holds);
@@ -311,7 +312,7 @@ fn only_those_asked_and_facilitators_sign_and_only_after_the_reveal() {
 }
 
 #[test]
-fn an_earlier_state_holds_what_was_written_until_then() {
+fn a_snapshot_at_an_earlier_time_contains_only_changes_written_by_then() {
     let mut world = World::from_story(TEAM);
     let (review, owner) = (review_id("q"), member("ben"));
     for (moment, option) in [(50_000, "3"), (90_000, "1")] {

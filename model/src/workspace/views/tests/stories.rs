@@ -1,7 +1,8 @@
 //! Tests of what each member is shown.
 //!
 //! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
-//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits the edit `later`.
+//! `restore` of the review `r` with level 3, and `s ben submits r later` that he submits. `later` is a
+//! placeholder there, which [`submit`] and [`reveal`] replace by the real heads of the lane.
 
 use expect_test::{Expect, expect};
 
@@ -17,7 +18,7 @@ fn check(
     expected.assert_eq(&review_text(&world.views(who).snapshot(readable), "r"));
 }
 
-/// Says only of the lane of `who` that its key is here.
+/// Returns the `readable` callback of a device that has only the key of the lane of `who`.
 fn has_own_key(who: &str) -> impl Fn(ReviewId, MemberId) -> bool {
     let own = member(who);
     move |_, member| member == own
@@ -54,7 +55,7 @@ fn before_the_reveal_a_respondent_sees_their_own_answers_only() {
 }
 
 #[test]
-fn after_the_reveal_everybody_sees_everything_and_what_was_submitted_counts() {
+fn after_the_reveal_all_answers_are_readable_and_later_ones_do_not_count() {
     let mut world = World::from_story(&format!(
         "{TEAM}
         s ben submits r later
@@ -164,7 +165,9 @@ fn two_devices_of_one_person_that_differ_are_a_conflict() {
         b2 ben admits ben2 own
         "
     ));
-    world.answers("ben r joiners=1").at_once("ben r restore=3", "ben2/ben r restore=1");
+    world
+        .answers("ben r joiners=1")
+        .answers_concurrently("ben r restore=3", "ben2/ben r restore=1");
     let mut views = world.views("ben");
     let review = Arc::clone(&views.snapshot(&has_every_key).reviews[&review_id("r")]);
     let lane = &review.lanes[&member("ben")];
@@ -234,7 +237,7 @@ fn a_change_waits_for_its_review_its_author_and_earlier_edits() {
 }
 
 #[test]
-fn changes_go_again_if_their_author_turns_out_not_to_be_admitted() {
+fn changes_are_dropped_if_the_admission_of_their_author_becomes_void() {
     let mut world = World::from_story(&format!(
         "{TEAM}
         t fay invites t respondent auto
@@ -248,7 +251,7 @@ fn changes_go_again_if_their_author_turns_out_not_to_be_admitted() {
         views.snapshot(&has_every_key).reviews[&review_id("r")].lanes.contains_key(&member("dan"))
     };
     assert!(seen(&mut views));
-    // Ana had taken the invitation back before Cleo used it; only now it becomes known.
+    // Ana had revoked the invitation concurrently with Cleo's use of it. The revocation arrives only now.
     let mut late = Story::from_script("u ana < uninvites t");
     let mut entry = late.entries.remove(&op("u")).unwrap();
     entry.body.parents = vec![op("t")];
@@ -259,7 +262,7 @@ fn changes_go_again_if_their_author_turns_out_not_to_be_admitted() {
 }
 
 #[test]
-fn what_did_not_change_is_not_computed_again() {
+fn an_unchanged_review_is_not_computed_again() {
     let mut world = World::from_story(TEAM);
     world.answers("ben r restore=3").answers("ben q restore=3");
     let mut views = world.views("ana");

@@ -2,6 +2,8 @@
 //!
 //! In the scripts, which [`World::answers`] and [`Story`] explain, `ben r restore=3` means that Ben answers the question
 //! `restore` of the review `r` with level 3, and `ben2/ben r restore=1` that he does so on his second device.
+//!
+//! In `submits r later` and `ben=later`, `later` is a placeholder: [`submit`] and [`reveal`] put in the real heads.
 
 use super::*;
 use crate::{control::op::LogCutoff, workspace::ReviewAlarm};
@@ -15,9 +17,9 @@ const DEVICES: &str = "
     v fay reveals r ben=later
 ";
 
-/// Returns the edit in the change number `place`.
-fn edit(world: &World, place: usize) -> EditId {
-    world.changes[place].edit.as_ref().unwrap().id
+/// Returns the id of the edit at `index` among all that were written.
+fn edit(world: &World, index: usize) -> EditId {
+    world.changes[index].edit.as_ref().unwrap().id
 }
 
 /// Lets the operation called `label` submit the edits `to`.
@@ -38,7 +40,9 @@ fn reveal(world: &mut World, to: &[EditId]) {
     });
 }
 
-/// Returns Ben's answers that count, the problem with them, and whether the review is incomplete.
+/// Returns Ben's answers that count, the alarm of his lane, and `Review::sealed`.
+///
+/// That flag is set if answers that count are unavailable here: their key is missing, or they haven't arrived.
 fn counted(world: &World) -> (String, Option<ReviewAlarm>, bool) {
     let workspace = world.views("fay").snapshot(&has_every_key);
     let review = &workspace.reviews[&review_id("r")];
@@ -51,7 +55,7 @@ fn corrected() -> World {
     let mut world = World::from_story(&format!("{TEAM}{DEVICES}"));
     world
         .answers("ben r restore=3 joiners=3 doors=3")
-        .at_once("ben r restore=1", "ben2/ben r joiners=4");
+        .answers_concurrently("ben r restore=1", "ben2/ben r joiners=4");
     let [first, second] = [edit(&world, 1), edit(&world, 2)];
     submit(&mut world, "s1", &[first]);
     submit(&mut world, "s2", &[second]);
@@ -70,7 +74,7 @@ fn corrections_on_two_devices_count_whatever_the_reveal_names() {
 }
 
 #[test]
-fn what_is_here_counts_while_other_answers_have_not_arrived() {
+fn received_answers_count_while_others_have_not_arrived() {
     let mut world = corrected();
     world.changes.pop();
     let expected = ("doors=3 joiners=3 restore=1".to_owned(), Some(ReviewAlarm::NotReceived), true);
@@ -78,7 +82,7 @@ fn what_is_here_counts_while_other_answers_have_not_arrived() {
 }
 
 #[test]
-fn an_edit_that_never_counts_takes_nothing_else_with_it() {
+fn a_refused_edit_in_a_reveal_does_not_affect_the_other_edits() {
     let mut world = World::from_story(&format!("{TEAM}{DEVICES}"));
     // Cleo's device writes to Ben's lane.
     world.answers("ben r restore=3 joiners=3").answers("cleo/ben r restore=1");
@@ -90,7 +94,7 @@ fn an_edit_that_never_counts_takes_nothing_else_with_it() {
 }
 
 #[test]
-fn what_a_reveal_names_counts_though_its_device_was_revoked_without_it() {
+fn a_revealed_edit_counts_even_if_a_revocation_cuts_it_off() {
     let mut world = World::from_story(&format!("{TEAM}{DEVICES} p ana revokes ben2"));
     world.answers("ben r restore=3 joiners=3").answers("ben2/ben r restore=1");
     let [laptop, phone] = [edit(&world, 0), edit(&world, 1)];

@@ -37,7 +37,7 @@ fn check(world: &World, label: &str, expected: Expect) {
 }
 
 #[test]
-fn questions_that_are_open_untested_or_answered_by_one_are_found() {
+fn unanswered_untested_and_single_respondent_questions_are_found() {
     check(
         &revealed_world(),
         "r",
@@ -79,7 +79,7 @@ fn agrees_on(world: &mut World, label: &str, question: &str, option: &str) {
 }
 
 #[test]
-fn an_agreed_answer_settles_a_disagreement_until_somebody_moves() {
+fn an_agreed_answer_settles_a_disagreement_until_an_answer_changes() {
     let mut world = revealed_world();
     agrees_on(&mut world, "r", "restore", "2");
     let settled = findings_text(&world, "r");
@@ -100,19 +100,19 @@ fn an_agreed_answer_settles_a_disagreement_until_somebody_moves() {
 }
 
 #[test]
-fn an_answer_changed_back_in_an_open_review_did_not_move() {
+fn an_answer_changed_back_in_an_open_review_counts_as_unchanged() {
     let mut world = World::from_story(&format!("{TEAM}\n jb ben keys q ben jb openly\n"));
     world.answers("ben q restore=3");
     agrees_on(&mut world, "q", "restore", "2");
-    let moved = |world: &World| findings_text(world, "q").contains("BasisMoved: restore");
-    assert!(!moved(&world));
-    assert!(moved(world.answers("ben q restore=1")));
-    assert!(!moved(world.answers("ben q restore=3")), "3 again, as when the group agreed");
-    assert!(moved(world.answers("ben q restore=-")));
+    let basis_changed = |world: &World| findings_text(world, "q").contains("BasisMoved: restore");
+    assert!(!basis_changed(&world));
+    assert!(basis_changed(world.answers("ben q restore=1")));
+    assert!(!basis_changed(world.answers("ben q restore=3")), "3 again, as when the group agreed");
+    assert!(basis_changed(world.answers("ben q restore=-")));
 }
 
 #[test]
-fn after_the_reveal_an_outcome_or_a_planned_action_clears_every_finding() {
+fn after_the_reveal_an_agreed_answer_or_a_planned_action_clears_every_finding() {
     let mut world = revealed_world();
     for (question, option) in [("restore", "2"), ("doors", "2"), ("joiners", "4")] {
         agrees_on(&mut world, "r", question, option);
@@ -136,7 +136,7 @@ fn different_answers_of_one_person_are_found() {
         b2 ben admits ben2 own
     ";
     let mut world = World::from_story(&format!("{TEAM}{own}"));
-    world.at_once("ben q restore=3", "ben2/ben q restore=2");
+    world.answers_concurrently("ben q restore=3", "ben2/ben q restore=2");
     assert!(
         findings_text(&world, "q").starts_with("Undecided: restore"),
         "{}",
@@ -177,7 +177,7 @@ fn a_tested_high_level_is_not_found() {
 }
 
 #[test]
-fn every_check_says_what_and_why_in_its_own_words() {
+fn every_check_has_a_distinct_headline_and_reason() {
     let all: std::collections::BTreeSet<&str> =
         XrayCheck::ALL.into_iter().flat_map(|it| [it.finding_text(), it.reason_text()]).collect();
     assert_eq!(all.len(), 2 * XrayCheck::ALL.len());

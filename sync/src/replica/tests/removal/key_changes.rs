@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn two_owners_who_remove_different_people_at_once_leave_a_key_that_neither_has() {
+fn concurrent_removals_by_two_owners_end_with_a_key_that_no_removed_member_has() {
     let mut ana = new_workspace();
     let mut bo = join(&mut ana, "Bo", 2, JoinAs::NewMember);
     let mut x = join(&mut ana, "X", 3, JoinAs::NewMember);
@@ -123,9 +123,9 @@ fn an_invalid_key_is_reported_once_and_received_from_another_member() {
 fn invalid_keys_are_reported_only_a_few_times() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let cleo = ana.identity().device_id();
+    let victim = ana.identity().device_id();
     let wraps = (0..40)
-        .map(|n| (KeyId::from_bytes([n; 32]), WrappedKey { device: cleo, sealed: vec![n; 90] }));
+        .map(|n| (KeyId::from_bytes([n; 32]), WrappedKey { device: victim, sealed: vec![n; 90] }));
     let keys = KeysPayload { wraps: wraps.collect(), links: Vec::new() };
     ben.in_transaction(|it| it.write_keys(&keys)).unwrap();
     send_records(&mut ben, &mut ana);
@@ -148,7 +148,7 @@ fn an_invalid_key_link_does_not_hide_older_content() {
         .keys
         .links
         .insert(new, vec![KeyRotationLink { newer: new, older: old, sealed: vec![1; 72] }]);
-    assert!(ana.write_due_operations(NOW).unwrap(), "so it is sealed anew");
+    assert!(ana.write_due_operations(NOW).unwrap(), "the old key is linked again");
     let mut dora = join(&mut ana, "Dora", 4, JoinAs::NewMember);
     assert!(dora.state.keys.keyring.contains(&old));
     assert_eq!(dora.snapshot().events, ana.snapshot().events);
@@ -265,19 +265,21 @@ fn an_early_key_is_not_sealed_under_a_key_known_to_removed_members() {
         let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
         let mut x = join(&mut ana, "X", 3, JoinAs::NewMember);
         let id = open_review(&mut ana, Secrecy::Open, &[]);
-        let (ben_id, gone, device) =
+        let (ben_id, x_id, device) =
             (member_id(&mut ben), member_id(&mut x), x.identity().device_id());
         set_role(&mut ana, ben_id, role);
         sync(&mut ana, &mut ben);
         send_records(&mut ana, &mut x);
-        x.commit_edit(Edit::Remove(gone), NOW).unwrap();
+        x.commit_edit(Edit::Remove(x_id), NOW).unwrap();
         send_records(&mut x, &mut ana);
         assert!(ana.write_due_operations(NOW).unwrap(), "a key that X does not know");
         let new = control_key(&ana);
-        // Ben gets everything that Ana wrote and nothing of X. The operation that names the key waits for those of X.
-        let by = |it: &Vec<u8>| crate::envelope::SealedEnvelope::parse(it).unwrap().header().author;
+        // Ben gets everything that Ana wrote and nothing of X. He has the new key, but the operation that makes it
+        // current waits for its parents, which X wrote.
+        let author_of =
+            |it: &Vec<u8>| crate::envelope::SealedEnvelope::parse(it).unwrap().header().author;
         let mut by_others = all_records(&mut ana);
-        by_others.retain(|it| by(it) != device);
+        by_others.retain(|it| author_of(it) != device);
         for result in ben.accept_records(&by_others).unwrap() {
             result.unwrap();
         }
@@ -299,9 +301,9 @@ fn envelopes_sealed_with_an_undeclared_key_are_ignored() {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let mut mallory = join(&mut ana, "Mallory", 3, JoinAs::NewMember);
-    let (who, ben_id) = (member_id(&mut mallory), member_id(&mut ben));
-    let id = open_review(&mut ana, Secrecy::Open, &[who]);
-    set_role(&mut ana, who, Role::Facilitator);
+    let (mallory_id, ben_id) = (member_id(&mut mallory), member_id(&mut ben));
+    let id = open_review(&mut ana, Secrecy::Open, &[mallory_id]);
+    set_role(&mut ana, mallory_id, Role::Facilitator);
     set_role(&mut ana, ben_id, Role::Owner);
     sync(&mut ana, &mut ben);
     sync(&mut ana, &mut mallory);
@@ -325,7 +327,7 @@ fn envelopes_sealed_with_an_undeclared_key_are_ignored() {
     sync(&mut ana, &mut ben);
     assert_eq!(ben.snapshot().events, ana.snapshot().events);
     let team_of =
-        |it: &mut Replica, who| it.snapshot().members[&who].team_name().map(str::to_owned);
+        |it: &mut Replica, member| it.snapshot().members[&member].team_name().map(str::to_owned);
     assert_eq!(team_of(&mut ana, ben_id).as_deref(), Some("Harbour"));
     assert!(!ana.state.keys.keyring.contains(&undeclared_key));
 }

@@ -61,11 +61,11 @@ pub struct AgreeLevel {
 /// A recorded agreed answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordedAgreement {
-    /// “Level 3, Defined · majority with dissent”.
+    /// Answer and kind of decision as text: “Level 3, Defined · majority with dissent”.
     pub agreement: String,
     /// Reason; may be empty.
     pub reason: String,
-    /// Author and claimed date.
+    /// Author, and the time according to the author's clock.
     pub by: String,
     /// Dissent: names with their reasons.
     pub dissent: Vec<(String, String)>,
@@ -76,7 +76,7 @@ pub struct RecordedAgreement {
 /// A comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuestionComment {
-    /// Author and claimed date.
+    /// Author, and the time according to the author's clock.
     pub by: String,
     /// Text.
     pub text: String,
@@ -131,7 +131,7 @@ fn level_choices(
     review: &Review,
     question: &NodeId,
 ) -> Vec<(PersonLabel, Option<OptionId>)> {
-    // `Some(None)` stands for an answer without a level.
+    // `None`: the member hasn't answered. `Some(None)`: their answer isn't a level, such as “don't know”.
     let choice_of = |member: MemberId| {
         let stated = review.lanes.get(&member)?.counted.get(question)?;
         match &stated.now.answer.as_ref()?.value {
@@ -229,10 +229,10 @@ fn last_agreement(
     framework: &Framework,
     node: &Node,
 ) -> Option<String> {
-    let before = workspace.review_before(review)?;
-    let (agreed, _, _) = before.board.agreed.get(&node.id)?.first()?;
+    let previous_review = workspace.review_before(review)?;
+    let (agreed, _, _) = previous_review.board.agreed.get(&node.id)?.first()?;
     let agreement = describe_agreement(framework, node, agreed.value.as_ref(), agreed.decision);
-    Some(format!("{}: {agreement}", before.title))
+    Some(format!("{}: {agreement}", previous_review.title))
 }
 
 fn question_comments(

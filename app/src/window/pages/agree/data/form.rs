@@ -35,7 +35,7 @@ pub struct AgreementForm {
 }
 
 impl AgreementForm {
-    /// Chooses an answer. If the question was to be left open, another kind of decision has to be chosen.
+    /// Chooses an answer. Clears the kind of decision if it was “left open”, which doesn't allow an answer.
     pub fn choose(&mut self, choice: AgreementChoice) {
         self.choice = Some(choice);
         if self.kind == Some(Decision::LeftOpen) {
@@ -53,7 +53,7 @@ impl AgreementForm {
         };
         let reason = self.reason.trim().to_owned();
         let value = match &self.choice {
-            // An answer that was chosen before is ignored.
+            // A question that is left open has no answer, even if one was chosen in the form.
             _ if decision == Decision::LeftOpen => None,
             Some(AgreementChoice::Level(option)) => Some(AnswerValue::Option(option.clone())),
             Some(AgreementChoice::NotApplicable) if reason.is_empty() => {

@@ -16,7 +16,7 @@ pub struct AnswerCard {
     /// Id.
     pub id: NodeId,
     /// Dimension and topics above it: “Leadership · Direction”.
-    pub above: String,
+    pub parent_titles: String,
     /// Reference; may be empty.
     pub reference: String,
     /// The question.
@@ -35,7 +35,7 @@ pub struct AnswerCard {
     pub previous: Option<(String, Answer)>,
     /// Expected evidence; may be empty.
     pub evidence: String,
-    /// All answers if those of the user's devices conflict, the one that counts first; else empty.
+    /// Conflicting answers from the respondent's devices, or empty. The first one counts until one is chosen.
     pub conflicting_answers: Vec<ConflictingAnswer>,
     /// Whether the answer is being saved.
     pub is_saving: bool,
@@ -46,7 +46,7 @@ pub struct AnswerCard {
 pub enum QuestionKind {
     /// One of these levels, lowest first.
     Levels(Vec<AnswerLevel>),
-    /// Words.
+    /// Free text.
     Text,
     /// A number from 0 to 100.
     Percent,
@@ -55,14 +55,14 @@ pub enum QuestionKind {
 }
 
 impl QuestionKind {
-    /// Returns whether the question is answered by typing. Letters and digits are then no shortcuts.
-    pub fn is_typed(&self) -> bool {
+    /// Returns whether the question is answered by typing. Letters and digits then aren't shortcuts.
+    pub fn takes_typed_answer(&self) -> bool {
         !matches!(self, Self::Levels(_))
     }
 
     /// Returns `key` if it is a shortcut on this question; else an empty text.
     pub fn shortcut(&self, key: &'static str) -> &'static str {
-        if self.is_typed() { "" } else { key }
+        if self.takes_typed_answer() { "" } else { key }
     }
 
     /// Returns the position of the level that a digit chooses.
@@ -100,18 +100,18 @@ pub struct AnswerLevel {
     pub label: String,
     /// Meaning of the level for this question; may be empty.
     pub sentence: String,
-    /// “last time”, or empty.
+    /// “last time” if the respondent chose this level in the previous review; else empty.
     pub note: &'static str,
 }
 
 /// One of several conflicting answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConflictingAnswer {
-    /// Value in words.
+    /// Value as text.
     pub text: String,
     /// Basis, note and evidence, in words; may be empty.
     pub details: String,
-    /// Device and claimed moment.
+    /// Device, and the time according to its clock.
     pub source: String,
     /// The answer; `None` if it was cleared.
     pub answer: Option<Answer>,
@@ -136,7 +136,7 @@ impl AnswerCard {
         let denied = context.framework.scale_of(node).is_some_and(|it| it.na == Permission::Deny);
         Some(Self {
             id: question.clone(),
-            above: titles_above(context, question),
+            parent_titles: join_parent_titles(context, question),
             reference: node.reference.clone(),
             text: context.framework.localized(&node.text).to_owned(),
             guidance: context.framework.localized(&node.guidance).to_owned(),
@@ -145,7 +145,8 @@ impl AnswerCard {
             chosen,
             na_why_not: denied.then_some(tr!("answer-no-na")),
             previous: previous.map(|it| {
-                // Equal to the current answer if only the way in which it was recorded differs.
+                // Takes `recording` (how a guest's answer arrived) from the current answer, so that the two answers
+                // compare as equal if nothing else differs.
                 let recording = answer.and_then(|it| it.recording);
                 (describe_previous_answer(context, node, &it), Answer { recording, ..it.answer })
             }),
@@ -208,7 +209,7 @@ fn question_kind(
 }
 
 /// Returns the titles of the dimension and topics that contain `question`.
-fn titles_above(context: &AnswerContext<'_>, question: &NodeId) -> String {
+fn join_parent_titles(context: &AnswerContext<'_>, question: &NodeId) -> String {
     let mut titles: Vec<&str> = Vec::new();
     let mut nodes = context.framework.dimensions();
     while let Some(node) = nodes.iter().find(|it| contains(it, question)) {

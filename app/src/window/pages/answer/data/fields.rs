@@ -1,4 +1,7 @@
 //! Text fields of an answer, and the checks before they are saved.
+//!
+//! Another device may change the stored answer while the user types. So the input remembers the answer that it is based
+//! on, and is merged with the stored answer when it is saved.
 
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
@@ -18,9 +21,9 @@ pub enum SaveTrigger {
     /// The next frame.
     #[default]
     NextFrame,
-    /// A pause after this time, in seconds of the window.
+    /// A pause in typing. Holds the time of the last input, in seconds since the window was opened.
     PauseSince(f64),
-    /// Further input, or another question that is shown. For fields that hold nothing worth saving yet, such as an
+    /// Further input, or leaving the question. For fields that hold nothing worth saving yet, such as an
     /// empty reason, and for text that was refused.
     FurtherInput,
 }
@@ -38,8 +41,9 @@ pub struct AnswerFields {
     pub text: String,
     /// Day of the test.
     pub day: String,
-    /// Fields of the answer before the user typed; `None` if unknown.
-    pub before: Option<Box<Self>>,
+    /// Fields of the stored answer that the input started from; `None` if unknown.
+    #[serde(rename = "before")]
+    pub based_on: Option<Box<Self>>,
     /// Whether the fields hold unsaved input.
     #[serde(skip)]
     pub dirty: bool,
@@ -83,7 +87,7 @@ impl AnswerFields {
     /// Fills the fields from the saved answer.
     pub fn new(answer: Option<&Answer>) -> Self {
         let saved = answer.map(Self::from_answer).unwrap_or_default();
-        Self { before: Some(Box::new(saved.clone())), ..saved }
+        Self { based_on: Some(Box::new(saved.clone())), ..saved }
     }
 
     fn from_answer(answer: &Answer) -> Self {
@@ -114,26 +118,26 @@ impl AnswerFields {
         }
     }
 
-    /// Merges the input with the answer `now`, which another device may have changed meanwhile. Untouched fields take
-    /// over the new text. A text that was changed on both sides is kept twice.
-    fn merged_with(&self, now: Option<&Answer>) -> Self {
-        let Some(before) = &self.before else { return self.clone() };
-        let now = now.map(Self::from_answer).unwrap_or_default();
-        let merge = |typed: &str, before: &str, now: &str| {
-            if typed == before {
-                now.to_owned()
-            } else if now == before || now.trim() == typed.trim() || now.is_empty() {
+    /// Merges the input with the `stored` answer, which another device may have changed meanwhile. Untouched fields get
+    /// the stored text. If both sides changed a text, both versions are kept.
+    fn merged_with(&self, stored: Option<&Answer>) -> Self {
+        let Some(base) = &self.based_on else { return self.clone() };
+        let stored = stored.map(Self::from_answer).unwrap_or_default();
+        let merge = |typed: &str, base: &str, stored: &str| {
+            if typed == base {
+                stored.to_owned()
+            } else if stored == base || stored.trim() == typed.trim() || stored.is_empty() {
                 typed.to_owned()
             } else {
-                format!("{now}\n{typed}")
+                format!("{stored}\n{typed}")
             }
         };
         Self {
-            note: merge(&self.note, &before.note, &now.note),
-            evidence: merge(&self.evidence, &before.evidence, &now.evidence),
-            text: merge(&self.text, &before.text, &now.text),
-            reason: if self.reason == before.reason { now.reason } else { self.reason.clone() },
-            day: if self.day == before.day { now.day } else { self.day.clone() },
+            note: merge(&self.note, &base.note, &stored.note),
+            evidence: merge(&self.evidence, &base.evidence, &stored.evidence),
+            text: merge(&self.text, &base.text, &stored.text),
+            reason: if self.reason == base.reason { stored.reason } else { self.reason.clone() },
+            day: if self.day == base.day { stored.day } else { self.day.clone() },
             ..self.clone()
         }
     }
@@ -146,7 +150,7 @@ impl AnswerFields {
 
     /// Returns whether “not applicable” was chosen and isn't saved yet.
     pub fn adds_not_applicable(&self) -> bool {
-        let had_reason = self.before.as_ref().is_some_and(|it| it.reason.is_some());
+        let had_reason = self.based_on.as_ref().is_some_and(|it| it.reason.is_some());
         self.dirty && self.reason.is_some() && !had_reason
     }
 
@@ -156,8 +160,8 @@ impl AnswerFields {
             let texts = [&it.note, &it.evidence, &it.text, &it.day].map(Clone::clone);
             (texts, it.reason.clone())
         };
-        let before = self.before.as_deref().cloned().unwrap_or_default();
-        fields(self) != fields(&before)
+        let base = self.based_on.as_deref().cloned().unwrap_or_default();
+        fields(self) != fields(&base)
     }
 
     /// Notes that the fields hold unsaved input, and the event that causes it to be saved.
@@ -166,46 +170,46 @@ impl AnswerFields {
         self.save_trigger = save_trigger;
     }
 
-    /// Applies the input to the answer `before`. Returns `None` if nothing is left of it.
+    /// Applies the input to the `stored` answer. Returns `None` if the input clears the answer.
     pub fn apply(
         &self,
         kind: &QuestionKind,
-        before: Option<&Answer>,
+        stored: Option<&Answer>,
         today: Date,
     ) -> Result<Option<Answer>, FieldProblem> {
-        let Some(value) = self.merged_with(before).answer_value(kind, before)? else {
+        let Some(value) = self.merged_with(stored).answer_value(kind, stored)? else {
             return Ok(None);
         };
-        let basis = before.map(|it| it.basis_for(&value)).unwrap_or_default();
-        self.build_answer(value, basis, before, today).map(Some)
+        let basis = stored.map(|it| it.basis_for(&value)).unwrap_or_default();
+        self.build_answer(value, basis, stored, today).map(Some)
     }
 
-    /// Builds an answer from `value` and `basis`, the typed note and evidence, and the attachments of `before`.
+    /// Builds an answer from `value` and `basis`, the typed note and evidence, and the attachments of `stored`.
     ///
     /// If the user typed a day, the basis is a test on that day.
     pub fn build_answer(
         &self,
         value: AnswerValue,
         basis: AnswerBasis,
-        before: Option<&Answer>,
+        stored: Option<&Answer>,
         today: Date,
     ) -> Result<Answer, FieldProblem> {
-        let fields = self.merged_with(before);
+        let fields = self.merged_with(stored);
         let is_test = matches!(basis, AnswerBasis::Tested(_));
-        let is_day_typed = self.before.as_ref().is_none_or(|it| it.day != self.day);
+        let is_day_typed = self.based_on.as_ref().is_none_or(|it| it.day != self.day);
         let basis = if !fields.day.trim().is_empty() && (is_test || is_day_typed) {
             AnswerBasis::Tested(parse_test_day(&fields.day, today)?)
         } else {
             basis
         };
         let typed = fields.evidence.lines().map(str::trim).filter(|it| !it.is_empty());
-        let attached = before.into_iter().flat_map(|it| &it.evidence).filter(|it| is_attached(it));
+        let attached = stored.into_iter().flat_map(|it| &it.evidence).filter(|it| is_attached(it));
         Ok(Answer {
             value,
             note: fields.note.trim().to_owned(),
             basis,
             evidence: typed.map(Evidence::new).chain(attached.cloned()).collect(),
-            recording: before.and_then(|it| it.recording),
+            recording: stored.and_then(|it| it.recording),
         })
     }
 
@@ -213,7 +217,7 @@ impl AnswerFields {
     fn answer_value(
         &self,
         kind: &QuestionKind,
-        before: Option<&Answer>,
+        stored: Option<&Answer>,
     ) -> Result<Option<AnswerValue>, FieldProblem> {
         if let Some(reason) = &self.reason {
             let reason = reason.trim().to_owned();
@@ -223,7 +227,7 @@ impl AnswerFields {
             return Ok(Some(AnswerValue::NotApplicable { reason }));
         }
         let text = self.text.trim();
-        let saved = before.map(|it| it.value.clone());
+        let saved = stored.map(|it| it.value.clone());
         match kind {
             QuestionKind::Levels(_) => saved.ok_or(FieldProblem::NoAnswer).map(Some),
             QuestionKind::Text | QuestionKind::Percent | QuestionKind::Number
@@ -262,13 +266,15 @@ fn parse_test_day(typed: &str, today: Date) -> Result<Date, FieldProblem> {
 
 fn parse_number(text: &str) -> Result<Exact, FieldProblem> {
     let decimal = text.trim_end_matches('%').trim().replace(',', ".");
-    // Fractions such as 1/3 are exact numbers, but no input that people expect here.
+    // Fractions such as 1/3 are exact numbers, but aren't accepted in this field.
     let number = decimal.parse::<Exact>().ok().filter(|_| !decimal.contains('/'));
     number.ok_or(FieldProblem::NotANumber)
 }
 
-/// Returns whether a piece of evidence is an attachment, which can't be typed as a line of text. It is stored with
-/// further data, such as the key of a file, which isn't displayed.
+/// Returns whether a piece of evidence is an attachment rather than a typed line.
+///
+/// An attachment is stored with data that isn't displayed, such as the key of a file, so its stored text differs from
+/// its displayed text.
 pub(in crate::window::pages::answer) fn is_attached(evidence: &Evidence) -> bool {
     let stored = evidence.stored_text();
     stored != evidence.to_string() || stored.contains('\n')
@@ -293,11 +299,11 @@ mod tests {
     fn typing_keeps_attached_evidence() {
         let attached_link = Evidence::of_text("https://example.org", "log", None);
         let evidence = vec![Evidence::new("a line"), attached_link.clone()];
-        let before = Answer { evidence, ..Answer::new(AnswerValue::DontKnow) };
-        let mut fields = AnswerFields::new(Some(&before));
+        let stored = Answer { evidence, ..Answer::new(AnswerValue::DontKnow) };
+        let mut fields = AnswerFields::new(Some(&stored));
         assert_eq!(fields.evidence, "a line");
         fields.evidence = "another".to_owned();
-        let answer = fields.apply(&QuestionKind::Text, Some(&before), today()).unwrap().unwrap();
+        let answer = fields.apply(&QuestionKind::Text, Some(&stored), today()).unwrap().unwrap();
         assert_eq!(answer.evidence, [Evidence::new("another"), attached_link]);
     }
 
@@ -306,8 +312,8 @@ mod tests {
         let fields = AnswerFields { note: "Because".to_owned(), ..AnswerFields::default() };
         let levels = QuestionKind::Levels(Vec::new());
         assert_eq!(fields.apply(&levels, None, today()), Err(FieldProblem::NoAnswer));
-        let before = Answer::new(AnswerValue::DontKnow);
-        let answer = fields.apply(&levels, Some(&before), today()).unwrap().unwrap();
+        let stored = Answer::new(AnswerValue::DontKnow);
+        let answer = fields.apply(&levels, Some(&stored), today()).unwrap().unwrap();
         assert_eq!((answer.value, answer.note.as_str()), (AnswerValue::DontKnow, "Because"));
     }
 
@@ -339,22 +345,22 @@ mod tests {
     #[test]
     fn a_test_needs_a_valid_day() {
         let day = Date::new(2026, 3, 31).unwrap();
-        let before =
+        let stored =
             Answer { basis: AnswerBasis::Tested(day), ..Answer::new(AnswerValue::DontKnow) };
-        let mut fields = AnswerFields::new(Some(&before));
+        let mut fields = AnswerFields::new(Some(&stored));
         assert_eq!(
-            fields.apply(&QuestionKind::Text, Some(&before), today()),
-            Ok(Some(before.clone()))
+            fields.apply(&QuestionKind::Text, Some(&stored), today()),
+            Ok(Some(stored.clone()))
         );
         fields.day = "31.3.".to_owned();
         assert_eq!(
-            fields.apply(&QuestionKind::Text, Some(&before), today()),
+            fields.apply(&QuestionKind::Text, Some(&stored), today()),
             Err(FieldProblem::NotADay)
         );
     }
 
     #[test]
-    fn a_typed_day_makes_an_answer_tested_and_is_not_in_the_future() {
+    fn a_typed_day_marks_an_answer_as_tested_unless_it_is_in_the_future() {
         let claimed = Answer::new(AnswerValue::DontKnow);
         let answer = |day: &str| {
             let fields = AnswerFields { day: day.to_owned(), ..AnswerFields::new(Some(&claimed)) };

@@ -17,7 +17,7 @@ use muster_model::{
 use super::NameDisplay;
 use crate::text::{i18n::tr, labels};
 
-/// A role or a team, with its name.
+/// A role or a team: the kind of grouping, and the name of the group.
 pub type RespondentGroup = (GroupBy, String);
 
 /// Comparison for one role or team, or for all people. It is kept between frames, because computing it takes long.
@@ -34,26 +34,26 @@ pub struct GroupComparison {
 }
 
 impl GroupComparison {
-    /// Computes the comparison for `group`, or for all people. Reuses `before` if nothing changed.
+    /// Computes the comparison for `group`, or for all people. Reuses `previous` if nothing changed.
     pub fn new(
         review: &Review,
         framework: &Framework,
         group: Option<RespondentGroup>,
-        before: Option<Self>,
+        previous: Option<Self>,
     ) -> Option<Self> {
         let inputs = review.inputs.as_ref()?;
         let has_same_inputs = |it: &Self| Arc::ptr_eq(&it.inputs, inputs);
         let is_same = |it: &&Self| has_same_inputs(it) && it.group == group;
-        if let Some(before) = before.as_ref().filter(is_same) {
-            return Some(before.clone());
+        if let Some(previous) = previous.as_ref().filter(is_same) {
+            return Some(previous.clone());
         }
         let people = group.as_ref().map(|it| group_members(inputs, it));
         let disagreements = match &people {
             Some(people) => disagreement::disagreements_among(framework, inputs, people).into(),
             None => review.disagreements.clone(),
         };
-        let group_differences = if let Some(before) = before.filter(has_same_inputs) {
-            before.group_differences
+        let group_differences = if let Some(previous) = previous.filter(has_same_inputs) {
+            previous.group_differences
         } else {
             let pairs = GroupBy::ALL.map(|by| compare_groups(framework, inputs, by));
             Arc::new(pairs.into_iter().flatten().collect())
@@ -109,7 +109,7 @@ pub fn group_title(by: GroupBy, name: &str) -> String {
 
 /// Returns the role with the name `name` in the model.
 fn parse_role(name: &str) -> Option<Role> {
-    // Not translated: names of roles as frameworks may weigh them.
+    // Not translated: the names by which frameworks refer to roles.
     match name {
         "observer" => Some(Role::Observer),
         "respondent" => Some(Role::Respondent),
@@ -128,13 +128,13 @@ pub struct GroupPair {
     pub facts: String,
     /// Group with the higher average, or the reason why there is no comparison.
     pub sentence: String,
-    /// Questions, the widest gap first; empty if names are hidden and one group is a single person.
+    /// Questions, the largest difference first; empty if names are hidden and one group is a single person.
     pub rows: Vec<DifferenceRow>,
     /// Number of questions with a smaller difference, which aren't in `rows`.
     pub more: usize,
 }
 
-/// Most questions listed of a pair.
+/// Largest number of questions listed for a pair.
 const MAX_LISTED: usize = 40;
 
 /// Answers of two groups to one question.
@@ -146,7 +146,7 @@ pub struct DifferenceRow {
     pub text: String,
     /// Median, number of people and range of the first group.
     pub first: String,
-    /// The same of the second group.
+    /// Median, number of people and range of the second group.
     pub second: String,
     /// Difference of the medians, with its sign.
     pub difference: String,
@@ -192,7 +192,7 @@ impl GroupPair {
     }
 }
 
-/// Returns a sentence about the mean gap: the group that gives higher answers, and by how much.
+/// Returns a sentence about the mean difference: the group that gives higher answers, and by how much.
 fn describe_average(mean: &Exact, first: &str, second: &str) -> String {
     let percent = (mean * &Exact::count(100)).rounded(0);
     match (percent.is_zero(), percent.is_negative()) {

@@ -1,4 +1,8 @@
-//! Options of an import: how groups of questions are scored, and whether the texts translate another framework.
+//! Draws the two options of a framework import.
+//!
+//! - *Groups*: a CISO Assistant library sorts its requirements into implementation groups. The option says whether each
+//!   group also includes the requirements of the groups before it.
+//! - *Translation*: the file is either a framework of its own, or supplies the texts for a shipped framework.
 
 use std::sync::Arc;
 
@@ -6,7 +10,7 @@ use egui::{ComboBox, Ui};
 use muster_model::{
     framework::Framework,
     ids::Name,
-    import::{GroupMode, ImportedFramework, SourceFormat, WordedFramework},
+    import::{FrameworkWithWording, GroupMode, ImportedFramework, SourceFormat},
 };
 
 use super::{
@@ -22,18 +26,18 @@ use crate::{
     },
 };
 
-/// Number of ids listed that don't match.
+/// Largest number of unmatched ids that are listed.
 const MAX_LISTED: usize = 8;
 
-/// Ways to score groups.
-const GROUPS: [GroupMode; 3] = [GroupMode::Detect, GroupMode::AsWritten, GroupMode::AddUp];
+/// Ways to interpret implementation groups, in the order shown.
+const GROUPS: [GroupMode; 3] = [GroupMode::Detect, GroupMode::AsWritten, GroupMode::Cumulative];
 
-/// Returns the label of a way to score groups.
+/// Returns the label of a way to interpret implementation groups.
 fn group_mode_label(mode: GroupMode) -> &'static str {
     match mode {
         GroupMode::Detect => tr!("frameworks-groups-detect"),
         GroupMode::AsWritten => tr!("frameworks-groups-as-written"),
-        GroupMode::AddUp => tr!("frameworks-groups-add-up"),
+        GroupMode::Cumulative => tr!("frameworks-groups-add-up"),
     }
 }
 
@@ -71,7 +75,7 @@ pub(super) fn ui(
     }
 }
 
-/// Draws a label and a list with `choices`.
+/// Draws a label and a drop-down list whose entries `choices` draws.
 fn draw_option(ui: &mut Ui, label: &str, selected: &str, choices: impl FnOnce(&mut Ui)) {
     let width = ui.available_width();
     let mut choices = Some(choices);
@@ -87,7 +91,7 @@ fn draw_option(ui: &mut Ui, label: &str, selected: &str, choices: impl FnOnce(&m
     });
 }
 
-/// Draws the choice of how groups are scored. Returns whether it changed.
+/// Draws the choice of whether a group includes the groups before it. Returns whether it changed.
 fn draw_groups(ui: &mut Ui, options: &mut ReadingOptions) -> bool {
     let before = options.groups;
     draw_option(ui, tr!("frameworks-groups"), group_mode_label(before), |ui| {
@@ -112,8 +116,8 @@ fn draw_translation_choice(
     draw_option(ui, label, &selected, |ui| {
         picker::value_entry(ui, &mut chosen_hash, None, tr!("frameworks-own"));
         for it in frameworks {
-            let words = tr!("frameworks-beside", title = title(it));
-            picker::value_entry(ui, &mut chosen_hash, Some(it.hash()), &words);
+            let entry = tr!("frameworks-beside", title = title(it));
+            picker::value_entry(ui, &mut chosen_hash, Some(it.hash()), &entry);
         }
     });
     if chosen_hash == before {
@@ -123,12 +127,16 @@ fn draw_translation_choice(
     true
 }
 
-/// Draws how many texts match a question of the translated framework, and the ids that don't match.
-fn draw_matches(ui: &mut Ui, translation: &WordedFramework) {
+/// Draws how many imported texts match a question of the translated framework. Lists the ids of the questions that got
+/// no text, and of the texts that match no question.
+fn draw_matches(ui: &mut Ui, translation: &FrameworkWithWording) {
     text::strong(ui, &tr!("frameworks-worded", n = translation.matched));
-    let without: Vec<&str> = translation.without.iter().map(Name::as_str).collect();
-    let unused: Vec<&str> = translation.unused.iter().map(String::as_str).collect();
-    for (title, ids) in [(tr!("frameworks-without"), without), (tr!("frameworks-unused"), unused)] {
+    let without_text: Vec<&str> =
+        translation.questions_without_text.iter().map(Name::as_str).collect();
+    let unmatched: Vec<&str> = translation.unmatched_text_ids.iter().map(String::as_str).collect();
+    for (title, ids) in
+        [(tr!("frameworks-without"), without_text), (tr!("frameworks-unused"), unmatched)]
+    {
         let listed = ids.iter().take(MAX_LISTED).copied().collect::<Vec<_>>().join(", ");
         let more = ids.len().saturating_sub(MAX_LISTED);
         let line = match (ids.len(), more) {

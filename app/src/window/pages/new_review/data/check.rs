@@ -84,7 +84,8 @@ pub(super) fn opening_notes(
     if let Some(grid) = grid {
         notes.extend(grid.warnings());
         let dimensions: BTreeSet<&NodeId> = grid.dimensions.iter().map(|it| &it.id).collect();
-        // Copied from the last review. The grid shows only whole dimensions.
+        // Assignments of single topics or questions, copied from the last review. The grid shows only whole
+        // dimensions, so a note mentions them.
         let parts = grid.assigned.iter().filter(|(_, node)| !dimensions.contains(node)).count();
         if parts > 0 {
             notes.push(tr!("new-review-parts", n = parts));

@@ -44,8 +44,9 @@ pub struct MigrationPreview {
     pub notes: Vec<String>,
 }
 
-/// Returns the assessments that can be migrated to `framework`: they use another version of it, and neither they nor
-/// their successors were migrated already.
+/// Returns the assessments that can be migrated to `framework`: they use another version of it, and have no successor.
+///
+/// An assessment is left out if one of its predecessors already used `framework`.
 pub fn migration_candidates<'a>(
     workspace: &'a Workspace,
     framework: Option<&'a Framework>,
@@ -117,7 +118,9 @@ fn describe_versions(from: &Framework, to: &Framework) -> String {
     }
 }
 
-/// Describes how questions were matched, unless ids and crosswalks were enough. Other matches may be wrong.
+/// Describes how old and new questions were matched, because matches by reference or text may be wrong.
+///
+/// Returns `None` if all were matched by id or by a crosswalk (a list of related questions).
 fn describe_matching(migration: &AnswerMigration) -> Option<String> {
     let count = |by: MatchedBy| migration.rows.iter().filter(|it| it.found.by == Some(by)).count();
     let counts: Vec<(MatchedBy, usize)> =
@@ -125,8 +128,9 @@ fn describe_matching(migration: &AnswerMigration) -> Option<String> {
     if counts.iter().all(|(by, _)| matches!(by, MatchedBy::Id | MatchedBy::Crosswalk)) {
         return None;
     }
-    let parts =
-        counts.iter().map(|(by, n)| tr!("new-review-matched-n", how = match_basis(*by), n = *n));
+    let parts = counts
+        .iter()
+        .map(|(by, n)| tr!("new-review-matched-n", how = matched_by_label(*by), n = *n));
     Some(tr!("new-review-matched", how = parts.collect::<Vec<_>>().join(", ")))
 }
 
@@ -178,7 +182,7 @@ fn list_changes(
         let questions = describe_match(from, to, it);
         let description = match it.by {
             None | Some(MatchedBy::Id | MatchedBy::Crosswalk) => questions,
-            Some(by) => tr!("new-review-matched-by", what = questions, how = match_basis(by)),
+            Some(by) => tr!("new-review-matched-by", what = questions, how = matched_by_label(by)),
         };
         (capitalized_change_label(it.change), description)
     });
@@ -237,7 +241,7 @@ fn migration_notes(last: Option<&Review>, from: &Framework, to: &Framework) -> V
         Some(it) if it.sealed => notes.push(tr!("new-review-sealed-uncounted").to_owned()),
         Some(_) => {}
     }
-    let rules: Vec<&str> = changed_rules(from, to).into_iter().map(part_word).collect();
+    let rules: Vec<&str> = changed_rules(from, to).into_iter().map(rule_part_label).collect();
     if !rules.is_empty() {
         let rules = rules.join(", ");
         notes.push(tr!("new-review-rules-changed", rules = rules));
@@ -259,7 +263,7 @@ fn change_label(change: QuestionChange) -> &'static str {
 }
 
 /// Names the property by which questions were matched.
-fn match_basis(by: MatchedBy) -> &'static str {
+fn matched_by_label(by: MatchedBy) -> &'static str {
     match by {
         MatchedBy::Id => tr!("new-review-by-id"),
         MatchedBy::Reference => tr!("new-review-by-reference"),
@@ -292,7 +296,7 @@ fn skip_reason(why: SkipReason) -> &'static str {
     }
 }
 
-fn part_word(part: RulePart) -> &'static str {
+fn rule_part_label(part: RulePart) -> &'static str {
     match part {
         RulePart::Scales => tr!("new-review-part-scales"),
         RulePart::Weights => tr!("new-review-part-weights"),

@@ -52,7 +52,7 @@ pub enum MemberRequest {
 /// Texts of the dialog that confirms an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MemberDialogTexts {
-    /// The texts.
+    /// Title of the dialog.
     pub title: String,
     /// Consequences, a sentence each.
     pub consequences: Vec<String>,
@@ -70,7 +70,7 @@ fn irreversible() -> &'static str {
 
 impl MemberAction {
     /// Returns the label of the button that offers the action.
-    pub fn word(self, workspace: &Workspace) -> &'static str {
+    pub fn label(self, workspace: &Workspace) -> &'static str {
         match self {
             Self::ChangeRole(_) => tr!("people-deed-role"),
             Self::Remove(member) if Some(member) == workspace.me => tr!("people-deed-leave"),
@@ -88,14 +88,15 @@ impl MemberAction {
         let Some(me) = workspace.me else { return rights::why_outside(workspace) };
         let is_owner = workspace.my_role() == Some(Role::Owner);
         let not_owner = (!is_owner).then_some(tr!("people-only-owner"));
-        // Facilitators look after guests.
-        let is_own_guest =
+        // Facilitators may remove and invite guests without being owners.
+        let may_manage_guest =
             |member| workspace.my_role() == Some(Role::Facilitator) && workspace.is_guest(member);
         match self {
             Self::ChangeRole(member) => not_owner.or_else(|| removed_reason(workspace, member)),
             Self::Remove(member) => {
                 let last_owner = why_owner_needed(workspace, |it, _| it.id == member);
-                let no_right = if member == me || is_own_guest(member) { None } else { not_owner };
+                let no_right =
+                    if member == me || may_manage_guest(member) { None } else { not_owner };
                 no_right.or_else(|| removed_reason(workspace, member)).or(last_owner)
             }
             Self::RevokeDevice(device) => {
@@ -103,7 +104,7 @@ impl MemberAction {
                 let no_right = if member == Some(me) { None } else { not_owner };
                 no_right.or_else(|| why_owner_needed(workspace, |_, it| it.device == device))
             }
-            Self::InviteBack(member) if is_own_guest(member) => None,
+            Self::InviteBack(member) if may_manage_guest(member) => None,
             Self::InviteBack(_) | Self::RenewInvitation(_) | Self::ReplaceCode => not_owner,
             Self::BecomeOwner => is_owner.then_some(tr!("people-owner-already")),
         }
@@ -125,8 +126,8 @@ impl MemberAction {
         }
     }
 
-    /// Returns a warning before a removal if this device can't exchange changes now: those that it doesn't have would
-    /// stop counting.
+    /// Returns a warning if a member or device is to be removed while no other device is connected. Their changes that
+    /// haven't reached this device would stop counting.
     pub fn unsynced_warning(self, sync: &SyncState) -> Option<&'static str> {
         let removes = matches!(self, Self::Remove(_) | Self::RevokeDevice(_));
         let is_alone = !sync.peers.is_empty() && !sync.peers.values().any(|it| it.online);
@@ -158,8 +159,8 @@ fn removed_reason(workspace: &Workspace, member: MemberId) -> Option<&'static st
     is_removed.then_some(tr!("people-not-in"))
 }
 
-/// Returns the reason why an action is impossible that would leave the workspace without an owner. `loses` selects the
-/// devices that lose the owner's rights.
+/// Returns a reason against an action if it would leave the workspace without an owner. `loses` selects the devices
+/// that lose the owner's rights by that action.
 fn why_owner_needed(
     workspace: &Workspace,
     loses: impl Fn(&Member, &DeviceCard) -> bool,

@@ -63,11 +63,11 @@ pub enum SignOffMark {
     /// Not signed yet.
     Waiting,
     /// Signed, and the result hasn't changed since.
-    Good,
+    Valid,
     /// Signed, and the result has changed since; or the signature can't be verified on this device.
-    Doubt,
+    Uncertain,
     /// The signature is invalid.
-    Bad,
+    Invalid,
 }
 
 impl SignOffPanel {
@@ -80,7 +80,7 @@ impl SignOffPanel {
             .map(|it| sign_off::sign_off_rows(framework, it, &review.fingerprint, &name))
             .unwrap_or_default();
         let is_asked = |it: &MemberId| sign_off.is_some_and(|all| all.asked.contains_key(it));
-        let part = |it: SignOffRow| SignatoryRow {
+        let to_row = |it: SignOffRow| SignatoryRow {
             person: labels::member_label(workspace, it.member),
             mark: sign_off_mark(it.state),
             text: labels::capitalize(&it.text),
@@ -99,7 +99,7 @@ impl SignOffPanel {
         Self {
             headline: sign_off::describe_progress(sign_off),
             progress: sign_off.map_or(SignOffProgress::None, SignOff::progress),
-            rows: rows.into_iter().map(part).collect(),
+            rows: rows.into_iter().map(to_row).collect(),
             why_not: why_not(workspace, review, sign_off),
             can_ask,
             not_asked: not_asked.into_iter().map(|it| (it.id, it.name.clone())).collect(),
@@ -119,9 +119,9 @@ impl SignOffPanel {
 fn sign_off_mark(state: SignOffRowState) -> SignOffMark {
     match state {
         SignOffRowState::Asked => SignOffMark::Waiting,
-        SignOffRowState::Signed => SignOffMark::Good,
-        SignOffRowState::Changed | SignOffRowState::Unchecked => SignOffMark::Doubt,
-        SignOffRowState::Broken => SignOffMark::Bad,
+        SignOffRowState::Signed => SignOffMark::Valid,
+        SignOffRowState::Changed | SignOffRowState::Unchecked => SignOffMark::Uncertain,
+        SignOffRowState::Broken => SignOffMark::Invalid,
     }
 }
 
