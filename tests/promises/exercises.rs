@@ -171,3 +171,14 @@ fn the_answers_of_guests_are_confirmed_for_them() {
     ana.ok(&["evidence", "remove", "P7", record.as_str().unwrap(), "--for", "Ben"]);
     assert_eq!(tier(&ana), "strategic");
 }
+
+#[test]
+fn two_exercises_on_one_day_keep_both_records() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = answered_review(&temp_dir, None);
+    for _ in 0..2 {
+        play(&ana);
+        ana.ok(&["exercise", "confirm", "P7"]);
+    }
+    assert_eq!(ana.json(&["evidence", "list"])["evidence"].as_array().unwrap().len(), 2);
+}

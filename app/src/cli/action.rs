@@ -397,12 +397,11 @@ impl PlanSession<'_> {
             let remedy = "Give the new values: --owner, --due, --effort, --impact, --status, --title, --clear …";
             return Err(Failure::usage("Nothing to change", remedy));
         }
-        let is_closed = entries
-            .iter()
-            .any(|it| matches!(it, ActionEntry::Status(it) if it.closed_on().is_some()));
+        let is_done =
+            entries.iter().any(|it| matches!(it, ActionEntry::Status(ActionState::Done(_))));
         self.save(id, entries, "changed", out).await?;
         self.print_notes(&args.fields, out)?;
-        if is_closed { self.suggest_new_answer(id, out) } else { Ok(()) }
+        if is_done { self.suggest_new_answer(id, out) } else { Ok(()) }
     }
 
     async fn close(&self, args: &CloseAction, out: &mut CliOutput) -> Result<(), Failure> {
@@ -414,7 +413,7 @@ impl PlanSession<'_> {
             (ActionState::Done(day), "done")
         };
         self.save(id, vec![ActionEntry::Status(status)], verb, out).await?;
-        self.suggest_new_answer(id, out)
+        if args.dropped { Ok(()) } else { self.suggest_new_answer(id, out) }
     }
 
     async fn remove(&self, wanted: &str, out: &mut CliOutput) -> Result<(), Failure> {

@@ -1,6 +1,9 @@
 //! Mails as Outlook for Windows saves them: `.msg`, a compound file with a stream for each property.
 
-use std::io::{Cursor, Read as _};
+use std::{
+    borrow::Cow,
+    io::{Cursor, Read as _},
+};
 
 use cfb::CompoundFile;
 
@@ -46,7 +49,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<ReceivedMail> {
         file.text("/", HEADERS).and_then(|it| mail::read(it.as_bytes())).unwrap_or_default();
     let address = file.text("/", SENDER_ADDRESS).unwrap_or(headers.address);
     let sender = file.text("/", SENDER_NAME).filter(|it| !it.is_empty()).unwrap_or(headers.sender);
-    let html = html.map(|it| super::html_text::convert(&String::from_utf8_lossy(&it)));
+    let html = html.map(|it| super::html_text::convert(&decode_html(&it)));
     Some(ReceivedMail {
         sender: if sender.is_empty() { address.clone() } else { sender },
         address,
@@ -56,6 +59,11 @@ pub(super) fn read(bytes: &[u8]) -> Option<ReceivedMail> {
         attachments: file.attachments(),
         forwarded: Vec::new(),
     })
+}
+
+/// Decodes the HTML body. Outlook stores it in the sender's encoding; if that isn't UTF-8, Windows-1252 is assumed.
+fn decode_html(bytes: &[u8]) -> Cow<'_, str> {
+    str::from_utf8(bytes).map_or_else(|_| encoding_rs::WINDOWS_1252.decode(bytes).0, Cow::Borrowed)
 }
 
 /// A saved mail. Each property is a stream whose name has the number and type of the property.
@@ -103,5 +111,24 @@ impl MessageFile<'_> {
             files.extend(bytes.map(|bytes| AttachedFile { name: name.unwrap_or_default(), bytes }));
         }
         files
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write as _;
+
+    use super::*;
+
+    #[test]
+    fn an_html_body_keeps_its_umlauts_in_both_encodings() {
+        for body in ["<p>S2 weiß nicht</p>".as_bytes(), b"<p>S2 wei\xdf nicht</p>"] {
+            let mut file = CompoundFile::create(Cursor::new(Vec::new())).unwrap();
+            let stream = file.create_stream(format!("/__substg1.0_{HTML}{BINARY}"));
+            stream.unwrap().write_all(body).unwrap();
+            file.flush().unwrap();
+            let mail = read(&file.into_inner().into_inner()).unwrap();
+            assert_eq!(mail.texts.concat().trim(), "S2 weiß nicht");
+        }
     }
 }

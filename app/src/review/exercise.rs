@@ -122,12 +122,17 @@ impl<'a> Exercise<'a> {
         }
         let read = |action: &'a Action| {
             let Some(ActionOrigin::Finding(origin)) = &action.origin else { return None };
-            let rest = titles.iter().find_map(|it| origin.strip_prefix(it))?.trim_start();
-            let text = if rest.is_empty() { rest } else { rest.strip_prefix(':')?.trim_start() };
+            let text = titles.iter().find_map(|title| finding_text(origin, title))?;
             Some(ExerciseFinding { text, action })
         };
         plan.ranked_actions().into_iter().filter_map(read).collect()
     }
+}
+
+/// Returns the text of a finding from its origin; `None` if the origin names another exercise than `title`.
+fn finding_text<'a>(origin: &'a str, title: &str) -> Option<&'a str> {
+    let rest = origin.strip_prefix(title)?.trim_start();
+    if rest.is_empty() { Some(rest) } else { rest.strip_prefix(':').map(str::trim_start) }
 }
 
 /// Splits a comment into the step to which it belongs, from 0, and the decision: `2. Call the insurer`.
@@ -282,11 +287,12 @@ pub fn confirm_answers(
 /// Returns whether `evidence` is a record of the exercise.
 fn is_record(exercise: Exercise<'_>, evidence: &Evidence) -> bool {
     let name = evidence.file_ref().map(|it| it.name).unwrap_or_default();
-    evidence.is_of_kind(RECORD_KIND) && name.starts_with(&record_name(exercise))
+    // Only the id is compared: the day in the name depends on the time zone of the device that wrote it.
+    evidence.is_of_kind(RECORD_KIND) && name.contains(&exercise.action.id.short())
 }
 
 /// Returns the name of the file with the record, without its extension.
 pub fn record_name(exercise: Exercise<'_>) -> String {
     // Not translated: the name of a file.
-    format!("exercise-{}-{}", exercise.scenario.id, exercise.day())
+    format!("exercise-{}-{}-{}", exercise.scenario.id, exercise.day(), exercise.action.id.short())
 }
