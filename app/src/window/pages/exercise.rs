@@ -5,7 +5,7 @@
 mod end;
 mod step;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Key, Ui};
 use muster_model::{
@@ -47,8 +47,8 @@ pub struct ExerciseDraft {
     step: usize,
     /// Whether the reaction that the scenario recommends for this step is shown.
     shows_reaction: bool,
-    /// Decision that isn't added yet.
-    decision: String,
+    /// Text of a decision that isn't added yet, for each exercise.
+    decisions: BTreeMap<ActionId, String>,
     /// Answers that are ticked as confirmed, each as its respondent (a guest, or `None` for the user) and its question.
     /// They are marked as tested at the end of the exercise.
     confirmed: BTreeSet<(Option<MemberId>, NodeId)>,

@@ -72,9 +72,10 @@ fn draw_decision_field(
     exercise: Exercise<'_>,
 ) {
     let hint = tr!("exercise-decide-hint");
-    let field = field::field(ui, tr!("exercise-decide"), hint, &mut cx.drafts.exercise.decision);
+    let decision = cx.drafts.exercise.decisions.entry(exercise.action.id).or_default();
+    let field = field::field(ui, tr!("exercise-decide"), hint, decision);
     let is_entered = form::is_entered(ui, &field);
-    let is_empty = cx.drafts.exercise.decision.trim().is_empty();
+    let is_empty = decision.trim().is_empty();
     let why_not = cx.read_only().or(is_empty.then_some(tr!("exercise-decide-empty")));
     ui.horizontal_wrapped(|ui| {
         let add = Button::secondary(tr!("exercise-decide-add")).icon(icon::PLUS).why_not(why_not);
@@ -95,11 +96,12 @@ fn draw_decision_field(
 fn add_decision(cx: &mut PageContext<'_>, context: ExerciseContext<'_>, exercise: Exercise<'_>) {
     let is_read_only = cx.read_only().is_some();
     let draft = &mut cx.drafts.exercise;
-    if draft.decision.trim().is_empty() || !exercise.is_running() || is_read_only {
+    let decision = draft.decisions.entry(exercise.action.id).or_default();
+    if decision.trim().is_empty() || !exercise.is_running() || is_read_only {
         return;
     }
-    let text = exercise::decision_comment(draft.step, &draft.decision);
-    draft.decision.clear();
+    let text = exercise::decision_comment(draft.step, decision);
+    decision.clear();
     let (assessment, action) = (context.review.assessment, exercise.action.id);
     cx.edit(Edit::CommentAction { assessment, action, text });
 }

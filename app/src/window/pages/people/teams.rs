@@ -121,11 +121,13 @@ fn draw_row(ui: &mut Ui, draft: &mut TeamsDraft, row: &TeamRow) -> Option<(Membe
             return;
         }
         ui.horizontal(|ui| {
-            // If the saved team has changed, for example on another device, it replaces the text in the field.
+            // If the saved team has changed, for example on another device, it replaces text that wasn't edited.
             let input = draft.0.entry(row.person.id).or_default();
             if input.saved != row.team {
+                if input.typed == input.saved {
+                    row.team.clone_into(&mut input.typed);
+                }
                 row.team.clone_into(&mut input.saved);
-                row.team.clone_into(&mut input.typed);
             }
             let label = tr!("people-team-of", name = &row.person.name);
             let width = (ui.available_width() - 88.0).clamp(72.0, 220.0);

@@ -100,6 +100,9 @@ fn draw_form_dialog(
         DialogResult::Dismissed | DialogResult::With(ActionFormButton::Cancel) => {}
         DialogResult::With(ActionFormButton::KeepValue(entry)) => {
             requests.entries.extend(form.id.map(|it| (it, entry)));
+            if form.is_changed() {
+                cx.drafts.plan.restore(context.workspace.id, form);
+            }
         }
         DialogResult::With(ActionFormButton::AddComment(comment)) => {
             requests.comment = form.id.map(|it| (it, comment));
