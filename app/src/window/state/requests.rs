@@ -270,7 +270,10 @@ impl RequestResults {
         let is_stored = self.set_unfinished(purpose, &UnfinishedState::Failed(error.clone()));
         let is_shown = !matches!(
             purpose,
-            RequestPurpose::GuestHistory | RequestPurpose::OpenFile | RequestPurpose::AnswerOpener
+            RequestPurpose::Sync
+                | RequestPurpose::GuestHistory
+                | RequestPurpose::OpenFile
+                | RequestPurpose::AnswerOpener
         );
         is_stored && is_shown
     }
