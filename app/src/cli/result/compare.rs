@@ -47,12 +47,10 @@ impl CompareCommand {
             Some(wanted) => find::review(workspace, Some(wanted))?,
             None => latest_review(workspace, |_| true)?,
         };
-        let is_earlier = |it: &Review| {
-            it.assessment == later.assessment && (it.ordinal, it.id) < (later.ordinal, later.id)
-        };
+        let previous = workspace.review_before(&later).map(|it| it.id);
         let earlier = match self.before.as_deref() {
             Some(wanted) => find::review(workspace, Some(wanted))?,
-            None => latest_review(workspace, is_earlier)?,
+            None => latest_review(workspace, |it| Some(it.id) == previous)?,
         };
         for review in [&earlier, &later] {
             check_early_look(workspace, review, self.early.into())?;
