@@ -42,7 +42,7 @@ fn a_workspace_whose_creation_was_interrupted_is_not_listed() {
     copy_folder(&folder, &unfinished);
     let listed = ana.json(&["workspace", "list"]);
     assert_eq!(listed["workspaces"].as_array().map(Vec::len), Some(1), "{listed}");
-    assert_eq!(listed["damaged"], json!([]), "{listed}");
+    assert_eq!(listed["unopened"], json!([]), "{listed}");
 }
 
 #[test]

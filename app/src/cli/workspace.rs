@@ -286,7 +286,7 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
         .iter()
         .map(|it| json!({ "path": it.path.display().to_string(), "sentence": it.sentence, "locked": it.locked }))
         .collect();
-    out.json(json!({ "workspaces": workspaces, "damaged": unopened }))
+    out.json(json!({ "workspaces": workspaces, "unopened": unopened }))
 }
 
 fn workspace_json(synced: &SyncedWorkspace) -> Value {
