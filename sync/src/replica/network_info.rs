@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    ids::{DeviceId, InviteId},
-    time::Timestamp,
-};
+use muster_model::{ids::DeviceId, time::Timestamp};
 
 use super::{Replica, join::check_usable};
 
@@ -28,14 +25,9 @@ impl Replica {
         former.iter().find(|(_, it)| it.card.endpoint == *endpoint).map(|(device, _)| *device)
     }
 
-    /// Returns invitations that can still be used, the latest expiry first.
-    pub fn open_invites(&self, now: Timestamp) -> Vec<InviteId> {
-        let all = self.control().invites.values();
-        let usable = all.filter(|it| check_usable(it, now).is_ok());
-        let mut invites: Vec<(Timestamp, InviteId)> =
-            usable.map(|it| (it.expires, it.id)).collect();
-        invites.sort_unstable_by(|a, b| b.cmp(a));
-        invites.into_iter().map(|(_, id)| id).collect()
+    /// Returns whether any invitation can still be used.
+    pub fn has_open_invite(&self, now: Timestamp) -> bool {
+        self.control().invites.values().any(|it| check_usable(it, now).is_ok())
     }
 
     /// Returns whether the author of an envelope is or was a member's device.

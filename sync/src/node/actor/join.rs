@@ -269,7 +269,7 @@ async fn send_join_request(
     let policy = NetworkPolicy { mode: *mode, relay: ticket.relay.clone() };
     // Hosts also announce themselves by mDNS under a name derived from the ticket, because their addresses may have
     // changed since.
-    let service = net::service_name(ticket.invite_id().as_bytes());
+    let service = net::service_name(ticket.workspace.as_bytes());
     let bound = NetworkEndpoint::bind(identity.endpoint_secret(), policy, Some(service)).await;
     let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;
     let unreadable = || CommandError::Ticket("its answer can't be read".to_owned());

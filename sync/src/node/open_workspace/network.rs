@@ -31,9 +31,6 @@ use crate::{
     wire::DisconnectReason,
 };
 
-/// Limit of mDNS service names under which this device is announced: one for all members, and one per open invitation.
-const MAX_NAMES: usize = 4;
-
 /// The network of a workspace while it runs.
 #[derive(Debug)]
 pub(in crate::node) struct NetworkState {
@@ -136,11 +133,12 @@ impl OpenWorkspace {
         let Some(network) = &mut self.network else { return };
         network.net.refuse_former_members(self.replica.former_endpoints());
         network.net.allow_members(members.keys().copied().collect());
-        let invites = self.replica.open_invites(clock::now());
-        let secrets = self.replica.shared_secret().into_iter();
-        for secret in secrets.chain(invites.iter().map(|it| *it.as_bytes())) {
+        // Every ticket contains the id of the workspace, so one name serves all invitations.
+        let for_tickets =
+            self.replica.has_open_invite(clock::now()).then(|| *self.workspace.id.as_bytes());
+        for secret in self.replica.shared_secret().into_iter().chain(for_tickets) {
             let name = net::service_name(&secret);
-            if network.names.len() < MAX_NAMES && network.names.insert(name.clone()) {
+            if network.names.insert(name.clone()) {
                 let net = Arc::clone(&network.net);
                 network.tasks.spawn(async move { net.start_discovery(name).await });
             }
