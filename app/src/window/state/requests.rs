@@ -10,9 +10,7 @@ use muster_sync::{
     answer_opener::AnswerOpener,
     bundle::BundleError,
     identity::SignedStatement,
-    node::command::{
-        CommandError, CommandReply, DeviceAddress, InvitePreview, JoinFile, SyncSummary,
-    },
+    node::command::{CommandError, CommandReply, InvitePreview, JoinFile, SyncSummary},
     replica::BundleSummary,
     ticket::Ticket,
 };
@@ -59,8 +57,6 @@ pub enum RequestPurpose {
     Network,
     /// Exchanges changes now.
     Sync,
-    /// Reads the address of this device.
-    Address,
     /// Reads the history of a question.
     History,
     /// Rebuilds the workspace as it was at an earlier time.
@@ -219,8 +215,6 @@ pub struct RequestResults {
     pub join_file: RequestState<JoinFile>,
     /// Result of the last exchange.
     pub sync: RequestState<SyncSummary>,
-    /// Address of this device.
-    pub address: RequestState<DeviceAddress>,
     /// The history of a question.
     pub question_history: RequestState<QuestionHistory>,
     /// The workspace as it was at an earlier time.
@@ -288,7 +282,6 @@ impl RequestResults {
             RequestPurpose::Join => self.join = state.to_request_state(),
             RequestPurpose::JoinFile => self.join_file = state.to_request_state(),
             RequestPurpose::Sync => self.sync = state.to_request_state(),
-            RequestPurpose::Address => self.address = state.to_request_state(),
             RequestPurpose::History => self.question_history = state.to_request_state(),
             RequestPurpose::Past => self.past_workspace = state.to_request_state(),
             RequestPurpose::GuestHistory => self.guest_history = state.to_request_state(),
@@ -327,7 +320,6 @@ impl RequestResults {
             }
             CommandReply::JoinFile(it) => self.join_file = RequestState::Ready(it),
             CommandReply::Synced(it) => self.sync = RequestState::Ready(it),
-            CommandReply::Address(it) => self.address = RequestState::Ready(it),
             CommandReply::History(it) => self.question_history = RequestState::Ready(it),
             CommandReply::FileCreated { bytes, envelopes, .. } => {
                 self.exported_bundle = RequestState::Ready((bytes, envelopes));
@@ -345,6 +337,7 @@ impl RequestResults {
             CommandReply::PastWorkspace(it) => self.past_workspace = RequestState::Ready(it),
             CommandReply::GuestHistory(it) => self.guest_history = RequestState::Ready(it),
             CommandReply::Verified(_)
+            | CommandReply::Address(_)
             | CommandReply::Saved { .. }
             | CommandReply::Attached { .. }
             | CommandReply::Document(_)
