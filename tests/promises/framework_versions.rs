@@ -173,6 +173,7 @@ fn questions_of_a_renamed_framework_are_matched_by_their_text() {
         assert_eq!(answer["values"][0]["answer"]["said"]["option"], level, "{answer}");
     }
     assert_eq!(ana.run(&["answer", "B1", "--confirm"]).code, 2, "nobody was asked that before");
+    assert_eq!(ana.ok(&["compare"]), ana.ok(&["compare", "2026", "2027"]));
     let before = ana.json(&["answer", "A3", "--review", "2026"]);
     assert_eq!(
         before["values"][0]["answer"]["said"]["option"], "not-met",
