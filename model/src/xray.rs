@@ -156,7 +156,9 @@ const MIN_NOT_APPLICABLE: usize = 3;
 const NOT_APPLICABLE_SHARE: usize = 4;
 
 /// Checks `review` and the plan of its assessment, if there is one, as of `today`. Returns the most important findings
-/// first. Before the reveal of a blind review, checks that would disclose answers find nothing.
+/// first.
+///
+/// Before the reveal of a blind review, checks that would disclose answers find nothing.
 pub fn run_checks(
     framework: &Framework,
     review: &Review,

@@ -83,7 +83,7 @@ fn header_text(text: &str, quotes: &str) -> String {
     for character in text.chars() {
         match words.last_mut() {
             Some(word) if word.len() + character.len_utf8() <= MAX_ENCODED_BYTES => {
-                word.push(character)
+                word.push(character);
             }
             Some(_) | None => words.push(character.to_string()),
         }

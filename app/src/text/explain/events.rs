@@ -35,9 +35,7 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         Kind::Recovered(None) => tr!("explain-recovery-used").to_owned(),
         Kind::Recovered(Some(name)) => tr!("explain-recovered", name = name),
         Kind::ReplacedRecoveryCode => tr!("explain-replaced-recovery-code", who = who),
-        Kind::ConfirmedChanges(members) => {
-            tr!("explain-confirmed-changes", who = who, names = list_first_names(members))
-        }
+        Kind::ConfirmedChanges(members) => describe_confirmation(who, members),
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
         Kind::ChangedRole(name, role) => {
@@ -71,6 +69,10 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         | Kind::RemovedReview(_)
         | Kind::RestoredReview(_)) => describe_review_event(who, kind),
     }
+}
+
+fn describe_confirmation(who: &str, members: &NameSummary) -> String {
+    tr!("explain-confirmed-changes", who = who, names = list_first_names(members))
 }
 
 /// Describes an event about an assessment or review. Returns an empty text for other kinds, which

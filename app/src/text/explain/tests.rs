@@ -248,9 +248,30 @@ fn renamings() -> Vec<EventKind> {
     renamed.into_iter().chain(rare).map(kind).collect()
 }
 
+/// Returns a list with two names and `more` further ones.
+fn two_names_and(more: usize) -> NameSummary {
+    NameSummary { first: vec![text("Ana"), text("Ben")], more }
+}
+
+/// Returns events that add names to a list, remove some, do both or do neither.
+fn changes_of_name_lists() -> Vec<EventKind> {
+    let (none, review) = (NameSummary::default, Some(text("H2")));
+    let mut all = Vec::new();
+    for (add, remove) in [
+        (none(), none()),
+        (two_names_and(0), none()),
+        (none(), two_names_and(2)),
+        (two_names_and(2), two_names_and(0)),
+    ] {
+        let (member, review) = (text("Ben"), review.clone());
+        let (add_signers, remove_signers) = (add.clone(), remove.clone());
+        all.push(EventKind::Assigned { member, add, remove, review: review.clone() });
+        all.push(EventKind::AskedToSign { add: add_signers, remove: remove_signers, review });
+    }
+    all
+}
+
 fn event_kinds() -> Vec<EventKind> {
-    let two_names_and = |n: usize| NameSummary { first: vec![text("Ana"), text("Ben")], more: n };
-    let none = NameSummary::default;
     let review = Some(text("H2"));
     let mut all = vec![
         EventKind::Founded(text("Acme")),
@@ -302,17 +323,7 @@ fn event_kinds() -> Vec<EventKind> {
         ]);
     }
     all.extend(renamings());
-    for (add, remove) in [
-        (none(), none()),
-        (two_names_and(0), none()),
-        (none(), two_names_and(2)),
-        (two_names_and(2), two_names_and(0)),
-    ] {
-        let (member, review) = (text("Ben"), review.clone());
-        let (add_signers, remove_signers) = (add.clone(), remove.clone());
-        all.push(EventKind::Assigned { member, add, remove, review: review.clone() });
-        all.push(EventKind::AskedToSign { add: add_signers, remove: remove_signers, review });
-    }
+    all.extend(changes_of_name_lists());
     all
 }
 

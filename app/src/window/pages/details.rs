@@ -1,5 +1,7 @@
 //! The details panel beside a page: the history of the current question, events of the workspace, or the verification
-//! words of each device (a few words that two members compare to check that they mean the same device).
+//! words of each device.
+//!
+//! Two members compare these words to check that they mean the same device.
 
 use egui::{ScrollArea, Ui};
 use muster_model::{

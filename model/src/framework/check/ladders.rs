@@ -85,7 +85,7 @@ impl<'a> PackChecker<'a, '_, '_> {
                 self.check_selection(&path, current, &it.filter);
             }
             Condition::UnmetLimit(it) => {
-                self.check_unmet_limit(&path.with_key("open"), current, it)
+                self.check_unmet_limit(&path.with_key("open"), current, it);
             }
             Condition::Evidence(it) => self.check_evidence(&path.with_key("evidence"), it),
             Condition::Answered(it) => {
@@ -121,11 +121,8 @@ impl<'a> PackChecker<'a, '_, '_> {
             Condition::AnyOf(inner) => {
                 let path = path.with_key("any_of");
                 if inner.is_empty() {
-                    self.add_problem(
-                        &path,
-                        "a choice of no conditions never holds",
-                        "list at least one",
-                    );
+                    let problem = "a choice of no conditions never holds";
+                    self.add_problem(&path, problem, "list at least one");
                 }
                 self.check_conditions(&path, current, inner);
             }

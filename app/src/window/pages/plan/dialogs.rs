@@ -61,10 +61,7 @@ fn draw_form_dialog(
     let PlanRights { read_only, why_not } = rights;
     let why_not_status = rights.why_not_status(context, action);
     let problem = form.why_not(context.framework, context.today);
-    let comment_problem =
-        plan::check_comment(&form.comment).err().filter(|_| !form.comment.trim().is_empty());
-    let comment_problem = comment_problem.map(|it| labels::capitalize(&it.to_string()));
-    let problem = why_not_status.map(str::to_owned).or(problem).or(comment_problem);
+    let problem = why_not_status.map(str::to_owned).or(problem).or(comment_problem(&form));
     let title = if form.id.is_some() { tr!("plan-action") } else { tr!("plan-action-new") };
     let result = dialog::show(ui, title, 600.0, |ui| {
         dialog::head(ui, title, &describe_origin(context, &form));
@@ -119,6 +116,14 @@ fn draw_form_dialog(
             requests.entries.retain(|(_, it)| is_allowed(it));
         }
     }
+}
+
+/// Returns the reason why the typed comment can't be saved, if there is one.
+fn comment_problem(form: &ActionForm) -> Option<String> {
+    if form.comment.trim().is_empty() {
+        return None;
+    }
+    plan::check_comment(&form.comment).err().map(|it| labels::capitalize(&it.to_string()))
 }
 
 /// Requests to save the changed fields of an action, and its new comment.
