@@ -149,6 +149,8 @@ pub fn read_actions(
     let unknown: Vec<String> = table.header.iter().filter(is_unknown).cloned().collect();
     let mut notes = table.notes.clone();
     notes.extend(note_unread_columns("actions", &unknown));
+    let unread = tables.filter(|it| is_header(&it.header));
+    notes.extend(unread.map(|it| table::note_unread_sheet(&it, &table)));
     Ok(ActionSheet { rows, notes })
 }
 

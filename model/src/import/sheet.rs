@@ -50,7 +50,7 @@ pub const COLUMNS: [&str; 9] =
 /// Columns for information only, ignored by the import.
 pub const INFO_COLUMNS: [&str; 2] = ["dimension", "title"];
 /// Column for information only, in reports: notes on how an answer counts.
-pub const REMARK: &str = "remark";
+pub const REMARK: &str = "how_it_counts";
 /// Column with the respondent, in sheets with answers of several people.
 pub const RESPONDENT: &str = "respondent";
 /// Column with the title of the review in which the answers were given.
@@ -104,7 +104,8 @@ impl SheetProblem {
 
 /// Reads a sheet of answers to `framework`, or returns all its problems.
 ///
-/// In a workbook, only the first sheet with columns of answers is read.
+/// In a workbook, the first sheet with columns of answers is read, and every visible one with the same columns. A note
+/// names the others that have columns of answers.
 pub fn read_answers(bytes: &[u8], framework: &Framework) -> Result<AnswerSheet, Vec<SheetProblem>> {
     read_answers_of(bytes, framework, None)
 }
@@ -164,10 +165,14 @@ fn read_rows<'a>(
         let hint = "export your answers first to get one that fits";
         return Err(vec![SheetProblem::file_problem("the workbook has no sheet with cells", hint)]);
     }
-    let table = tables.swap_remove(position);
+    let table = tables.remove(position);
     let header = header::SheetHeader::new(&table)?;
     let mut reader = row::AnswerSheetReader::new(framework, header, respondent);
-    reader.read_table(&table);
+    let others = tables.into_iter().filter(|it| header::is_header(&it.header));
+    let (same, unread): (Vec<_>, Vec<_>) =
+        others.partition(|it| !it.hidden && it.header == table.header);
+    reader.read_tables(&table, &same);
+    reader.add_notes(unread.iter().map(|it| table::note_unread_sheet(it, &table)));
     match reader.file_problem() {
         Some(problem) => Err(vec![problem]),
         None => Ok(reader),

@@ -27,7 +27,7 @@ const ANSWER_HEADINGS: GermanNames = &[
     ("date", "Geprüft am"),
     ("evidence", "Nachweise"),
     ("levels", "Reifegrade"),
-    ("remark", "Anmerkung"),
+    ("how_it_counts", "Wertung"),
     ("respondent", "Person"),
     ("review", "Durchgang"),
     ("exported", "Stand beim Export"),

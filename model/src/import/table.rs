@@ -174,6 +174,14 @@ pub(super) fn note_unread_columns(items: &str, headings: &[String]) -> Option<St
     (!names.is_empty()).then(|| format!("{items} have no column {names}, which was not read"))
 }
 
+/// Returns a note that the sheet `unread` was left out, because only one sheet like `read` is imported.
+pub(super) fn note_unread_sheet(unread: &SourceTable, read: &SourceTable) -> String {
+    format!(
+        "the sheet “{}” was not read; to import its rows, add them to the sheet “{}”",
+        unread.name, read.name
+    )
+}
+
 /// Normalises the name of a column: lower case, and single spaces instead of punctuation.
 pub(super) fn plain_header(header: &str) -> String {
     let mut plain = String::new();

@@ -43,8 +43,8 @@ pub(in crate::cli) enum AnswersCommand {
     /// note, basis, date, evidence, text; `na` holds the reason why the question does not apply. A column that is not
     /// in the sheet changes nothing, except that a changed level resets the basis. An empty cell clears the note, basis
     /// or evidence, but never the answer itself; a row of empty cells changes nothing. Separate several pieces of
-    /// evidence with “ | ”; an attached file stays attached. If the sheet has problems, each is reported with its line
-    /// number, and nothing is changed.
+    /// evidence with “ | ”; an attached file stays as long as its cell names it. If the sheet has problems, each is
+    /// reported with its line number, and nothing is changed.
     ///
     /// A row that was not edited since the export changes nothing. Replacing an answer that may be newer than the sheet
     /// needs --yes; --dry-run lists all that would be replaced.

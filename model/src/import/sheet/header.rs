@@ -15,7 +15,19 @@ const OTHER_NAMES: [(&str, &[&str]); 10] = [
     ("level", &["answer level", "stufe", "reifegrad"]),
     ("na", &["not applicable", "not applicable because", "n a", "trifft nicht zu weil"]),
     ("dont_know", &["don t know"]),
-    ("note", &["comment", "comments", "notes", "kommentar", "bemerkung"]),
+    (
+        "note",
+        &[
+            "comment",
+            "comments",
+            "notes",
+            "remark",
+            "remarks",
+            "kommentar",
+            "bemerkung",
+            "anmerkung",
+        ],
+    ),
     ("basis", &["known by", "grundlage"]),
     ("date", &["tested on"]),
     ("evidence", &["nachweis"]),
@@ -26,7 +38,7 @@ const OTHER_NAMES: [(&str, &[&str]); 10] = [
 const IGNORED_COLUMNS: [&str; 9] = [
     "dimension",
     "title",
-    "remark",
+    "how it counts",
     "levels",
     "reifegrade",
     "frage",
@@ -67,7 +79,8 @@ fn find_column(name: &str) -> Option<&'static str> {
 /// Returns whether a column is for information only.
 fn is_ignored(name: &str) -> bool {
     IGNORED_COLUMNS.contains(&name)
-        || answer_column(name).is_some_and(|it| IGNORED_COLUMNS.contains(&it))
+        || answer_column(name)
+            .is_some_and(|it| IGNORED_COLUMNS.contains(&plain_header(it).as_str()))
 }
 
 /// Returns whether a row contains the name of the question column and of at least one column with content.

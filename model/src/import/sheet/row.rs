@@ -113,8 +113,29 @@ impl<'a> AnswerSheetReader<'a> {
         }
     }
 
+    /// Reads the table `first`, and `others` with the same columns. If there are others, each problem names its sheet.
+    pub(super) fn read_tables(&mut self, first: &SourceTable, others: &[SourceTable]) {
+        self.sheet.notes.clone_from(&first.notes);
+        self.sheet.notes.extend(note_unread_columns("answers", &self.header.unknown));
+        self.sheet.unread_columns.clone_from(&self.header.unknown);
+        for table in std::iter::once(first).chain(others) {
+            let problems_before = self.problems.len();
+            self.read_table(table);
+            if !others.is_empty() {
+                for problem in self.problems.iter_mut().skip(problems_before) {
+                    problem.text = format!("in the sheet “{}”, {}", table.name, problem.text);
+                }
+            }
+        }
+    }
+
+    /// Adds notes about the file for the user.
+    pub(super) fn add_notes(&mut self, notes: impl Iterator<Item = String>) {
+        self.sheet.notes.extend(notes);
+    }
+
     /// Reads the rows of a table. Cells with an error or an uncomputed formula are reported as problems.
-    pub(super) fn read_table(&mut self, table: &SourceTable) {
+    fn read_table(&mut self, table: &SourceTable) {
         for faulty in &table.faulty {
             if let Some(column) = self.header.name_at(faulty.column) {
                 let (what, hint) = faulty.fault_and_hint();
@@ -124,9 +145,6 @@ impl<'a> AnswerSheetReader<'a> {
         for line in table.lines_with_unnamed_cells() {
             self.add_problem(line.into(), "", NO_HEADING.0.to_owned(), NO_HEADING.1);
         }
-        self.sheet.notes.clone_from(&table.notes);
-        self.sheet.notes.extend(note_unread_columns("answers", &self.header.unknown));
-        self.sheet.unread_columns.clone_from(&self.header.unknown);
         for row in &table.rows {
             self.read_row(row);
         }

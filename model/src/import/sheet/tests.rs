@@ -484,3 +484,44 @@ proptest! {
         }
     }
 }
+
+/// Returns a workbook. Each sheet is given by its name and its rows, with commas between the cells.
+fn workbook_of(sheets: &[(&str, &[&str])]) -> Vec<u8> {
+    let mut book = rust_xlsxwriter::Workbook::new();
+    for (name, rows) in sheets {
+        let sheet = book.add_worksheet().set_name(*name).unwrap();
+        for (line, row) in (0..).zip(*rows) {
+            sheet.write_row(line, 0, row.split(',')).unwrap();
+        }
+    }
+    book.save_to_buffer().unwrap()
+}
+
+#[test]
+fn sheets_with_the_same_columns_are_all_read_and_others_are_named() {
+    let book = workbook_of(&[
+        ("Leadership", &["question,level", "L1,3"]),
+        ("Staffing", &["question,level", "S2,2"]),
+        ("Processes", &["question,level,note", "P1,4,new"]),
+    ]);
+    let read = read_answers(&book, framework()).unwrap();
+    assert_eq!(read.entries.len(), 2);
+    let note = "the sheet “Processes” was not read; to import its rows, add them to the sheet “Leadership”";
+    assert_eq!(read.notes, [note]);
+}
+
+#[test]
+fn a_problem_names_its_sheet_if_several_are_read() {
+    let rows: &[&str] = &["question,level", "L1,3"];
+    let problems = read_and_format(&workbook_of(&[("2025", rows), ("2026", rows)]));
+    assert!(problems.contains("in the sheet “2026”, “L1” was answered in line 2"), "{problems}");
+}
+
+#[test]
+fn a_column_of_remarks_holds_the_notes() {
+    for heading in ["remark", "Remarks", "Anmerkung"] {
+        let text = format!("question,level,{heading}\nP1,3,ask Tom\n");
+        let read = read_answers(text.as_bytes(), framework()).unwrap();
+        assert_eq!(read.entries[0].1.note.as_deref(), Some("ask Tom"), "{heading}");
+    }
+}
