@@ -45,14 +45,18 @@ fn switching_the_network_off_ends_a_running_server_and_is_stored() {
     assert!(online.wait_until_end().success());
     assert_eq!((listed_mode(), stored_mode()), (json!("off"), json!("off")));
 
-    // The network stays off unless an option switches it on for one command.
+    // The network stays off unless `--once` switches it on for one command.
+    let refused = ana.run(&["--bind", "127.0.0.1", "serve", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("is switched off"), "{refused:?}");
+    let refused = ana.run(&["--bind", "127.0.0.1", "sync", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("add --once"), "{refused:?}");
     let refused = ana.run(&["sync", "--for", "1s"]);
     assert!(refused.code == 3 && refused.err.contains("add --once"), "{refused:?}");
     let refused = ana.run(&["--offline", "sync"]);
     assert!(refused.code == 1 && refused.err.contains("Leave --offline out"), "{refused:?}");
 
     // A single exchange doesn't change the stored mode.
-    let unanswered = ana.run(&["--bind", "127.0.0.1", "sync", "--for", "1s"]);
+    let unanswered = ana.run(&["--bind", "127.0.0.1", "sync", "--once", "--for", "1s"]);
     assert_eq!(unanswered.code, 1, "there is no other device: {unanswered:?}");
     assert_eq!(stored_mode(), json!("off"));
 }

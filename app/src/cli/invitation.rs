@@ -144,10 +144,11 @@ impl InviteCommand {
             files::check_can_write(path, self.force.into())?;
         }
         let turns_network_on = synced.sync.mode == NetworkMode::Off && session.mode().is_none();
-        if turns_network_on {
+        let mode = session.mode().unwrap_or(NetworkMode::Lan);
+        if synced.sync.mode == NetworkMode::Off && mode != NetworkMode::Off {
             // The ticket contains this device's address, so the device goes online first. The mode is stored only once
             // the ticket exists.
-            session.call_node(NodeCommand::GoOnline { workspace, mode: NetworkMode::Lan }).await?;
+            session.call_node(NodeCommand::GoOnline { workspace, mode }).await?;
         }
         super::network::wait_for_relay(session, workspace).await;
         let reply = session.call_node(NodeCommand::MakeTicket { workspace, ticket }).await?;

@@ -173,8 +173,7 @@ pub(super) async fn go_online(
     }
     let synced = session.synced_workspace()?;
     if synced.sync.mode == NetworkMode::Off {
-        let is_confirmed = session.mode().is_some() || consent == UserConsent::Given;
-        if synced.sync.is_mode_chosen && !is_confirmed {
+        if synced.sync.is_mode_chosen && consent == UserConsent::Missing {
             let headline = format!("The network of “{}” is switched off", synced.workspace.name);
             return Err(Failure::decision(headline, remedy));
         }

@@ -74,6 +74,15 @@ pub(super) struct NetworkSettings {
     pub(super) relay: Option<Relay>,
 }
 
+impl NetworkSettings {
+    /// Returns the mode of a process that was started with the mode `option`. If the user switched the network off, it
+    /// stays off.
+    fn mode_for_run(&self, option: Option<NetworkMode>) -> NetworkMode {
+        let is_switched_off = self.chosen.is_some() && self.mode == NetworkMode::Off;
+        if is_switched_off { NetworkMode::Off } else { option.unwrap_or(self.mode) }
+    }
+}
+
 /// Last known state of another device.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct LastSeen {
@@ -143,7 +152,7 @@ impl OpenWorkspace {
             dir,
             replica,
             files,
-            mode: context.options.mode.unwrap_or(settings.mode),
+            mode: settings.mode_for_run(context.options.mode),
             settings,
             network: None,
             links: BTreeMap::new(),
@@ -235,18 +244,14 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, SETTINGS, &self.settings)
     }
 
-    /// Adopts the mode and relay that another process stored. Returns whether they had changed. The mode that this
-    /// process was started with is overridden by [`NetworkMode::Off`] only.
+    /// Adopts the mode and relay that another process stored. Returns whether they had changed.
     fn follow_settings(&mut self) -> Result<bool, CommandError> {
         let stored: Option<NetworkSettings> =
             local_values::read_value(&mut self.replica, SETTINGS)?;
         let Some(stored) = stored.filter(|it| it.chosen != self.settings.chosen) else {
             return Ok(false);
         };
-        self.mode = stored.mode;
-        if stored.mode != NetworkMode::Off {
-            self.mode = self.context.options.mode.unwrap_or(stored.mode);
-        }
+        self.mode = stored.mode_for_run(self.context.options.mode);
         self.settings = stored;
         Ok(true)
     }

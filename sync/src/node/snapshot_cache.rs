@@ -115,7 +115,8 @@ pub(super) struct CachedWorkspace {
 }
 
 impl CachedWorkspace {
-    /// Reads the snapshot in `dir`; `mode` overrides the stored mode. A file that can't be used is removed.
+    /// Reads the snapshot in `dir`; `mode` overrides the stored mode, unless the user switched the network off.
+    /// A file that can't be used is removed.
     pub(super) fn read_file(dir: &WorkspaceDir, mode: Option<NetworkMode>) -> Option<Self> {
         let bytes = fs::read(dir.snapshot_path()).ok()?;
         let key = Identity::load(&dir.key_path()).ok()?.local_key();
@@ -143,7 +144,9 @@ impl CachedWorkspace {
         }
         let workspace = Arc::new(Workspace::from_bytes(&workspace)?);
         let mut sync: SyncState = serde_json::from_slice(&sync).ok()?;
-        sync.mode = mode.unwrap_or(sync.mode);
+        if !sync.is_mode_chosen || sync.mode != NetworkMode::Off {
+            sync.mode = mode.unwrap_or(sync.mode);
+        }
         let synced = Arc::new(SyncedWorkspace { workspace, sync });
         Some(Self { dir: dir.clone(), synced, key, state, last_row, lanes })
     }
