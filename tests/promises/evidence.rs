@@ -116,6 +116,8 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
         fs::remove_file(path).unwrap();
     }
     assert_eq!(file_statuses(&team.ana), ["elsewhere"]);
+    let output = team.ana.run(&["--offline", "verify"]);
+    assert!(output.code == 1 && output.out.contains("“log.txt” is not on"), "{output:?}");
     let listing = team.ana.ok(&["--offline", "evidence", "list"]);
     assert!(listing.contains("not here yet; it comes when a device that has it"), "{listing}");
     team.ana.sync_with(&team.ben);

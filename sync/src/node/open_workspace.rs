@@ -298,7 +298,13 @@ impl OpenWorkspace {
         }
         let local_files = self.files.local_files();
         report.files = local_files.len().saturating_add(damaged.len());
-        report.files_missing = references.keys().filter(|it| !local_files.contains_key(it)).count();
+        for (id, it) in references.iter().filter(|(id, _)| !local_files.contains_key(id)) {
+            report.files_missing += 1;
+            if !damaged.contains(id) {
+                let name = &it.file.name;
+                report.problems.push(format!("the attached file “{name}” is not on this device"));
+            }
+        }
         Ok(CommandReply::Verified(report))
     }
 
