@@ -161,3 +161,24 @@ fn before_the_reveal_a_result_is_marked_as_based_on_own_answers_only() {
     }
     assert_eq!(ben.json(&["--offline", "result"])["sealed"], true);
 }
+
+#[test]
+fn closing_and_removing_warn_of_answers_that_are_still_sealed() {
+    let team = Team::new(&["--strict"]);
+    let Team { ana, ben, .. } = &team;
+    ben.ok(&["--offline", "answer", QUESTION, "3"]);
+    ben.ok(&["--offline", "submit"]);
+    ben.sync_with(ana);
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    let close = ["--offline", "review", "close"];
+    let remove = ["--offline", "members", "remove", "Ben"];
+    let (waits, seals) = ("only another device can open: Ben", "Only devices of Ben can open");
+    assert!(ana.run(&close).err.contains(waits));
+    assert!(ana.run(&remove).err.contains(seals));
+
+    // Ben's device learns of the reveal, and passes its key on.
+    ben.sync_with(ana);
+    ben.sync_with(ana);
+    assert!(!ana.run(&remove).err.contains(seals));
+    assert!(!ana.run(&close).err.contains(waits));
+}

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 
 use muster_model::{
     answer::AnswerState,
-    control::op::Role,
+    control::op::{Role, Secrecy},
     framework::Node,
     ids::{MemberId, NodeId},
     workspace::{LaneAccess, LaneView, Member, Review, ReviewAlarm, SealedAnswers, Workspace},
 };
+
+use crate::text::i18n::tr;
 
 /// Answers of one member in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,7 +53,13 @@ pub(crate) fn members_with_unavailable_answers(
         workspace.sealed_own.get(&review.id) == Some(&SealedAnswers::OnOtherDevice);
     let with_key_elsewhere = workspace.absent_answers.get(&review.id);
     let is_unavailable = |lane: &&LaneView| {
-        lane.alarm == Some(ReviewAlarm::NotReceived)
+        // In a strict review, the author's device passes its key on when it learns of the reveal.
+        let awaits_key = review.revealed.is_some()
+            && lane.submitted.is_some()
+            && lane.access == LaneAccess::Sealed
+            && lane.alarm != Some(ReviewAlarm::Unreadable);
+        awaits_key
+            || lane.alarm == Some(ReviewAlarm::NotReceived)
             || with_key_elsewhere.is_some_and(|it| it.contains(&lane.member))
             || (are_own_on_other_device && workspace.me == Some(lane.member))
     };
@@ -63,6 +71,18 @@ pub(crate) fn members_with_unavailable_answers(
 pub(crate) fn members_with_lost_answers(review: &Review) -> Vec<MemberId> {
     let lost = review.lanes.values().filter(|it| it.alarm == Some(ReviewAlarm::Unreadable));
     lost.map(|it| it.member).collect()
+}
+
+/// Returns a warning if removing `member` would lose answers that they submitted in a strict review, because only their
+/// own devices have the key.
+pub(crate) fn sealed_answers_warning(workspace: &Workspace, member: &Member) -> Option<String> {
+    let is_sealed = |review: &Review| {
+        let lane = review.lanes.get(&member.id).filter(|it| it.submitted.is_some());
+        review.secrecy == Secrecy::Strict
+            && lane.is_some_and(|it| review.revealed.is_none() || it.access == LaneAccess::Sealed)
+    };
+    let review = workspace.reviews.values().find(|it| is_sealed(it))?;
+    Some(tr!("people-remove-sealed", name = &member.name, review = &review.title))
 }
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device

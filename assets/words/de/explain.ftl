@@ -398,7 +398,7 @@ explain-alarm-altered = die Aufdeckung nennt andere Antworten als die abgegebene
 explain-alarm-left-out = die Aufdeckung lässt abgegebene Antworten weg; sie zählen
 explain-alarm-concurrent = abgegeben, ohne dass die Aufdeckung davon wusste; es zählt, was die Aufdeckung kannte
 explain-alarm-not-received = noch sind hier nicht alle Antworten lesbar, die zählen; ihr Gerät muss abgleichen oder, falls verloren, gesperrt werden
-explain-alarm-unreadable = frühere Antworten gingen mit einem Gerät verloren; nur erneut gegebene zählen
+explain-alarm-unreadable = frühere Antworten lassen sich nicht öffnen, weil das Gerät mit ihrem Schlüssel verloren ging oder entfernt wurde; nur erneut gegebene zählen
 
 explain-signed-answers = bei den Antworten von { $whose }
 explain-signed-inputs = bei dem, was neben den Antworten zählte

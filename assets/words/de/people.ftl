@@ -195,6 +195,7 @@ people-revoke-wrote =
 people-revoke-only-me = Es ist das einzige eigene Gerät. „Neu einladen“ holt zurück, mit allem, was war.
 people-revoke-only = Es ist das einzige Gerät von { $name }. „Neu einladen“ holt zurück, mit allem, was war.
 people-revoke-here = Es ist dieses Gerät hier.
+people-remove-sealed = Nur Geräte von { $name } können die Antworten dieser Person in „{ $review }“ öffnen. Zuerst aufdecken und mit ihnen abgleichen, sonst zählen diese Antworten nie.
 people-unsynced = Zurzeit ist kein anderes Gerät verbunden. Zuerst abgleichen, damit alle Antworten hier sind.
 people-revoke-undo = Es kommt nie zurück; derselbe Rechner kann als neues Gerät wieder beitreten.
 people-revoke-button = Jetzt sperren

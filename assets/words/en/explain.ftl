@@ -389,7 +389,7 @@ explain-alarm-altered = the reveal names other answers than were submitted; thos
 explain-alarm-left-out = the reveal leaves out answers that were submitted; they count
 explain-alarm-concurrent = submitted unknown to the reveal; what the reveal knew counts
 explain-alarm-not-received = not all answers that count can be read here yet; their device has to sync, or be revoked if it is lost
-explain-alarm-unreadable = earlier answers were lost with a device; only those given again count
+explain-alarm-unreadable = earlier answers can’t be opened, because the device with their key was lost or removed; only those given again count
 
 explain-signed-answers = the answers of { $whose }
 explain-signed-inputs = what counted beside the answers

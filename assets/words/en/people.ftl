@@ -195,6 +195,7 @@ people-revoke-wrote =
 people-revoke-only-me = It is the only device of you. “Invite again” brings somebody back as who they were.
 people-revoke-only = It is the only device of { $name }. “Invite again” brings somebody back as who they were.
 people-revoke-here = It is the device in front of you.
+people-remove-sealed = Only devices of { $name } can open their answers in “{ $review }”. Reveal the review and sync with them first, or these answers will never count.
 people-unsynced = No other device is connected now. Sync first, so that every answer has arrived here.
 people-revoke-undo = It can never come back; the same machine can join again as a new device.
 people-revoke-button = Revoke now

@@ -26,6 +26,7 @@ use super::super::{
     workspace::device_name,
 };
 use crate::{
+    review::participation::sealed_answers_warning,
     system::local_time,
     text::{advice, labels},
 };
@@ -211,7 +212,8 @@ pub(super) async fn remove_member(
 fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>) -> Failure {
     let (name, title) = (&member.name, &workspace.name);
     let devices = words::count(member.devices.len(), "device", "devices");
-    let warning = warning.map(|it| format!(" {it}.")).unwrap_or_default();
+    let sealed = sealed_answers_warning(workspace, member).map(|it| format!(" {it}"));
+    let warning: String = sealed.into_iter().chain(warning.map(|it| format!(" {it}."))).collect();
     if member.guest {
         let remedy = format!("What {name} answered stays and counts.{warning} To go on, use --yes");
         return Failure::decision(

@@ -12,6 +12,7 @@ use muster_model::{
 use muster_sync::node::{command::NodeCommand, state::SyncState};
 
 use crate::{
+    review::participation::sealed_answers_warning,
     text::{i18n::tr, labels},
     window::pages::rights,
 };
@@ -217,7 +218,7 @@ fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogT
     let name = &member.name;
     let n = member.devices.len();
     let is_me = Some(member.id) == workspace.me;
-    let texts = if is_me {
+    let mut texts = if is_me {
         MemberDialogTexts {
             title: tr!("people-leave-title", name = &workspace.name),
             consequences: vec![
@@ -250,6 +251,7 @@ fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogT
             button: tr!("people-remove-button"),
         }
     };
+    texts.consequences.extend(sealed_answers_warning(workspace, member));
     Some(texts)
 }
 
