@@ -8,6 +8,7 @@ use std::{
 };
 
 use muster_model::{
+    control::history_event::{EventKind, RenamedItem},
     ids::MemberId,
     workspace::{Member, Workspace},
 };
@@ -46,7 +47,7 @@ impl Pseudonyms {
         };
         let labels: BTreeMap<MemberId, String> =
             members.iter().map(|it| (it.id, display_name(it))).collect();
-        let mut names = Vec::new();
+        let (mut names, mut former) = (Vec::new(), Vec::new());
         let mut variants = NameVariants::default();
         if naming != PeopleNaming::Names {
             for it in &members {
@@ -60,6 +61,10 @@ impl Pseudonyms {
                     add_name(&mut names, &card.name, HIDDEN_NAME);
                 }
             }
+            for name in former_names(workspace) {
+                add_name_and_parts(&mut former, name, HIDDEN_NAME);
+                variants.add(name, HIDDEN_NAME);
+            }
             for it in workspace.requests.values() {
                 add_name_and_parts(&mut names, &it.name, HIDDEN_NAME);
                 add_name(&mut names, &it.card.name, HIDDEN_NAME);
@@ -68,6 +73,9 @@ impl Pseudonyms {
                 add_name(&mut names, &it.note, HIDDEN_NAME);
             }
         }
+        // A part of a former name that is still in use keeps its replacement.
+        former.retain(|(name, _)| names.iter().all(|it| it.0 != *name));
+        names.append(&mut former);
         // The longest name comes first, so that “Anna Okafor” is found before “Anna”.
         names.sort_by(|a, b| b.0.len().cmp(&a.0.len()).then_with(|| a.cmp(b)));
         names.dedup_by(|a, b| a.0 == b.0);
@@ -126,6 +134,9 @@ impl Pseudonyms {
                 rest = rest.strip_prefix(character).unwrap_or("");
             }
         }
+        // An address identifies its owner, even if the names in it were replaced.
+        let addresses = out.split_whitespace().filter(|it| is_mail_address(it));
+        self.doubtful.borrow_mut().extend(addresses.map(str::to_owned));
         out
     }
 
@@ -141,6 +152,19 @@ impl Pseudonyms {
             (!is_part_of_word && !is_ordinary).then_some((len, replacement.as_str()))
         })
     }
+}
+
+/// Returns the names that members had before they were renamed. Older texts still contain them.
+fn former_names(workspace: &Workspace) -> impl Iterator<Item = &str> {
+    workspace.events.iter().filter_map(|line| {
+        let EventKind::Renamed { what, from, .. } = &line.what.kind else { return None };
+        let is_person = matches!(what, RenamedItem::Oneself | RenamedItem::Member);
+        if is_person { from.as_deref() } else { None }
+    })
+}
+
+fn is_mail_address(word: &str) -> bool {
+    word.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
 }
 
 /// Returns whether `character` belongs to a word that ends at a space or punctuation.

@@ -77,8 +77,8 @@ impl NameVariants {
         Some((word.len(), person.replacement.as_str()))
     }
 
-    /// Returns words of `text` that may identify a person but are kept: initials, words after “Mr” or “Frau”, and names
-    /// that are ordinary words in lower case.
+    /// Returns words of `text` that may identify a person but are kept: initials, words after “Mr” or “Frau”, names
+    /// that are ordinary words in lower case, and capitalised words that begin with a name, such as “Nowakowa”.
     pub(super) fn doubtful(&self, text: &str) -> BTreeSet<String> {
         let mut found = BTreeSet::new();
         let mut follows_title = false;
@@ -94,12 +94,25 @@ impl NameVariants {
             let is_title = TITLES.contains(&lower_case.as_str());
             let is_unknown_name =
                 follows_title && is_capital && !is_title && !self.people.iter().any(is_name);
-            if is_initials || is_word_and_name || is_unknown_name {
+            let extends_name = is_capital && self.extends_name(word);
+            if is_initials || is_word_and_name || is_unknown_name || extends_name {
                 found.insert(word.to_owned());
             }
             follows_title = is_title;
         }
         found
+    }
+
+    /// Returns whether `word` is a name with an ending that [`Self::variant_at_start`] doesn't know.
+    fn extends_name(&self, word: &str) -> bool {
+        let lower_case = word.to_lowercase();
+        let parts = || self.people.iter().flat_map(|it| &it.parts);
+        let is_start = |part: &String| {
+            part.chars().count() >= 4 && !is_ordinary_word(part) && lower_case.starts_with(part)
+        };
+        parts().any(is_start)
+            && !parts().any(|it| *it == lower_case)
+            && self.variant_at_start(word).is_none()
     }
 }
 
@@ -131,14 +144,23 @@ fn is_inflected(word: &str, name: &str, endings: &[&str]) -> bool {
 }
 
 /// Returns whether `word` is a short form of the name `first`: its beginning, as in Jürg for Jürgen, also with an
-/// ending, as in Andi for Andrea.
+/// ending, as in Andi for Andrea or Danny for Daniel.
 fn is_short_form(word: &str, first: &str) -> bool {
     let stems = SHORT_ENDINGS.iter().filter_map(|it| word.strip_suffix(it));
+    let stems = stems.flat_map(|stem| [stem, without_doubled_end(stem)]);
     let begins = |stem: &str| stem.chars().count() >= 3 && first.starts_with(stem) && first != stem;
     !COMMON_WORDS.contains(&word) && std::iter::once(word).chain(stems).any(begins)
 }
 
-/// Returns the spellings of `name`, with and without umlauts and accents: Jürgen, Juergen, Jurgen.
+/// Removes the last letter of `stem` if it repeats the one before: “dann” becomes “dan”.
+fn without_doubled_end(stem: &str) -> &str {
+    let mut letters = stem.chars();
+    let last = letters.next_back();
+    let rest = letters.as_str();
+    if last.is_some_and(|it| rest.ends_with(it)) { rest } else { stem }
+}
+
+/// Returns the spellings of `name`, with and without umlauts, accents and apostrophes: Jürgen, Juergen, Jurgen.
 pub(super) fn name_spellings(name: &str) -> BTreeSet<String> {
     let german = |letter: char| match letter {
         'ä' => "ae".to_owned(),
@@ -176,6 +198,7 @@ pub(super) fn name_spellings(name: &str) -> BTreeSet<String> {
         name.to_owned(),
         name.chars().map(german).collect(),
         name.chars().map(plain).collect(),
+        name.replace(['\'', '’'], ""),
     ])
 }
 
