@@ -133,3 +133,23 @@ async fn a_synchronisation_finds_the_only_member_who_is_online() {
     }
     ana.node.stop().await;
 }
+
+#[test]
+fn a_member_who_joined_later_becomes_known_by_their_bundle() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    let tickets = [ana.invite(&[]), ana.invite(&[])];
+    let host = ana.serve();
+    ben.run_online(&["join", &tickets[0], "--me", "Ben"]);
+    cleo.run_online(&["join", &tickets[1], "--me", "Cleo"]);
+    drop(host);
+
+    let online = cleo.serve();
+    let refused = ben.run(&["--bind", "127.0.0.1", "sync", "--for", "5s", "--to", &online.address]);
+    assert!(refused.err.contains("not known here as a member's"), "{refused:?}");
+    let bundle = temp_dir.path().join("cleo.bundle");
+    cleo.ok(&["bundle", "export", bundle.to_str().unwrap()]);
+    ben.ok(&["bundle", "import", bundle.to_str().unwrap()]);
+    ben.sync_to(&online);
+}

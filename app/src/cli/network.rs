@@ -101,8 +101,7 @@ impl SyncCommand {
             out.note(rejection.advice.headline)?;
         }
         if names.is_empty() {
-            let remedy = "Ask a colleague to run `muster serve`, or give the address of their device with --to";
-            return Err(Failure::failed("Nobody could be reached", remedy));
+            return Err(no_exchange(&synced.workspace, &dialled_endpoints));
         }
         if !summary.idle {
             return Err(Failure::Failed(advice::on_unfinished_sync(&synced.workspace, &summary)));
@@ -124,6 +123,24 @@ impl SyncCommand {
         let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
         Ok(summary)
     }
+}
+
+/// Returns the error for a `sync` that exchanged with no device.
+fn no_exchange(workspace: &Workspace, dialled_endpoints: &[[u8; 32]]) -> Failure {
+    let is_known = |endpoint: &[u8; 32]| {
+        workspace.members.values().flat_map(|it| &it.devices).any(|it| it.endpoint == *endpoint)
+    };
+    if workspace.me.is_some() && !dialled_endpoints.iter().all(is_known) {
+        let remedy = "If its owner joined after your last exchange, first sync with the member who invited you, or \
+                      import a bundle that any member wrote with `muster bundle export`";
+        return Failure::failed(
+            "The device at that address is not known here as a member's",
+            remedy,
+        );
+    }
+    let remedy =
+        "Ask a colleague to run `muster serve`, or give the address of their device with --to";
+    Failure::failed("Nobody could be reached", remedy)
 }
 
 pub(super) fn parse_addresses(texts: &[String]) -> Result<Vec<DeviceAddress>, Failure> {
