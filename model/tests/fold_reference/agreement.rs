@@ -94,8 +94,8 @@ impl Coverage {
     fn add_log(&mut self, control: &ControlState) {
         let effective = || control.log.iter().filter(|it| it.reject_reason.is_none());
         self.add("had effect", effective().count());
-        // The founder names the first key.
-        self.add("changed keys", control.control_keys.len() - 1);
+        // The first key is no change.
+        self.add("changed keys", control.control_keys.len().saturating_sub(1));
         let is_renamed = |it: &&HistoryLine| matches!(it.what.kind, EventKind::Renamed { .. });
         self.add("renamed", effective().filter(is_renamed).count());
         for (situation, reason) in [
