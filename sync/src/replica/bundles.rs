@@ -65,7 +65,7 @@ impl Replica {
             None => self.pack_removal_notice()?,
         };
         let control = self.control();
-        let devices = control.device_cards().map(|(_, card)| card.recipient.as_str()).collect();
+        let devices = control.cards_for_keys().map(|card| card.recipient.as_str()).collect();
         let lock = passphrase.map_or(BundleLock::Devices(devices), BundleLock::Passphrase);
         let content = BundleContent { records: &records, files };
         Ok((bundle::pack_bundle(self.workspace, now, &lock, content, &notice)?, records.len()))
