@@ -20,10 +20,10 @@ impl OpenWorkspace {
         mut address: DeviceAddress,
     ) -> Result<(), CommandError> {
         let known = self.addresses.get(&address.endpoint);
+        let is_empty = address.sockets.is_empty() && address.relay.is_none();
         if address.relay.is_none() {
             address.relay = known.and_then(|it| it.relay.clone());
         }
-        let is_empty = address.sockets.is_empty() && address.relay.is_none();
         if is_empty || known == Some(&address) {
             return Ok(());
         }
