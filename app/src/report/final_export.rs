@@ -132,6 +132,8 @@ impl FinalExport<'_> {
         let assessment = self.workspace.assessments.get(&self.assessment);
         let framework = assessment.and_then(|it| self.workspace.frameworks.get(&it.framework));
         let framework = framework.ok_or(FinalExportError::NoFramework)?;
+        let evidence = evidence_files(&reviews);
+        self.check_evidence(&evidence).await?;
         let mut written = 0_usize;
         for (number, review) in (1..).zip(&reviews) {
             let name = format!("{number}-{}", file_name_part(&review.title));
@@ -141,25 +143,40 @@ impl FinalExport<'_> {
                 written = written.saturating_add(1);
             }
         }
-        let mut missing = Vec::new();
-        for (file, name) in evidence_files(&reviews) {
-            let command = NodeCommand::OpenFile { workspace: self.workspace.id, file };
-            match self.node.call(command).await {
-                Ok(CommandReply::File { bytes, .. }) => {
-                    let name = format!("{}-{}", file.short(), file_name_part(&name));
-                    on_written(&self.write_file(&name, &bytes)?);
-                    written = written.saturating_add(1);
-                }
-                other => {
-                    tracing::debug!(?other, "evidence that is not here");
-                    missing.push(name);
-                }
+        for (file, name) in evidence {
+            let Some(bytes) = self.read_evidence(file).await else {
+                return Err(FinalExportError::Missing { names: vec![name] });
+            };
+            let name = format!("{}-{}", file.short(), evidence_file_name(&name));
+            on_written(&self.write_file(&name, &bytes)?);
+            written = written.saturating_add(1);
+        }
+        Ok(written)
+    }
+
+    /// Checks that all files of `evidence` are on this device. This comes before any file is written, so that the user
+    /// can sync and export into the same folder again.
+    async fn check_evidence(
+        &self,
+        evidence: &BTreeMap<FileId, String>,
+    ) -> Result<(), FinalExportError> {
+        let mut names = Vec::new();
+        for (file, name) in evidence {
+            if self.read_evidence(*file).await.is_none() {
+                names.push(name.clone());
             }
         }
-        if missing.is_empty() {
-            Ok(written)
-        } else {
-            Err(FinalExportError::Missing { names: missing })
+        if names.is_empty() { Ok(()) } else { Err(FinalExportError::Missing { names }) }
+    }
+
+    /// Returns the content of an attached file; `None` if it can't be read on this device.
+    async fn read_evidence(&self, file: FileId) -> Option<Vec<u8>> {
+        match self.node.call(NodeCommand::OpenFile { workspace: self.workspace.id, file }).await {
+            Ok(CommandReply::File { bytes, .. }) => Some(bytes),
+            other => {
+                tracing::debug!(?other, "evidence that is not here");
+                None
+            }
         }
     }
 
@@ -229,6 +246,16 @@ fn evidence_files(reviews: &[&Review]) -> BTreeMap<FileId, String> {
     let versions = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
     let evidence = versions.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
     evidence.filter_map(Evidence::file_ref).map(|it| (it.id, it.name.clone())).collect()
+}
+
+/// Returns the name for a file of evidence. A long name is shortened before its extension.
+fn evidence_file_name(name: &str) -> String {
+    match name.rsplit_once('.') {
+        Some((stem, extension)) => {
+            format!("{}.{}", file_name_part(stem), file_name_part(extension))
+        }
+        None => file_name_part(name),
+    }
 }
 
 /// Replaces the characters of `name` that a file name can't have on every system.
