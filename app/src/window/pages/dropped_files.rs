@@ -82,10 +82,11 @@ pub fn open_file(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
 }
 
 fn import_framework(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
-    if frameworks::import::why_not(cx).is_none() {
-        frameworks::import::read_dropped(ctx, cx, path);
-        cx.push_intent(Intent::Go(Screen::Frameworks));
+    if let Some(reason) = frameworks::import::why_not(cx) {
+        return warn(cx, reason.to_owned(), "");
     }
+    frameworks::import::read_dropped(ctx, cx, path);
+    cx.push_intent(Intent::Go(Screen::Frameworks));
 }
 
 fn open_ticket(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
