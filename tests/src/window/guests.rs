@@ -66,7 +66,7 @@ fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
 fn a_strict_review_offers_no_guests() {
     let (mut window, _) = open(with_guest(Secrecy::Strict).node_state());
     open_workspace_on(&mut window, Screen::Answer);
-    assert!(!shows(&window, "Answering for"));
+    assert!(!shows(&window, "Whose answers are shown"));
 }
 
 #[test]

@@ -143,7 +143,8 @@ fn find_sheet_guest(
     sheet: &AnswerSheet,
 ) -> Result<Option<ReviewContext>, Failure> {
     let is_named = |it: &&Member| {
-        it.guest && it.removed.is_none() && sheet.respondent.as_ref() == Some(&it.name)
+        let is_theirs = sheet.respondent.as_ref().is_some_and(|name| is_same_name(name, &it.name));
+        it.guest && it.removed.is_none() && is_theirs
     };
     let mut guests = context.workspace().members.values().filter(is_named);
     match (guests.next(), guests.next()) {
