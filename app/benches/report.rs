@@ -157,6 +157,7 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         devices: Vec::new(),
         guest: false,
         joined: NOW,
+        demoted: None,
         seniority: number.into(),
         removed: None,
         teams: Vec::new(),

@@ -206,6 +206,8 @@ pub struct Member {
     pub guest: bool,
     /// Time of admission, as claimed.
     pub joined: Timestamp,
+    /// Time, as claimed, at which the member last went from owner or facilitator to a lower role.
+    pub demoted: Option<Timestamp>,
     /// Position in the order of admission; 0 is the founder.
     pub seniority: usize,
     /// Teams of the member, the valid one first; several if different teams were set concurrently.

@@ -182,3 +182,18 @@ fn closing_and_removing_warn_of_answers_that_are_still_sealed() {
     assert!(!ana.run(&remove).err.contains(seals));
     assert!(!ana.run(&close).err.contains(waits));
 }
+
+#[test]
+fn a_report_names_a_former_facilitator_who_could_read_early() {
+    let team = Team::new(&["--blind"]);
+    let ana = &team.ana;
+    for role in ["facilitator", "respondent"] {
+        ana.ok(&["--offline", "members", "role", "Ben", role]);
+    }
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    let path = ana.dir.join("report.md");
+    ana.ok(&["--offline", "report", "--out", path.to_str().unwrap()]);
+    let report = std::fs::read_to_string(path).unwrap();
+    let sentence = report.lines().find(|it| it.contains("facilitators could")).unwrap();
+    assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
+}

@@ -6,7 +6,7 @@ use muster_model::{
 };
 
 /// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`: its
-/// facilitators and owners. Empty for open and strict reviews.
+/// facilitators and owners, also those who lost that role after it was opened. Empty for open and strict reviews.
 pub(crate) fn early_readers<'a>(workspace: &'a Workspace, review: &Review) -> Vec<&'a Member> {
     if review.secrecy != Secrecy::Blind {
         return Vec::new();
@@ -14,7 +14,8 @@ pub(crate) fn early_readers<'a>(workspace: &'a Workspace, review: &Review) -> Ve
     let had_access = |it: &&Member| {
         let came_later = review.revealed.is_some_and(|revealed| it.joined > revealed);
         let had_left = it.removed.as_ref().is_some_and(|removed| removed.at < review.opened);
-        it.role >= Role::Facilitator && !came_later && !had_left
+        let was_demoted_since = it.demoted.is_some_and(|at| at >= review.opened);
+        (it.role >= Role::Facilitator || was_demoted_since) && !came_later && !had_left
     };
     let mut readers: Vec<&Member> = workspace.members.values().filter(had_access).collect();
     readers.sort_by_key(|it| it.seniority);

@@ -255,6 +255,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
                 devices: vec![card],
                 guest: false,
                 joined: NOW,
+                demoted: None,
                 seniority: position,
                 teams: Vec::new(),
                 removed: None,

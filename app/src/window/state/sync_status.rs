@@ -139,6 +139,7 @@ mod tests {
                 devices: Vec::new(),
                 guest: false,
                 joined: NOW,
+                demoted: None,
                 seniority: usize::from(at),
                 teams: Vec::new(),
                 removed: None,

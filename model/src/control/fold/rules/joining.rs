@@ -58,6 +58,7 @@ impl PendingOperation<'_> {
             devices: vec![card.clone()],
             guest: card.recorder.is_some(),
             joined: self.timestamp(),
+            demoted: None,
             seniority: self.control.members.len(),
             teams: Vec::new(),
             removed: None,

@@ -73,7 +73,11 @@ impl PendingOperation<'_> {
     }
 
     fn change_role(&mut self, member: MemberId, role: Role, cutoffs: Vec<LogCutoff>) {
+        let at = self.timestamp();
         if let Some(target) = self.control.members.get_mut(&member) {
+            if target.role >= Role::Facilitator && role < Role::Facilitator {
+                target.demoted = Some(at);
+            }
             target.role = role;
         }
         if let Some(role_history) = self.control.role_histories.get_mut(&member) {
