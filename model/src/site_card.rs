@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     framework::Framework,
     ids::{FrameworkHash, Name, NodeId, WorkspaceId},
+    names::is_same_name,
     scoring::{Exact, ReviewOutcome, Tier},
     time::{Date, Timestamp},
     workspace::{Review, ReviewState, Workspace},
@@ -35,6 +36,8 @@ pub struct SiteCard {
     pub workspace: WorkspaceId,
     /// Name of the site.
     pub site: String,
+    /// Position of the review in the order of the reviews of its workspace.
+    pub review_ordinal: usize,
     /// Time of writing, as claimed.
     pub written: Timestamp,
     pub result: SiteResult,
@@ -113,7 +116,8 @@ impl SiteCard {
         }
         let (outcome, framework) =
             final_result(workspace, review).ok_or(CardBuildError::NoResult)?;
-        let earlier_review = workspace.review_before(review);
+        let earlier_review =
+            workspace.review_before(review).and_then(|it| finished_up_to(workspace, it));
         let earlier_result = earlier_review.and_then(|it| final_result(workspace, it));
         let earlier_score = |id: &NodeId| {
             let (earlier_outcome, earlier_framework) = earlier_result?;
@@ -134,6 +138,7 @@ impl SiteCard {
         Ok(Self {
             workspace: workspace.id,
             site: site.trim().to_owned(),
+            review_ordinal: review.ordinal,
             written,
             result: SiteResult::new(review, outcome, framework),
             before: before
@@ -170,14 +175,18 @@ impl SiteCard {
     /// Returns whether both are cards of one site by the same framework. They are if they come from one workspace, or name
     /// the same site, whose workspace may have been created again.
     pub fn is_same_site(&self, other: &Self) -> bool {
-        let has_same_name = || self.site.to_lowercase() == other.site.to_lowercase();
         self.result.framework == other.result.framework
-            && (self.workspace == other.workspace || has_same_name())
+            && (self.workspace == other.workspace || is_same_name(&self.site, &other.site))
     }
 
-    /// Returns whether it replaces `other`, a card of the same site.
+    /// Returns whether it replaces `other`, a card of the same site. Within a workspace, the later review decides,
+    /// whatever the days of the results are.
     pub fn is_newer_than(&self, other: &Self) -> bool {
-        (self.result.date, self.written) > (other.result.date, other.written)
+        if self.workspace == other.workspace {
+            (self.review_ordinal, self.written) > (other.review_ordinal, other.written)
+        } else {
+            (self.result.date, self.written) > (other.result.date, other.written)
+        }
     }
 
     fn is_plausible(&self) -> bool {
@@ -222,8 +231,14 @@ impl SiteDimension {
     }
 }
 
+/// Returns the latest review with a final result in the series of `review`. It may be earlier or later than `review`.
+pub fn latest_finished<'a>(workspace: &'a Workspace, review: &Review) -> Option<&'a Review> {
+    let assessment = workspace.assessments.get(&review.assessment)?;
+    finished_up_to(workspace, workspace.last_review(assessment)?)
+}
+
 /// Returns `review` if it has a final result, else the latest earlier review that has one.
-pub fn latest_finished<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a Review> {
+fn finished_up_to<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'a Review> {
     let mut reviews = successors(Some(review), |it| workspace.review_before(it));
     reviews.find(|it| final_result(workspace, it).is_some())
 }
@@ -246,5 +261,6 @@ fn valid_text_or(text: &str, id: &Name) -> String {
 
 fn is_valid_text(text: &str) -> bool {
     let text = text.trim();
-    !text.is_empty() && text.chars().count() <= MAX_TEXT && !text.chars().any(char::is_control)
+    let is_blank = is_same_name(text, "");
+    !is_blank && text.chars().count() <= MAX_TEXT && !text.chars().any(char::is_control)
 }

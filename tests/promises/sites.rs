@@ -85,10 +85,8 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     assert!(SITES.iter().all(|it| output.contains(it)), "{output}");
     assert!(output.contains("out of 12: Staffing 12"), "{output}");
     let changed = output.split("Since last time").nth(1).unwrap();
-    assert!(
-        changed.contains("Antwerp: ") && changed.contains("Leadership 4, before 3"),
-        "{output}"
-    );
+    assert!(changed.contains("Antwerp: "), "{output}");
+    assert!(changed.contains("Leadership 4, before 3"), "{output}");
     assert!(!changed.contains("Busan"), "{output}");
     let sites = headquarters.json(&["sites"]);
     assert_eq!(sites["sites"].as_array().unwrap().len(), SITES.len());
@@ -99,9 +97,9 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
         assert_eq!(output.code, 1, "{output:?}");
         output.err
     };
-    for known in [&outdated, &latest] {
+    for (known, why) in [(&outdated, "is older than"), (&latest, "is here already")] {
         let output = headquarters.ok(&["sites", "import", known.to_str().unwrap()]);
-        assert!(output.contains("Antwerp: the card of") && output.contains("here already"));
+        assert!(output.contains("Antwerp: ") && output.contains(why), "{output}");
     }
     let mut bytes = fs::read(&latest).unwrap();
     *bytes.last_mut().unwrap() ^= 1;
@@ -110,9 +108,11 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     assert!(refusal(&altered).contains("it was altered"));
     let busan = Device::new(folder.join("Busan"));
     // Busan's device signs a card that names Antwerp.
-    let as_antwerp = [&for_headquarters[..], &["--site", "Antwerp"]].concat();
-    let forged = export_card(&busan, others, "forged.card", &as_antwerp);
-    assert!(refusal(&forged).contains("Another device signed"));
+    for name in ["Antwerp", "Ant\u{200b}werp"] {
+        let as_antwerp = [&for_headquarters[..], &["--site", name, "--force"]].concat();
+        let forged = export_card(&busan, others, "forged.card", &as_antwerp);
+        assert!(refusal(&forged).contains("Another device signed"), "{name:?}");
+    }
     let other_code = busan.ok(&["sites", "code"]);
     let foreign = export_card(&busan, others, "foreign.card", &["--for", other_code.trim()]);
     assert!(refusal(&foreign).contains("written for another code"));
@@ -145,4 +145,33 @@ fn a_new_card_of_a_renamed_site_replaces_the_old_one() {
     let sites = site.json(&["sites"])["sites"].take();
     assert_eq!(sites.as_array().unwrap().len(), 1, "{sites}");
     assert_eq!(sites[0]["card"]["site"], "Kochi Port");
+}
+
+#[test]
+fn the_latest_finished_review_is_exported_and_an_earlier_one_does_not_replace_it() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let folder = temp_dir.path();
+    let site = Device::new(folder.join("site"));
+    site.ok(&["workspace", "create", "Kochi", "--me", "Una"]);
+    site.ok(&["assessment", "create", "--title", "Security"]);
+    // The first review is revealed, but never closed.
+    site.ok(&["review", "open", "2026 H1", "--blind", "--assign", "me=all"]);
+    site.ok(&["answer", "S2", "2"]);
+    site.ok(&["submit"]);
+    site.ok(&["review", "reveal", "--yes"]);
+    site.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    site.ok(&["answer", "S2", "4"]);
+    site.ok(&["answer", "S3", "4"]);
+    site.ok(&["--review", "2026 H2", "review", "close", "--yes"]);
+    let code = site.ok(&["sites", "code"]);
+    let import = |file: &str, review: &[&str]| {
+        let path = export_card(&site, folder, file, &[&["--for", code.trim()], review].concat());
+        site.ok(&["sites", "import", path.to_str().unwrap()])
+    };
+    let answered = || site.json(&["sites"])["sites"][0]["card"]["answered"].take();
+    import("latest.card", &[]);
+    assert_eq!(answered(), 2);
+    let output = import("earlier.card", &["--review", "2026 H1"]);
+    assert!(output.contains("is older than"), "{output}");
+    assert_eq!(answered(), 2);
 }

@@ -192,7 +192,11 @@ fn import_card(
     }
     if let Some(latest) = of_site.iter().find(|it| !new.card.is_newer_than(&it.card)) {
         let (site, date) = (&latest.card.site, labels::format_day(latest.card.result.date));
-        result.known.push(tr!("sites-known", site = site, date = date));
+        result.known.push(if latest.card.is_newer_than(&new.card) {
+            tr!("sites-older", site = site, date = date)
+        } else {
+            tr!("sites-known", site = site, date = date)
+        });
         return Ok(());
     }
     let target = card_path(folder, &new.card);

@@ -259,6 +259,7 @@ mod tests {
         SiteCard {
             workspace: WorkspaceId::from_bytes([1; 32]),
             site: site.to_owned(),
+            review_ordinal: 1,
             written: Timestamp(0),
             result: result(version, 1),
             before: Some(result("1", 0)),

@@ -20,8 +20,9 @@ sites-unreadable = Ein Standortblatt ist nicht lesbar
 
 sites-imported-title = Standortblätter hinzugefügt
 sites-imported = { $site }. Wörter zum Vergleich mit dem Standort: { $words }
-sites-known-title = Schon vorhanden
+sites-known-title = Nichts Neues
 sites-known = { $site }: Das Standortblatt vom { $date } ist schon da, es ändert sich nichts
+sites-older = { $site }: Dieses Standortblatt ist älter als das vorhandene vom { $date }, es ändert sich nichts
 sites-refused-title = Nicht alle Standortblätter wurden hinzugefügt
 sites-refused = { $file }: { $why }
 sites-refused-other-code = Das Standortblatt wurde für einen anderen Code geschrieben

@@ -20,8 +20,9 @@ sites-unreadable = A card can’t be read
 
 sites-imported-title = Cards added
 sites-imported = { $site }. Words to compare with the site: { $words }
-sites-known-title = Already here
+sites-known-title = Nothing new
 sites-known = { $site }: the card of { $date } is here already, so nothing changed
+sites-older = { $site }: this card is older than the present one of { $date }, so nothing changed
 sites-refused-title = Not every card was added
 sites-refused = { $file }: { $why }
 sites-refused-other-code = The card was written for another code

@@ -22,6 +22,7 @@ fn card() -> SiteCard {
     SiteCard {
         workspace: WorkspaceId::from_bytes([7; 32]),
         site: "Rotterdam".to_owned(),
+        review_ordinal: 1,
         written: Timestamp(1_795_251_600_000),
         result: result("2026-11-21", 1, 0xf4),
         before: Some(result("2026-05-20", 0, 0xf4)),
@@ -43,7 +44,7 @@ fn the_format_is_stable() {
     let bytes = card().to_bytes();
     expect![[r#"
         muster site card 1
-        {"workspace":"0707070707070707070707070707070707070707070707070707070707070707","site":"Rotterdam","written":1795251600000,"result":{"date":"2026-11-21","tier":{"id":"strategic","name":"Strategic","rank":1},"framework":"five-dimensions","title":"Five dimensions","version":"2.0","hash":"f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4"},"before":{"date":"2026-05-20","tier":{"id":"early-stage","name":"Early-Stage","rank":0},"framework":"five-dimensions","title":"Five dimensions","version":"2.0","hash":"f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4"},"tiers":3,"answered":48,"applicable":51,"dimensions":[{"id":"staffing","title":"Staffing","score":"8/3","before":"2","range":["1","5"]}]}"#]]
+        {"workspace":"0707070707070707070707070707070707070707070707070707070707070707","site":"Rotterdam","review_ordinal":1,"written":1795251600000,"result":{"date":"2026-11-21","tier":{"id":"strategic","name":"Strategic","rank":1},"framework":"five-dimensions","title":"Five dimensions","version":"2.0","hash":"f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4"},"before":{"date":"2026-05-20","tier":{"id":"early-stage","name":"Early-Stage","rank":0},"framework":"five-dimensions","title":"Five dimensions","version":"2.0","hash":"f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4f4"},"tiers":3,"answered":48,"applicable":51,"dimensions":[{"id":"staffing","title":"Staffing","score":"8/3","before":"2","range":["1","5"]}]}"#]]
     .assert_eq(std::str::from_utf8(&bytes).unwrap());
     assert_eq!(SiteCard::parse(&bytes), Ok(card()));
     assert_eq!(card().dimensions[0].relative_score(), Some("5/12".parse().unwrap()));
@@ -52,7 +53,8 @@ fn the_format_is_stable() {
 #[test]
 fn invalid_cards_are_refused() {
     type Change = fn(&mut SiteCard);
-    let changes: [Change; 5] = [
+    let changes: [Change; 6] = [
+        |it| it.site = "\u{200b}".to_owned(),
         |it| it.site = " ".to_owned(),
         |it| it.site = "Rotter\u{1b}[2Jdam".to_owned(),
         |it| it.answered = 52,
@@ -69,9 +71,21 @@ fn invalid_cards_are_refused() {
 }
 
 #[test]
-fn the_date_of_the_result_decides_which_card_is_newer() {
+fn the_later_review_decides_which_card_of_a_workspace_is_newer() {
+    let newer = card();
+    for date in ["2026-05-20", "2026-11-21", "2026-12-01"] {
+        let (result, written) = (result(date, 0, 0xf4), Timestamp(newer.written.0 + 1));
+        let older = SiteCard { review_ordinal: 0, result, written, ..card() };
+        assert!(newer.is_newer_than(&older) && !older.is_newer_than(&newer), "{date}");
+    }
+}
+
+#[test]
+fn the_date_of_the_result_decides_between_cards_of_two_workspaces() {
     let newer = card();
     let mut older = SiteCard { result: result("2026-05-20", 0, 0xf4), ..card() };
+    older.workspace = WorkspaceId::from_bytes([8; 32]);
+    older.review_ordinal = 5;
     older.written = Timestamp(newer.written.0 + 1);
     assert!(newer.is_newer_than(&older) && !older.is_newer_than(&newer));
     let corrected = SiteCard { written: Timestamp(newer.written.0 + 1), ..card() };

@@ -270,7 +270,7 @@ fn draw_site(ui: &mut Ui, overview: &EditionOverview, site: &SiteRow, column: f3
         ui.spacing_mut().item_spacing.y = 0.0;
         ui.set_width(SITE_WIDTH);
         text::body_line(ui, &site.site);
-        text::small_line(ui, &site.details);
+        text::small(ui, &site.details);
     });
     ui.vertical(|ui| {
         ui.set_width(TIER_WIDTH);
