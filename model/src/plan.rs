@@ -29,10 +29,41 @@ pub enum ActionOrigin {
     Gap(NodeId),
     /// Respondents disagree on a question.
     Disagreement(NodeId),
-    /// A finding, such as from an exercise.
+    /// A finding outside of an exercise, such as from an audit.
     Finding(String),
     /// A tabletop exercise with this scenario. The action is its record: the comments are the decisions.
     Exercise(String),
+    /// A finding of a tabletop exercise.
+    ExerciseFinding(LinkedFinding),
+}
+
+/// A finding with the exercise in which it was made.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct LinkedFinding {
+    /// Action that records the exercise.
+    pub exercise: ActionId,
+    /// Text of the finding; may be empty.
+    pub text: String,
+}
+
+impl ActionOrigin {
+    /// Returns the text of a finding; `None` for other origins.
+    pub fn finding_text(&self) -> Option<&str> {
+        match self {
+            Self::Finding(text) | Self::ExerciseFinding(LinkedFinding { text, .. }) => Some(text),
+            Self::Gap(_) | Self::Disagreement(_) | Self::Exercise(_) => None,
+        }
+    }
+
+    /// Replaces the text of a finding, and keeps its exercise. Other origins stay unchanged.
+    #[must_use]
+    pub fn with_finding_text(self, text: String) -> Self {
+        match self {
+            Self::Finding(_) => Self::Finding(text),
+            Self::ExerciseFinding(it) => Self::ExerciseFinding(LinkedFinding { text, ..it }),
+            Self::Gap(_) | Self::Disagreement(_) | Self::Exercise(_) => self,
+        }
+    }
 }
 
 /// Owner of an action.
@@ -243,9 +274,11 @@ impl ActionEntry {
                 if is_valid { Ok(()) } else { Err(PlanError::BadTitle) }
             }
             Self::Description(text)
-            | Self::Origin(Some(ActionOrigin::Finding(text) | ActionOrigin::Exercise(text))) => {
-                check_length(text)
-            }
+            | Self::Origin(Some(
+                ActionOrigin::Finding(text)
+                | ActionOrigin::Exercise(text)
+                | ActionOrigin::ExerciseFinding(LinkedFinding { text, .. }),
+            )) => check_length(text),
             Self::Owner(Some(ActionAssignee::Named(name))) => {
                 let is_valid = !name.trim().is_empty()
                     && name.chars().count() <= MAX_TITLE

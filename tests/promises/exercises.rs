@@ -58,9 +58,15 @@ fn an_exercise_that_confirms_answers_leads_to_a_higher_tier() {
     assert!(second.err.contains("is still in progress"), "{}", second.err);
     ana.ok(&["exercise", "decide", "2", "Disconnect all sites"]);
     assert_eq!(ana.run(&["exercise", "decide", "7", "Sleep"]).code, 2);
-    let finding = ["--finding", "The phone list was encrypted", "--owner", "Eve"];
+    let finding = ["--finding", "The phone list was lost", "--owner", "Eve"];
     let add = ["action", "add", "Print the phone list", "--due", "2027-03-01"];
     ana.ok(&[&add[..], &finding].concat());
+    // A finding whose text is changed in a sheet stays with its exercise.
+    let sheet = ana.dir.join("plan.csv");
+    ana.ok(&["action", "export", sheet.to_str().unwrap()]);
+    fs::write(&sheet, fs::read_to_string(&sheet).unwrap().replace("was lost", "was encrypted"))
+        .unwrap();
+    ana.ok(&["action", "import", sheet.to_str().unwrap()]);
     let early = ana.run(&["exercise", "confirm", "P7"]);
     assert!(early.err.contains("is still in progress"), "{}", early.err);
     let ended = ana.ok(&["exercise", "end"]);

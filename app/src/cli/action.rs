@@ -186,6 +186,7 @@ pub(super) struct AddAction {
 /// helps_reach_tiers, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}],
 /// comments [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
 ///
+/// For the origin `exercise-finding`, `of` is `{exercise, text}`.
 /// `all` is the number of actions before filtering. `node` is the part of the framework that the action is about.
 /// `conflicts` has the fields that were set to different values concurrently. `has_newer_content` is true if a newer
 /// version of Muster wrote something that this version can't show.
@@ -308,9 +309,7 @@ impl PlanSession<'_> {
                 let title = print::default_title(framework, "Settle the disagreement", node);
                 (Some(ActionOrigin::Disagreement(node.id.clone())), Some(node), title)
             }
-            (None, None, Some(it)) => {
-                (Some(ActionOrigin::Finding(self.finding_text(it))), None, String::new())
-            }
+            (None, None, Some(it)) => (Some(self.finding_origin(it)), None, String::new()),
             (None, None, None) => (None, None, String::new()),
         };
         let title = args.title.unwrap_or(default_title);
@@ -326,10 +325,13 @@ impl PlanSession<'_> {
         self.print_notes(&args.fields, out)
     }
 
-    /// Returns the text of a finding, which names the exercise in progress if there is one.
-    fn finding_text(&self, text: &str) -> String {
+    /// Returns the origin for a finding, which is linked to the exercise in progress if there is one.
+    fn finding_origin(&self, text: &str) -> ActionOrigin {
         let running = Exercise::all(self.plan()).into_iter().find(|it| it.is_running());
-        running.map_or_else(|| text.to_owned(), |it| exercise::finding_origin(it, text))
+        match running {
+            Some(it) => exercise::finding_origin(it, text),
+            None => ActionOrigin::Finding(text.to_owned()),
+        }
     }
 
     /// Prints the owner, and notes that a name is similar to a member's or that the due date has passed.

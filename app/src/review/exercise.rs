@@ -14,7 +14,9 @@ use muster_model::{
     exercise::{self, Scenario},
     framework::{self, Framework, LocalizedText, Node},
     ids::{ActionId, MemberId, NodeId, ReviewId},
-    plan::{Action, ActionComment, ActionEntry, ActionOrigin, ActionPlan, ActionState},
+    plan::{
+        Action, ActionComment, ActionEntry, ActionOrigin, ActionPlan, ActionState, LinkedFinding,
+    },
     time::{Date, Timestamp},
     workspace::{Member, Review, Workspace},
 };
@@ -113,26 +115,12 @@ impl<'a> Exercise<'a> {
 
     /// Returns the findings, the most beneficial actions first.
     pub fn findings(self, plan: &'a ActionPlan) -> Vec<ExerciseFinding<'a>> {
-        // The origin of a finding is `TITLE: TEXT`, with the title that the exercise had when the finding was written.
-        let mut titles = Vec::new();
-        for step in &self.action.history {
-            if let ActionEntry::Title(title) = &step.written.entry {
-                titles.push(title.as_str());
-            }
-        }
         let read = |action: &'a Action| {
-            let Some(ActionOrigin::Finding(origin)) = &action.origin else { return None };
-            let text = titles.iter().find_map(|title| finding_text(origin, title))?;
-            Some(ExerciseFinding { text, action })
+            let Some(ActionOrigin::ExerciseFinding(it)) = &action.origin else { return None };
+            (it.exercise == self.action.id).then_some(ExerciseFinding { text: &it.text, action })
         };
         plan.ranked_actions().into_iter().filter_map(read).collect()
     }
-}
-
-/// Returns the text of a finding from its origin; `None` if the origin names another exercise than `title`.
-fn finding_text<'a>(origin: &'a str, title: &str) -> Option<&'a str> {
-    let rest = origin.strip_prefix(title)?.trim_start();
-    if rest.is_empty() { Some(rest) } else { rest.strip_prefix(':').map(str::trim_start) }
 }
 
 /// Splits a comment into the step to which it belongs, from 0, and the decision: `2. Call the insurer`.
@@ -146,9 +134,10 @@ pub fn decision_comment(step: usize, text: &str) -> String {
     format!("{}. {}", step.saturating_add(1), text.trim())
 }
 
-/// Returns the origin of an action for a finding of `exercise`: `TITLE: TEXT`.
-pub fn finding_origin(exercise: Exercise<'_>, text: &str) -> String {
-    format!("{}: {}", exercise.action.title, text.trim())
+/// Returns the origin of an action for a finding of `exercise`.
+pub fn finding_origin(exercise: Exercise<'_>, text: &str) -> ActionOrigin {
+    let (exercise, text) = (exercise.action.id, text.trim().to_owned());
+    ActionOrigin::ExerciseFinding(LinkedFinding { exercise, text })
 }
 
 /// Returns the entries of the action that begins an exercise. Its title is unique in the plan.

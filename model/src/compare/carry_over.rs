@@ -95,7 +95,9 @@ fn migrate_action(action: &Action, successors: &SuccessorNodes<'_>) -> (Vec<Acti
             entry = ActionEntry::Origin(match origin {
                 ActionOrigin::Gap(id) => successor(id).map(ActionOrigin::Gap),
                 ActionOrigin::Disagreement(id) => successor(id).map(ActionOrigin::Disagreement),
-                ActionOrigin::Finding(_) | ActionOrigin::Exercise(_) => Some(origin.clone()),
+                ActionOrigin::Finding(_)
+                | ActionOrigin::Exercise(_)
+                | ActionOrigin::ExerciseFinding(_) => Some(origin.clone()),
             });
         }
         if has_content(&entry) {

@@ -37,6 +37,17 @@ impl ActionRow {
     /// Returns the values that differ from the current `action`, or from the initial values if it is new.
     pub fn changes(&self, action: Option<&Action>) -> Vec<ActionEntry> {
         let mut entries = self.entries.clone();
+        // A sheet has only the text of a finding, so the action keeps its link to an exercise.
+        if let Some(linked @ ActionOrigin::ExerciseFinding(_)) =
+            action.and_then(|it| it.origin.as_ref())
+        {
+            for entry in &mut entries {
+                if let ActionEntry::Origin(Some(ActionOrigin::Finding(text))) = entry {
+                    let origin = linked.clone().with_finding_text(std::mem::take(text));
+                    *entry = ActionEntry::Origin(Some(origin));
+                }
+            }
+        }
         if self.is_undated
             && let Some(action) = action
         {

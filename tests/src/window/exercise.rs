@@ -86,6 +86,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
 
     press_anywhere(&mut window, "Add a finding");
     type_into(&mut window, "What to do", "Print the phone list");
+    type_into(&mut window, "Finding", "The list was encrypted");
     press(&mut window, "Save");
     wait_until(&mut window, is_saved);
     // From step 2 to step 6, the last one.
@@ -93,7 +94,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
         press_anywhere(&mut window, "Next step");
     }
     press_anywhere(&mut window, "To the end");
-    assert!(shows(&window, "Print the phone list"));
+    assert!(shows(&window, "Print the phone list (The list was encrypted)"));
     press_anywhere(&mut window, &tested_answer_label());
     press_anywhere(&mut window, "Finish the exercise");
     wait_until(&mut window, |it| {

@@ -6,7 +6,7 @@ use muster_model::{
     edit::Edit,
     ids::ActionId,
     import::actions::{self, ActionRow},
-    plan::{Action, ActionAssignee, ActionEntry},
+    plan::{Action, ActionAssignee, ActionEntry, ActionOrigin},
 };
 use serde_json::json;
 
@@ -56,6 +56,9 @@ impl PlanSession<'_> {
         let matches_entry = |action: &Action, entry: &ActionEntry| match entry {
             ActionEntry::Title(title) => action.title.trim() == title.trim(),
             ActionEntry::Node(node) => action.node == *node,
+            ActionEntry::Origin(Some(ActionOrigin::Finding(text))) => {
+                action.origin.as_ref().and_then(ActionOrigin::finding_text) == Some(text.as_str())
+            }
             ActionEntry::Origin(origin) => action.origin == *origin,
             ActionEntry::Description(_)
             | ActionEntry::Review(_)

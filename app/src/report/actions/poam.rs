@@ -167,6 +167,7 @@ fn remediation(action: &ActionFacts) -> Value {
 fn observation(action: &ActionFacts) -> Option<Value> {
     let (method, text) = match action.origin.as_ref()? {
         ActionOrigin::Finding(text) => ("TEST", text.clone()),
+        ActionOrigin::ExerciseFinding(it) => ("TEST", it.text.clone()),
         ActionOrigin::Exercise(_) => ("TEST", action.title.clone()),
         ActionOrigin::Gap(node) => {
             ("INTERVIEW", format!("Short of its target: {node} {}", action.about))

@@ -143,6 +143,7 @@ fn action_details(action: &ActionFacts) -> Vec<(String, String)> {
         Some(ActionOrigin::Gap(_)) => tr!("reports-origin-gap").to_owned(),
         Some(ActionOrigin::Disagreement(_)) => tr!("reports-origin-disagreement").to_owned(),
         Some(ActionOrigin::Finding(text)) => tr!("reports-origin-finding", text = text),
+        Some(ActionOrigin::ExerciseFinding(it)) => labels::describe_exercise_finding(&it.text),
         Some(ActionOrigin::Exercise(_)) => tr!("words-origin-exercise").to_owned(),
     };
     let written = action.history.first().map(author_and_date).unwrap_or_default();

@@ -129,13 +129,9 @@ impl ActionReader<'_> {
         let rungs = plan::rungs_helped(action, framework, lift, next_rungs);
         let mut tiers_helped: Vec<String> = rungs.into_iter().map(|it| it.name).collect();
         tiers_helped.dedup();
-        let origin = action.origin.clone().map(|it| match it {
-            ActionOrigin::Finding(text) => {
-                ActionOrigin::Finding(self.pseudonyms.replace_names(&text))
-            }
-            without_text @ (ActionOrigin::Gap(_)
-            | ActionOrigin::Disagreement(_)
-            | ActionOrigin::Exercise(_)) => without_text,
+        let origin = action.origin.clone().map(|origin| {
+            let text = self.pseudonyms.replace_names(origin.finding_text().unwrap_or_default());
+            origin.with_finding_text(text)
         });
         let authored_values =
             |all: &Vec<AuthoredEntry>| all.iter().map(|it| self.authored_value(it)).collect();

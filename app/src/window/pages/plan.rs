@@ -90,7 +90,9 @@ impl PlanDraft {
             ActionOrigin::Disagreement(node) => {
                 data::suggest_title(tr!("plan-settle"), framework, node)
             }
-            ActionOrigin::Finding(_) | ActionOrigin::Exercise(_) => String::new(),
+            ActionOrigin::Finding(_)
+            | ActionOrigin::Exercise(_)
+            | ActionOrigin::ExerciseFinding(_) => String::new(),
         };
         self.forms.insert(workspace, ActionForm::with_origin(origin, title));
     }

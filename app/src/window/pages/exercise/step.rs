@@ -1,7 +1,7 @@
 //! One step of an exercise: the situation, the question to the group, the recommended reaction, and the decisions.
 
 use egui::Ui;
-use muster_model::{edit::Edit, exercise::ScenarioStep, plan::ActionOrigin};
+use muster_model::{edit::Edit, exercise::ScenarioStep};
 
 use crate::{
     report::exercise::describe_decision,
@@ -86,8 +86,7 @@ fn draw_decision_field(
         let why_not = super::why_not_lead(cx, context);
         let finding = Button::secondary(tr!("exercise-finding-add")).icon(icon::FLAG);
         if finding.why_not(why_not).ui(ui).clicked() {
-            let origin = exercise::finding_origin(exercise, "");
-            plan::begin_action(cx, ActionOrigin::Finding(origin));
+            plan::begin_action(cx, exercise::finding_origin(exercise, ""));
         }
     });
 }

@@ -149,6 +149,7 @@ fn request_save(
 fn describe_origin(context: &PlanContext<'_>, form: &ActionForm) -> String {
     match &form.origin {
         Some(ActionOrigin::Finding(_)) | None => String::new(),
+        Some(ActionOrigin::ExerciseFinding(_)) => tr!("words-origin-exercise-finding").to_owned(),
         Some(origin) => labels::describe_origin(context.framework, origin),
     }
 }
@@ -198,7 +199,7 @@ fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
         draw_grade(ui, tr!("plan-impact"), &mut form.impact);
         draw_grade(ui, tr!("plan-effort"), &mut form.effort);
     }
-    if matches!(form.origin, Some(ActionOrigin::Finding(_)) | None) {
+    if form.origin.as_ref().is_none_or(|it| it.finding_text().is_some()) {
         field::field(ui, tr!("plan-finding"), tr!("plan-finding-hint"), &mut form.finding);
     }
 }

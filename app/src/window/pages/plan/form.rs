@@ -117,7 +117,9 @@ impl ActionForm {
     pub fn with_origin(origin: ActionOrigin, title: String) -> Self {
         let node = match &origin {
             ActionOrigin::Gap(node) | ActionOrigin::Disagreement(node) => Some(node.clone()),
-            ActionOrigin::Finding(_) | ActionOrigin::Exercise(_) => None,
+            ActionOrigin::Finding(_)
+            | ActionOrigin::Exercise(_)
+            | ActionOrigin::ExerciseFinding(_) => None,
         };
         let finding = finding_text(Some(&origin));
         Self { title, node, finding, origin: Some(origin), ..Self::default() }.with_original()
@@ -191,6 +193,9 @@ impl ActionForm {
             origin @ Some(
                 ActionOrigin::Gap(_) | ActionOrigin::Disagreement(_) | ActionOrigin::Exercise(_),
             ) => origin.clone(),
+            Some(linked @ ActionOrigin::ExerciseFinding(_)) => {
+                Some(linked.clone().with_finding_text(finding.to_owned()))
+            }
             Some(ActionOrigin::Finding(_)) | None if finding.is_empty() => None,
             Some(ActionOrigin::Finding(_)) | None => {
                 Some(ActionOrigin::Finding(finding.to_owned()))
@@ -242,7 +247,7 @@ impl ActionForm {
 
 /// Returns the text of the finding that an action comes from; empty if it comes from something else.
 fn finding_text(origin: Option<&ActionOrigin>) -> String {
-    if let Some(ActionOrigin::Finding(text)) = origin { text.clone() } else { String::new() }
+    origin.and_then(ActionOrigin::finding_text).unwrap_or_default().to_owned()
 }
 
 /// Returns the nodes that an action can be about, with their names: each dimension, followed by its questions.
