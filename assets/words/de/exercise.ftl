@@ -58,6 +58,7 @@ exercise-confirm-unfinished = Die Übung läuft noch; Moderation oder Leitung be
 exercise-confirm-undecided = Keine Entscheidung ist notiert, also wurde keine Antwort erprobt
 exercise-finished = Die Übung ist beendet
 exercise-finished-about = Ihre Entscheidungen und Feststellungen bleiben im Plan.
+exercise-finished-tier = Die Stufe ist jetzt { $tier }. Entscheidungen und Feststellungen bleiben im Plan.
 exercise-see-result = Ergebnis ansehen
 exercise-attaching = Das Protokoll wird angehängt
 exercise-record-save = Protokoll speichern

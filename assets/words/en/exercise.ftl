@@ -56,6 +56,7 @@ exercise-confirm-unfinished = The exercise is still in progress; a facilitator o
 exercise-confirm-undecided = No decision was noted, so no answer was tested
 exercise-finished = The exercise is finished
 exercise-finished-about = Its decisions and findings stay in the plan.
+exercise-finished-tier = The tier is now { $tier }. Decisions and findings stay in the plan.
 exercise-see-result = See the result
 exercise-attaching = Attaching the record
 exercise-record-save = Save the record

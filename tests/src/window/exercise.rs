@@ -104,6 +104,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
         matches!(answer.basis, AnswerBasis::Tested(_)) && answer.evidence.len() == 1
     });
     assert_eq!(tier(&window).as_deref(), Some("optimized"));
+    wait_for(&mut window, "The tier is now Optimized. Decisions and findings stay in the plan.");
     press_anywhere(&mut window, "See the result");
     wait_for(&mut window, "Optimized, tier 3 of 3");
 

@@ -52,6 +52,8 @@ pub struct ExerciseDraft {
     /// Answers that are ticked as confirmed, each as its respondent (a guest, or `None` for the user) and its question.
     /// They are marked as tested at the end of the exercise.
     confirmed: BTreeSet<(Option<MemberId>, NodeId)>,
+    /// Whether the page scrolls to the confirmation at its top, once the exercise is finished.
+    scrolls_to_confirmation: bool,
     /// Background tasks that write the record: a document with the decisions and findings of the exercise.
     records: end::RecordTasks,
 }

@@ -6,7 +6,7 @@
 
 use std::path::PathBuf;
 
-use egui::Ui;
+use egui::{Align, Ui, style::ScrollAnimation};
 use muster_model::{
     edit::Edit,
     ids::WorkspaceId,
@@ -66,13 +66,7 @@ pub(super) fn ui(
     exercise: Exercise<'_>,
 ) {
     if !exercise.is_running() {
-        let (headline, sentence) = (tr!("exercise-finished"), tr!("exercise-finished-about"));
-        feedback::done_card(ui, headline, sentence, |ui| {
-            if Button::secondary(tr!("exercise-see-result")).ui(ui).clicked() {
-                cx.push_intent(Intent::Go(Screen::Results));
-            }
-        });
-        ui.add_space(theme::M);
+        draw_finished(ui, cx, context);
     }
     section(ui, tr!("exercise-findings"), |_| {}, |ui| draw_findings(ui, context, exercise));
     let ExerciseContext { workspace, review, framework } = context;
@@ -94,10 +88,37 @@ pub(super) fn ui(
             }
         },
     );
-    if cx.drafts.exercise.records.attaching.is_some() || cx.state.requests.attaching > 0 {
+    if is_attaching_record(cx) {
         feedback::waiting(ui, tr!("exercise-attaching"));
     }
     draw_buttons(ui, cx, context, exercise, &tried);
+}
+
+fn is_attaching_record(cx: &PageContext<'_>) -> bool {
+    cx.drafts.exercise.records.attaching.is_some() || cx.state.requests.attaching > 0
+}
+
+/// Draws the confirmation that the exercise is finished, with the tier once the record counts.
+fn draw_finished(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseContext<'_>) {
+    if std::mem::take(&mut cx.drafts.exercise.scrolls_to_confirmation) {
+        ui.scroll_to_cursor_animation(Some(Align::Center), ScrollAnimation::none());
+    }
+    let review = context.review;
+    let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
+    let sentence = match tier {
+        _ if is_attaching_record(cx) => tr!("exercise-attaching").to_owned(),
+        Some(tier) if !review.is_blind_phase() && !review.sealed => {
+            let name = labels::tier_name(context.framework, &tier.id).unwrap_or(&tier.name);
+            tr!("exercise-finished-tier", tier = name)
+        }
+        Some(_) | None => tr!("exercise-finished-about").to_owned(),
+    };
+    feedback::done_card(ui, tr!("exercise-finished"), &sentence, |ui| {
+        if Button::secondary(tr!("exercise-see-result")).ui(ui).clicked() {
+            cx.push_intent(Intent::Go(Screen::Results));
+        }
+    });
+    ui.add_space(theme::M);
 }
 
 fn draw_findings(ui: &mut Ui, context: ExerciseContext<'_>, exercise: Exercise<'_>) {
@@ -144,6 +165,10 @@ fn draw_tried_answers(
 fn draw_tried_answer(ui: &mut Ui, cx: &mut PageContext<'_>, tried: &TriedAnswer) {
     if tried.level.is_none() {
         text::muted(ui, &tr!("exercise-tried-unanswered", question = tried.title.as_str()));
+        return;
+    }
+    if tried.is_confirmed {
+        ui.add_enabled_ui(false, |ui| field::tick(ui, &tried.describe(), true));
         return;
     }
     let answer = (tried.guest, tried.question.clone());
@@ -194,6 +219,7 @@ fn draw_buttons(
                 cx.edit(Edit::Plan { assessment: context.review.assessment, entries });
             }
             confirm_answers(ui, cx, context, exercise, &confirmed);
+            cx.drafts.exercise.scrolls_to_confirmation = true;
         }
         let save = Button::secondary(tr!("exercise-record-save")).icon(icon::DOWNLOAD);
         if save.ui(ui).clicked() {
