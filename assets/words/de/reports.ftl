@@ -286,6 +286,7 @@ reports-state-open = offen
 reports-state-revealed = aufgedeckt, nicht abgeschlossen
 reports-status = Status
 reports-step = Schritt
+reports-step-keep = { $title } (es bleibt bei { $level }; nötig sind Nachweis und Prüfung)
 reports-step-proven = { $title } ({ $from } → { $to }, durch Nachweis und Prüfung gezeigt)
 reports-to-discuss =
     { $n ->
@@ -370,6 +371,11 @@ reports-slide-lift =
     { $n ->
         [one] { $n } bessere Antwort würde zur Stufe { $tier } führen.
        *[other] { $n } bessere Antworten würden zur Stufe { $tier } führen.
+    }
+reports-slide-lift-proof =
+    { $n ->
+        [one] Nachweis und Prüfung für { $n } Antwort würden zur Stufe { $tier } führen.
+       *[other] Nachweis und Prüfung für { $n } Antworten würden zur Stufe { $tier } führen.
     }
 reports-slide-no-actions = Es sind noch keine Maßnahmen geplant.
 reports-slide-no-tier = Noch keine Stufe

@@ -120,6 +120,7 @@ results-lift-needed = Vielleicht genügen weniger; von diesen hier ist jede nöt
 results-lift-no-answer = ohne Antwort
 results-lift-change = Jetzt { $from }; nötig: { $to }
 results-lift-change-proven = Jetzt { $from }; nötig: { $to }, mit Nachweis und Prüfung
+results-lift-keep = Es bleibt bei { $level }; nötig sind Nachweis und Prüfung
 results-lift-not-found = Es wurde nicht herausgefunden
 results-lift = Was die Stufe hebt
 results-lift-looking = Der Weg zur nächsten Stufe wird gesucht

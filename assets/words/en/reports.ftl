@@ -282,6 +282,7 @@ reports-state-open = open
 reports-state-revealed = revealed, not closed
 reports-status = Status
 reports-step = Step
+reports-step-keep = { $title } (keep { $level }; add evidence and a test)
 reports-step-proven = { $title } ({ $from } → { $to }, shown by evidence and a test)
 reports-to-discuss =
     { $n ->
@@ -366,6 +367,11 @@ reports-slide-lift =
     { $n ->
         [one] { $n } better answer would lead to { $tier }.
        *[other] { $n } better answers would lead to { $tier }.
+    }
+reports-slide-lift-proof =
+    { $n ->
+        [one] Evidence and a test for { $n } answer would lead to { $tier }.
+       *[other] Evidence and a test for { $n } answers would lead to { $tier }.
     }
 reports-slide-no-actions = No actions are planned yet.
 reports-slide-no-tier = No tier yet

@@ -118,6 +118,7 @@ results-lift-needed = A smaller set may exist; every answer of this one is neede
 results-lift-no-answer = no answer
 results-lift-change = From { $from } to { $to }
 results-lift-change-proven = From { $from } to { $to }, with evidence and a test
+results-lift-keep = Keep { $level }; add evidence and a test
 results-lift-not-found = It was not found out
 results-lift = What lifts it
 results-lift-looking = The way to the next tier is being looked for

@@ -37,7 +37,7 @@ pub struct Lift {
     pub ladder: LadderId,
     /// The rung it leads to.
     pub rung: Tier,
-    /// Changes in the order of the framework. Each is necessary, and no lower level would suffice.
+    /// Changes in the order of the framework. Each is necessary, and no smaller step would suffice.
     pub steps: Vec<LiftStep>,
     /// Whether it is proven that no smaller set exists.
     pub is_smallest: bool,
@@ -53,6 +53,13 @@ pub struct LiftStep {
     /// Current value, if it lies between two options, as a median can.
     pub between: Option<Exact>,
     pub change: AnswerChange,
+}
+
+impl LiftStep {
+    /// Returns whether the level can stay, and only evidence and a test are missing.
+    pub fn needs_only_proof(&self) -> bool {
+        self.change.proven && self.from.as_ref() == Some(&self.change.to)
+    }
 }
 
 /// Reason why there is no lift.

@@ -113,7 +113,7 @@ fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
     );
     wait_for(&mut window, "What lifts it");
     wait_until(&mut window, |it| !shows(it, "The way to the next tier is being looked for"));
-    let proof = window.query_all_by_label_contains(", with evidence and a test").count();
+    let proof = window.query_all_by_label_contains("; add evidence and a test").count();
     assert!(proof > 0, "the highest tier needs evidence and tests");
 }
 

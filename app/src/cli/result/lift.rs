@@ -5,7 +5,7 @@ use muster_model::{
     answer::AnswerValue,
     framework::{Framework, Node},
     ids::OptionId,
-    scoring::{self, AnswerChange, NoLift, ReviewOutcome, ScoringInputs},
+    scoring::{self, AnswerChange, LiftStep, NoLift, ReviewOutcome, ScoringInputs},
 };
 use serde_json::json;
 
@@ -82,21 +82,28 @@ impl LiftCommand {
             if lift.is_smallest { "no smaller set does" } else { "fewer may be enough" };
         out.line(format!("{} is {count} away ({certainty})", lift.rung.name))?;
         for step in lift.steps.iter().filter(|_| !self.count) {
-            let node = framework.node(&step.change.question);
-            let title = node.map_or_else(|| step.change.question.to_string(), words::name);
-            let option = |id| option_name(framework, node, id);
-            // The value of several answers, such as their median, can lie between two levels.
-            let from = match &step.between {
-                Some(value) => {
-                    super::round_figure(&framework.as_level_number(&step.change.question, value))
-                }
-                None => step.from.as_ref().map_or_else(|| "not answered".to_owned(), option),
-            };
-            let proof = if step.change.proven { ", with proof" } else { "" };
-            out.line(format!("  {title}: {from} → {}{proof}", option(&step.change.to)))?;
+            out.line(format!("  {}", describe_step(framework, step)))?;
         }
         out.json(json!({ "lift": lift, "unanswered": unanswered }))
     }
+}
+
+fn describe_step(framework: &Framework, step: &LiftStep) -> String {
+    let node = framework.node(&step.change.question);
+    let title = node.map_or_else(|| step.change.question.to_string(), words::name);
+    let option = |id| option_name(framework, node, id);
+    // The value of several answers, such as their median, can lie between two levels.
+    let from = match &step.between {
+        Some(value) => {
+            super::round_figure(&framework.as_level_number(&step.change.question, value))
+        }
+        None => step.from.as_ref().map_or_else(|| "not answered".to_owned(), option),
+    };
+    if step.needs_only_proof() {
+        return format!("{title}: keep {from}; add evidence and a test");
+    }
+    let proof = if step.change.proven { ", with proof" } else { "" };
+    format!("{title}: {from} → {}{proof}", option(&step.change.to))
 }
 
 fn option_name(framework: &Framework, node: Option<&Node>, id: &OptionId) -> String {

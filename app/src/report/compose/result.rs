@@ -266,7 +266,9 @@ fn describe_step(framework: &Framework, step: &LiftStep) -> String {
         None => step.from.as_ref().map_or_else(|| tr!("reports-not-answered").to_owned(), option),
     };
     let to = option(&step.change.to);
-    if step.change.proven {
+    if step.needs_only_proof() {
+        tr!("reports-step-keep", title = title, level = from)
+    } else if step.change.proven {
         tr!("reports-step-proven", title = title, from = from, to = to)
     } else {
         format!("{title} ({from} → {to})")

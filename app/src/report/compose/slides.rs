@@ -1,7 +1,10 @@
 //! Slides for the management board: tier and reason, dimensions in this and the previous review, disagreements, three
 //! gaps, and the plan.
 
-use muster_model::{plan::ActionOrigin, scoring::Exact};
+use muster_model::{
+    plan::ActionOrigin,
+    scoring::{Exact, LiftStep},
+};
 
 use super::{
     ReportFacts, actions, answers, cells, columns, draft_notice, first_page_facts, question_title,
@@ -251,10 +254,14 @@ fn gap_slide(facts: &ReportFacts) -> Slide {
     let Some(table) = result::gap_table(facts, MAX_GAPS) else {
         return text_slide(ReportSection::Gaps.title(), &result::explain_no_gaps(facts));
     };
-    let lead = facts
-        .lift
-        .as_ref()
-        .map(|it| tr!("reports-slide-lift", n = it.steps.len(), tier = &it.rung.name));
+    let lead = facts.lift.as_ref().map(|lift| {
+        let (n, tier) = (lift.steps.len(), &lift.rung.name);
+        if lift.steps.iter().all(LiftStep::needs_only_proof) {
+            tr!("reports-slide-lift-proof", n = n, tier = tier)
+        } else {
+            tr!("reports-slide-lift", n = n, tier = tier)
+        }
+    });
     let mut notes = result::step_lines(facts, usize::MAX);
     if let Some(lift) = &facts.lift {
         notes.insert(0, tr!("reports-way", tier = &lift.rung.name));

@@ -237,7 +237,21 @@ impl<'a> LiftSearch<'a> {
         ClauseList(failing.take(MAX_FAILING).collect())
     }
 
-    /// Lowers each change of `set` to the lowest level that still reaches the goal, without proof if possible.
+    /// Returns the option of a question without changes; the next lower one if its value lies between two.
+    fn current_option(
+        &self,
+        question: QuestionPosition,
+        node_index: NodeIndex,
+    ) -> Option<&OptionId> {
+        let QuestionState::Value(combined) = &self.original.get(&question)?.item.state else {
+            return None;
+        };
+        let scale = self.live.scoring_plan.flat.scale_at(node_index)?.scale;
+        Some(&scale.options.get(combined.option)?.id)
+    }
+
+    /// Lowers each change of `set` to the lowest level that still reaches the goal, without proof if possible. Levels
+    /// below the current one come last: they are only for frameworks in which a better answer can harm.
     fn lower_changes(&mut self, mut set: CandidateSet) -> CandidateSet {
         for position in 0..set.len() {
             let Some(CandidateChange { question, node_index, change, .. }) =
@@ -246,9 +260,12 @@ impl<'a> LiftSearch<'a> {
                 continue;
             };
             let scale = self.live.scoring_plan.flat.scale_at(node_index);
-            let options: Vec<OptionId> = scale
+            let mut options: Vec<OptionId> = scale
                 .map(|it| scale_levels(it.scale).map(|it| it.id.clone()).collect())
                 .unwrap_or_default();
+            let current = self.current_option(question, node_index);
+            let start = options.iter().position(|it| Some(it) == current).unwrap_or(0);
+            options.rotate_left(start);
             let lower_levels = options.into_iter().flat_map(|it| [(it.clone(), false), (it, true)]);
             for (to, proven) in lower_levels {
                 let lower = AnswerChange { question: change.question.clone(), to, proven };

@@ -52,6 +52,14 @@ fn the_smallest_change_that_reaches_the_next_tier_is_found() {
 }
 
 #[test]
+fn an_answer_that_lacks_only_a_record_keeps_its_level() {
+    let lift = find_lift(&parse_framework(FIVE), &inputs("a: l=5 s=5 p=5 t=5 m=5")).unwrap();
+    let [step] = lift.steps.as_slice() else { panic!("{lift:?}") };
+    assert_eq!(step.change, AnswerChange { question: id("p"), to: id("5"), proven: true });
+    assert!(step.needs_only_proof());
+}
+
+#[test]
 fn a_step_contains_the_value_between_two_levels() {
     let script = "a: l=1 s=2.6 p=2.6 t=2.6 m=2.6\nb: l=2.59 s=2.6 p=2.6 t=2.6 m=2.6";
     let lift = find_lift(&parse_framework(FIVE), &inputs(script)).unwrap();

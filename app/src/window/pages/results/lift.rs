@@ -131,7 +131,9 @@ fn describe_step(framework: &Framework, step: &scoring::LiftStep) -> LiftStepTex
         id: id.clone(),
         dimension: dimension.map_or("", |it| framework.localized(&it.1.text)).to_owned(),
         question: node.map_or_else(|| id.to_string(), |it| labels::question_title(framework, it)),
-        change: if step.change.proven {
+        change: if step.needs_only_proof() {
+            tr!("results-lift-keep", level = from)
+        } else if step.change.proven {
             tr!("results-lift-change-proven", from = from, to = to)
         } else {
             tr!("results-lift-change", from = from, to = to)
