@@ -66,11 +66,11 @@ impl Crosswalk {
             let pair = RelatedPair { node, other, relation: row.relation };
             by_framework.entry(row.framework.as_str()).or_default().push(pair);
         }
-        let source = format!("{} {}: {}", pack.in_english(&pack.title), pack.version, pack.source);
+        let title = pack.in_english(&pack.title);
         let crosswalk = |(to, rows): (&str, Vec<RelatedPair>)| Self {
             from: pack.id.to_string(),
             to: to.to_owned(),
-            source: source.clone(),
+            source: format!("{title} {}: {}", pack.version, shipped::mapping_source(pack)),
             rows,
         };
         by_framework.into_iter().map(crosswalk).collect()

@@ -295,7 +295,7 @@ results-as-none =
     Keine Zuordnungstabelle verbindet dieses Rahmenwerk mit einem anderen. Auf der Seite „Rahmenwerke“ lässt sich eine
     importieren.
 results-as-import = Zu den Rahmenwerken
-results-as-coverage = Fragen dieses Durchgangs berühren { $n } von { $of } Teilen, Antworten { $answered }
+results-as-coverage = Dieser Durchgang hat Fragen zu { $n } der { $of } Teile jenes Rahmenwerks und Antworten zu { $answered } davon.
 results-as-means =
     Verwandte Anforderungen haben etwas gemeinsam. Eine Beziehung bedeutet nicht, dass eine Anforderung erfüllt ist.
 results-as-through =

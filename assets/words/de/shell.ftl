@@ -86,6 +86,8 @@ shell-moved = { $received } Änderungen kamen, { $sent } gingen hinaus
 shell-no-font = Diesem Computer fehlt eine Schrift für manche Buchstaben hier
 shell-no-font-remedy = Sie bleiben erhalten und sind auf anderen Computern zu sehen; hier hilft eine Schrift wie Noto
 
+shell-find-read-as = Lesen als NIST CSF, ISO 27001 und andere
+shell-find-read-as-synonyms = Zuordnungstabelle, Mapping, Crosswalk, read as
 shell-find-question = Frage
 shell-find-action = Maßnahme
 shell-find-review = Durchgang

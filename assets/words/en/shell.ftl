@@ -86,6 +86,8 @@ shell-moved = { $received } changes came, { $sent } went out
 shell-no-font = This computer has no font for some letters here
 shell-no-font-remedy = They are kept and show on other computers; a font such as Noto shows them here
 
+shell-find-read-as = Read as NIST CSF, ISO 27001 and others
+shell-find-read-as-synonyms = crosswalk, mapping
 shell-find-question = Question
 shell-find-action = Action
 shell-find-review = Review

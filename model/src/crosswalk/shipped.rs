@@ -3,7 +3,10 @@
 use std::sync::{Arc, OnceLock};
 
 use super::Crosswalk;
-use crate::import::{SourceFile, read_crosswalks};
+use crate::{
+    framework::{Pack, shipped_framework},
+    import::{SourceFile, read_crosswalks},
+};
 
 macro_rules! file {
     ($name:literal) => {
@@ -29,4 +32,16 @@ pub(super) fn shipped_crosswalks() -> &'static [Arc<Crosswalk>] {
         let files = FILES.iter().filter_map(|it| read_crosswalks(it).ok().flatten());
         files.flatten().map(|it| Arc::new(it.crosswalk)).collect()
     })
+}
+
+/// Returns the origin of the mappings in `pack`. It is known only for those of shipped frameworks.
+pub(super) fn mapping_source(pack: &Pack) -> &'static str {
+    let shipped = shipped_framework(pack.id.as_str());
+    if shipped.is_none_or(|it| it.pack().mappings != pack.mappings) {
+        "Mapping from the file of this framework."
+    } else if pack.id.as_str() == "nist-csf-2.0" {
+        "Informative references, as published by NIST."
+    } else {
+        "Own mapping by subject, made by the authors of Muster. It isn't official."
+    }
 }

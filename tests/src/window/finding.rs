@@ -48,6 +48,16 @@ fn the_palette_finds_pages_by_synonym_and_also_questions_people_and_reviews() {
 }
 
 #[test]
+fn the_palette_leads_to_the_reading_as_another_framework() {
+    for query in ["read as", "crosswalk", "CSF", "ISO"] {
+        let mut window = open_page(TestReview::with_disagreements(), Screen::Overview);
+        open_first_result(&mut window, query);
+        assert_eq!(window.state().state().screen, Screen::Results, "{query}");
+        assert!(shows(&window, "Hide how this reads as another framework"), "{query}");
+    }
+}
+
+#[test]
 fn a_list_is_filtered_by_words_and_ctrl_f_focuses_the_filter() {
     let mut window = open_page(TestReview::with_disagreements(), Screen::Compare);
     let rows = |it: &Harness<'_, App>| it.query_all_by_label_contains(": n 2, median").count();

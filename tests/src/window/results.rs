@@ -154,7 +154,7 @@ fn the_result_can_be_shown_in_the_categories_of_another_framework() {
     window.get_by_label("NIST CSF 2.0").click_accesskit();
     window.run();
     assert!(shows(&window, "GV.RR Roles, Responsibilities, and Authorities"));
-    assert!(shows_text(&window, "Own work"), "a source");
+    assert!(shows_text(&window, "Own mapping by subject"), "a source");
     press_anywhere(&mut window, "Go to L1 Is it clear");
     let state = window.state().state();
     assert_eq!(state.screen, Screen::Answer);

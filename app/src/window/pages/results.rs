@@ -65,6 +65,14 @@ pub struct ResultsDraft {
     trend: PageMemo<ReviewId, Vec<TrendReview>>,
 }
 
+impl ResultsDraft {
+    /// Expands the section that reads the review as another framework, and scrolls to it.
+    pub fn show_crosswalk_reading(&mut self) {
+        self.crosswalk.is_open = true;
+        self.crosswalk.scrolls_into_view = true;
+    }
+}
+
 /// Width from which tier and fingerprint are beside each other, and the radar chart beside the dimensions.
 const MIN_TWO_COLUMN_WIDTH: f32 = 860.0;
 

@@ -26,6 +26,8 @@ const MIN_QUERY_LENGTH: usize = 2;
 #[derive(Debug, Clone)]
 enum SearchTarget {
     Command(WindowCommand),
+    /// The section of Results that reads the review as another framework.
+    CrosswalkReading,
     Question(NodeId),
     Person,
     Action(ActionId),
@@ -65,7 +67,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
             synonyms: &it.synonyms,
             hint: &it.hint,
             why_not: it.why_not,
-            is_command: matches!(it.target, SearchTarget::Command(_)),
+            is_command: matches!(
+                it.target,
+                SearchTarget::Command(_) | SearchTarget::CrosswalkReading
+            ),
         })
         .collect();
     match palette::show(ui, palette_input, &entries) {
@@ -107,6 +112,7 @@ fn workspace_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
     let Some(workspace) = cx.workspace() else { return items };
     items.extend(people_items(workspace));
     if let (Some(review), Some(framework)) = (cx.review(), cx.framework()) {
+        items.push(crosswalk_item());
         let question_item = |it: &muster_model::framework::Node| SearchItem {
             synonyms: labels::question_search_text(framework, it),
             ..SearchItem::new(
@@ -133,6 +139,14 @@ fn workspace_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
         )
     }));
     items
+}
+
+fn crosswalk_item() -> SearchItem {
+    let (title, hint) = (tr!("shell-find-read-as").to_owned(), tr!("results-title"));
+    SearchItem {
+        synonyms: tr!("shell-find-read-as-synonyms").to_owned(),
+        ..SearchItem::new(SearchTarget::CrosswalkReading, icon::SHIELD_CHECK, title, hint)
+    }
 }
 
 fn workspace_item(workspace: &Workspace) -> SearchItem {
@@ -165,6 +179,10 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
                 cx.push_intent(Intent::Go(Screen::Answer));
             }
             cx.drafts.filter.clear();
+        }
+        SearchTarget::CrosswalkReading => {
+            cx.drafts.results.show_crosswalk_reading();
+            cx.push_intent(Intent::Go(Screen::Results));
         }
         SearchTarget::Person => cx.push_intent(Intent::Go(Screen::People)),
         SearchTarget::Action(id) => {

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use egui::{ComboBox, Ui};
+use egui::{Align, ComboBox, Ui, style::ScrollAnimation};
 use muster_model::{
     crosswalk::{Crosswalk, CrosswalkSet},
     framework::Framework,
@@ -32,7 +32,9 @@ use crate::{
 #[derive(Debug, Default)]
 pub struct CrosswalkDraft {
     /// Whether the section is expanded. Imported frameworks are read from the disk only then.
-    is_open: bool,
+    pub(super) is_open: bool,
+    /// Whether the page scrolls to the section.
+    pub(super) scrolls_into_view: bool,
     /// The framework whose categories are listed.
     chosen: Option<FrameworkHash>,
     page: PageMemo<CrosswalkKey, CrosswalkPage>,
@@ -59,7 +61,12 @@ struct CrosswalkPage {
 
 /// Draws the section.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
-    let is_open = cx.drafts.results.crosswalk.is_open;
+    let draft = &mut cx.drafts.results;
+    // The position of the section is known once the lift above it is ready.
+    if !draft.lift.is_running() && std::mem::take(&mut draft.crosswalk.scrolls_into_view) {
+        ui.scroll_to_cursor_animation(Some(Align::TOP), ScrollAnimation::none());
+    }
+    let is_open = draft.crosswalk.is_open;
     let mut is_toggled = false;
     let actions = |ui: &mut Ui| {
         let label = if is_open { tr!("results-hide") } else { tr!("results-show") };
