@@ -8,7 +8,7 @@ use super::{
     POINT,
     markup::{TextStyle, fill, paragraphs, position, theme_color},
     shapes::text_height,
-    text_fit::{fit_text, line_width},
+    text_fit::{fit_text, line_width, longest_word_width},
 };
 use crate::report::{
     document::{CellAlign, DocumentCell, Table},
@@ -79,9 +79,7 @@ pub(super) fn fit_table(table: &Table, frame: SlideFrame) -> FittedTable {
 
 /// Returns `table` in this font size, with cells of at most `max_lines` lines.
 fn lay_out_table(table: &Table, table_width: i64, size: i64, max_lines: usize) -> FittedTable {
-    let shares: i64 = table.columns.iter().map(|it| i64::from(it.share)).sum();
-    let width = |share: u8| table_width * i64::from(share) / shares.max(1);
-    let widths = table.columns.iter().map(|it| width(it.share)).collect();
+    let widths = column_widths(table, table_width, size);
     let (rows, shortened) = (Vec::new(), Vec::new());
     let mut fitted = FittedTable { size, widths, rows, breaks_word: false, shortened };
     let header: Vec<&str> = table.columns.iter().map(|it| it.title.as_str()).collect();
@@ -91,6 +89,31 @@ fn lay_out_table(table: &Table, table_width: i64, size: i64, max_lines: usize) -
         fitted.add_row(&row, size, max_lines);
     }
     fitted
+}
+
+/// Divides `table_width` by the shares of the columns. A column that is too narrow for its longest word gets room from
+/// the others, up to a quarter of the table.
+fn column_widths(table: &Table, table_width: i64, size: i64) -> Vec<i64> {
+    let shares: i64 = table.columns.iter().map(|it| i64::from(it.share)).sum();
+    // Width of each column by its share, and the width that it needs.
+    let mut columns = Vec::new();
+    for (index, column) in table.columns.iter().enumerate() {
+        let cells = table.rows.iter().filter_map(|it| it.get(index));
+        let words = cells.map(|it| longest_word_width(&it.text, size));
+        let longest =
+            words.fold(longest_word_width(&column.title, size - HEADER_SMALLER), i64::max);
+        let width = table_width * i64::from(column.share) / shares.max(1);
+        columns.push((width, (longest + SIDE_MARGINS).min(table_width / 4)));
+    }
+    let missing: i64 = columns.iter().map(|(width, needed)| (needed - width).max(0)).sum();
+    let spare: i64 = columns.iter().map(|(width, needed)| (width - needed).max(0)).sum();
+    let moved = missing.min(spare);
+    // Columns gain in proportion to what they lack, and lose in proportion to what they can spare.
+    let adjusted = columns.into_iter().map(|(width, needed)| {
+        let total = if needed > width { missing } else { spare };
+        width + (needed - width).saturating_mul(moved) / total.max(1)
+    });
+    adjusted.collect()
 }
 
 impl FittedTable {
