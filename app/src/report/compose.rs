@@ -12,6 +12,7 @@ mod summary;
 use muster_model::workspace::ReviewState;
 
 pub(super) use self::{
+    actions::{describe_action_origin, describe_action_status},
     result::{explain_tier, step_lines},
     slides::compose_slides,
 };

@@ -2,7 +2,7 @@
 //!
 //! A chart refers to the cells beside it, so it updates when a user changes them.
 //!
-//! **Invariant:** no cell holds a formula. The last sheet of a report can be imported again.
+//! **Invariant:** no cell holds a formula. The last sheets of a report can be imported again.
 
 mod sheets;
 
@@ -18,7 +18,7 @@ use super::{ReportError, facts::ReportFacts, options::ReportOptions, slides::Dim
 use crate::text::i18n::tr;
 pub(super) use sheets::answers_sheet_name;
 
-/// Maximum length of a cell in UTF-16 units, less the apostrophe that prevents formulas.
+/// Maximum length of a cell in UTF-16 units, less the apostrophe that the import may need.
 const MAX_CELL: usize = 32_766;
 /// Maximum width of a column, in characters.
 const MAX_WIDTH: u32 = 60;
@@ -134,7 +134,7 @@ fn fill_sheet(worksheet: &mut Worksheet, sheet: &WorkbookSheet) -> Result<(), Xl
         worksheet.set_column_width(column, *width)?;
     }
     for (column, title) in (0..).zip(&sheet.header) {
-        worksheet.write_string_with_format(0, column, sheet::guard_cell(title), &header)?;
+        worksheet.write_string_with_format(0, column, sheet::workbook_text(title), &header)?;
     }
     for (row, cells) in (1..).zip(&sheet.rows) {
         worksheet.set_row_height(row, row_height(cells, &widths))?;
@@ -145,7 +145,7 @@ fn fill_sheet(worksheet: &mut Worksheet, sheet: &WorkbookSheet) -> Result<(), Xl
                     worksheet.write_string_with_format(
                         row,
                         column,
-                        sheet::guard_cell(&fit_cell(text)),
+                        sheet::workbook_text(&fit_cell(text)),
                         &wrapped,
                     )?;
                 }

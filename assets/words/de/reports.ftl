@@ -254,6 +254,7 @@ reports-set-too = { $one }; zur selben Zeit { $other }
 reports-settled = geklärt: siehe die vereinbarten Antworten
 reports-sheet-actions = Maßnahmen
 reports-sheet-answers = Antworten
+reports-sheet-actions-import = Maßnahmen für den Import
 reports-sheet-import = Für den Import
 reports-sheet-meta = Meta
 reports-sheet-people = Personen

@@ -250,6 +250,7 @@ reports-set-too = { $one }; at the same time { $other }
 reports-settled = settled: see the agreed answers
 reports-sheet-actions = Actions
 reports-sheet-answers = Answers
+reports-sheet-actions-import = Actions for import
 reports-sheet-import = For import
 reports-sheet-meta = Meta
 reports-sheet-people = People

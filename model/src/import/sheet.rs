@@ -248,9 +248,9 @@ pub fn cells_of(framework: &Framework, question: &NodeId, answer: Option<&Answer
     row::cells_of(framework, question, answer).to_vec()
 }
 
-/// Adds a `'` before text that a spreadsheet would run as a formula. The import removes it.
-pub fn guard_cell(text: &str) -> String {
-    cell::guard_cell(text)
+/// Returns `text` for a text cell of a workbook, so that the import reads the same text.
+pub fn workbook_text(text: &str) -> String {
+    cell::workbook_text(text)
 }
 
 /// Writes rows as CSV, with protection against formulas.

@@ -131,7 +131,7 @@ fn texts_of_people_become_neither_formulas_nor_scripts() {
     assert!(text.contains("'=1+1") && text.contains("'=cmd"), "{text}");
     assert!(!text.contains(",=") && !text.contains("\"=") && !text.contains("\n="), "{text}");
     let book = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Xlsx);
-    assert!(!book.contains("<f>") && !book.contains("<t>="), "{book}");
+    assert!(!book.contains("<f>") && book.contains(">=1+1"), "{book}");
     let page = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Html);
     assert!(!page.contains("<script") && page.contains("&lt;script&gt;"));
 }

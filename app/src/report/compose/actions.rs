@@ -46,7 +46,7 @@ pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
             it.due.map_or_else(|| "–".to_owned(), labels::format_day),
             grade(it.impact),
             grade(it.effort),
-            describe_status(it),
+            describe_action_status(it),
         ])
     });
     out.push(table("", header, rows.collect()));
@@ -134,22 +134,25 @@ pub(super) fn list_open_actions(facts: &ReportFacts, limit: usize) -> Vec<String
 /// Returns title, owner, due date and status of an action.
 pub(super) fn short_row(action: &ActionFacts) -> Vec<DocumentCell> {
     let due = action.due.map_or_else(|| "–".to_owned(), labels::format_day);
-    cells([action.title.clone(), text_or_dash(&action.owner), due, describe_status(action)])
+    cells([action.title.clone(), text_or_dash(&action.owner), due, describe_action_status(action)])
 }
 
-fn action_details(action: &ActionFacts) -> Vec<(String, String)> {
-    let origin = match &action.origin {
+pub(in crate::report) fn describe_action_origin(action: &ActionFacts) -> String {
+    match &action.origin {
         None => String::new(),
         Some(ActionOrigin::Gap(_)) => tr!("reports-origin-gap").to_owned(),
         Some(ActionOrigin::Disagreement(_)) => tr!("reports-origin-disagreement").to_owned(),
         Some(ActionOrigin::Finding(text)) => tr!("reports-origin-finding", text = text),
         Some(ActionOrigin::ExerciseFinding(it)) => labels::describe_exercise_finding(&it.text),
         Some(ActionOrigin::Exercise(_)) => tr!("words-origin-exercise").to_owned(),
-    };
+    }
+}
+
+fn action_details(action: &ActionFacts) -> Vec<(String, String)> {
     let written = action.history.first().map(author_and_date).unwrap_or_default();
     let mut out = vec![
         pair(tr!("reports-about"), &action.about),
-        pair(tr!("reports-came-from"), &origin),
+        pair(tr!("reports-came-from"), &describe_action_origin(action)),
         pair(tr!("reports-in-review"), &action.review_title),
         pair(tr!("reports-leads-to"), &action.tiers_helped.join(", ")),
         pair(tr!("reports-written"), &written),
@@ -209,7 +212,7 @@ fn describe_comment(comment: &CommentFacts) -> String {
     }
 }
 
-fn describe_status(action: &ActionFacts) -> String {
+pub(in crate::report) fn describe_action_status(action: &ActionFacts) -> String {
     let label = labels::capitalize(labels::status(action.status));
     match action.closed {
         Some(day) => tr!("words-status-on", status = label, day = labels::format_day(day)),

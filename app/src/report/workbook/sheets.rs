@@ -11,6 +11,9 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
+/// First year that Excel can store as a date.
+const FIRST_YEAR: u16 = 1900;
+
 /// Returns the name of the sheet of answers for people to read. The last sheet has the same answers for importing.
 pub(in crate::report) fn answers_sheet_name() -> &'static str {
     tr!("reports-sheet-answers")
@@ -34,6 +37,7 @@ pub(super) fn report_sheets(facts: &ReportFacts, options: &ReportOptions) -> Vec
         (ReportSection::SignOff, sign_off_sheet(facts)),
         (ReportSection::Trend, trend_sheet(facts)),
         (ReportSection::Method, method_sheet(facts)),
+        (ReportSection::Actions, action_import_sheet(facts)),
         (
             ReportSection::Answers,
             WorkbookSheet::of_text(tr!("reports-sheet-import"), csv::answer_rows(facts)),
@@ -115,7 +119,14 @@ fn dimension_sheet(facts: &ReportFacts) -> WorkbookSheet {
     ];
     // Column 2 has the current score, column 3 the previous one.
     let charted_columns = if compared.is_some() { vec![3, 2] } else { vec![2] };
-    let sheet = sheet(tr!("reports-dimensions"), header, rows.collect());
+    let mut sheet = sheet(tr!("reports-dimensions"), header, rows.collect());
+    // Columns 4 and 5 have the possible range, which exists only while answers are missing.
+    if facts.result.iter().flat_map(|it| &it.dimensions).all(|it| it.worst.is_none()) {
+        sheet.header.drain(4..6);
+        for row in &mut sheet.rows {
+            row.drain(4..6);
+        }
+    }
     WorkbookSheet { charted_columns, ..sheet }
 }
 
@@ -273,11 +284,48 @@ fn step_sheet(facts: &ReportFacts) -> WorkbookSheet {
     sheet(tr!("reports-sheet-steps"), header, rows)
 }
 
-/// Returns the actions in the language of the report. They can be imported again.
+/// Returns the actions for people to read.
 fn action_sheet(facts: &ReportFacts) -> WorkbookSheet {
+    let rows = facts.actions.iter().map(|it| {
+        let due = match it.due {
+            Some(day) if day.parts().0 >= FIRST_YEAR => SheetCell::Day(day),
+            other => SheetCell::text(other.map(labels::format_day).unwrap_or_default()),
+        };
+        [
+            SheetCell::text(&it.title),
+            SheetCell::text(compose::describe_action_status(it)),
+            SheetCell::text(&it.owner),
+            due,
+            SheetCell::text(it.impact.map_or("", labels::grade)),
+            SheetCell::text(it.effort.map_or("", labels::grade)),
+            SheetCell::text(&it.about),
+            SheetCell::text(compose::describe_action_origin(it)),
+            SheetCell::text(it.tiers_helped.join(", ")),
+            SheetCell::text(&it.description),
+            SheetCell::text(&it.review_title),
+        ]
+    });
+    let header = [
+        tr!("reports-action"),
+        tr!("reports-status"),
+        tr!("reports-owner"),
+        tr!("reports-due"),
+        tr!("reports-impact"),
+        tr!("reports-effort"),
+        tr!("reports-about"),
+        tr!("reports-came-from"),
+        tr!("reports-leads-to"),
+        tr!("plan-field-description"),
+        tr!("reports-review"),
+    ];
+    sheet(tr!("reports-sheet-actions"), header, rows.collect())
+}
+
+/// Returns the actions with their ids, in the language of the report. They can be imported again.
+fn action_import_sheet(facts: &ReportFacts) -> WorkbookSheet {
     let mut rows = actions::table_rows(&facts.actions);
     csv::sheet_language().translate_actions(&mut rows);
-    WorkbookSheet::of_text(tr!("reports-sheet-actions"), rows)
+    WorkbookSheet::of_text(tr!("reports-sheet-actions-import"), rows)
 }
 
 fn comment_sheet(facts: &ReportFacts) -> WorkbookSheet {

@@ -118,7 +118,12 @@ pub fn write_workbook(
         });
         let constant_cells = form.constant_columns().map(|(_, text)| text.to_owned());
         for (column, text) in (0..).zip(cells.chain(constant_cells)) {
-            sheet.write_string_with_format(line, column, cell::guard_cell(&text), &cell_format)?;
+            sheet.write_string_with_format(
+                line,
+                column,
+                cell::workbook_text(&text),
+                &cell_format,
+            )?;
         }
         level_lists.add_list(sheet, line, LEVEL_COLUMN, question)?;
     }

@@ -12,6 +12,13 @@ pub(in crate::import) fn guard_cell(text: &str) -> String {
     if is_risky(text) { format!("'{text}") } else { text.to_owned() }
 }
 
+/// Returns `text` for a text cell of a workbook, which is never run as a formula. A `'` is added only if the import
+/// would otherwise change the beginning of the text.
+pub(in crate::import) fn workbook_text(text: &str) -> String {
+    let is_kept = unguard_cell(text) == text && !text.starts_with(char::is_whitespace);
+    if is_kept { text.to_owned() } else { guard_cell(text) }
+}
+
 /// Removes the `'` that [`guard_cell`] added. Other text stays unchanged.
 pub(in crate::import) fn unguard_cell(text: &str) -> &str {
     match text.strip_prefix('\'') {

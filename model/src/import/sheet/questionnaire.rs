@@ -85,7 +85,7 @@ pub fn write_questionnaire(
         let name = short_name(framework, question).to_owned();
         let given = [name, title, describe_levels(framework, question), last];
         for (column, text) in (0..).zip(given) {
-            sheet.write_string_with_format(line, column, cell::guard_cell(&text), &plain)?;
+            sheet.write_string_with_format(line, column, cell::workbook_text(&text), &plain)?;
         }
         for column in LEVEL_COLUMN..=BASIS_COLUMN {
             sheet.write_blank(line, column, &input)?;
@@ -111,9 +111,9 @@ fn write_head(sheet: &mut Worksheet, texts: &QuestionnaireTexts<'_>) -> Result<u
     let bold = Format::new().set_bold();
     for (line, title) in (0..).zip(&texts.titles) {
         if line == 0 {
-            sheet.write_string_with_format(line, 0, cell::guard_cell(title), &bold)?;
+            sheet.write_string_with_format(line, 0, cell::workbook_text(title), &bold)?;
         } else {
-            sheet.write_string(line, 0, cell::guard_cell(title))?;
+            sheet.write_string(line, 0, cell::workbook_text(title))?;
         }
     }
     let header = u32::try_from(texts.titles.len()).unwrap_or(u32::MAX - 1).saturating_add(1);
