@@ -254,6 +254,7 @@ reports-set-too = { $one }; zur selben Zeit { $other }
 reports-settled = geklärt: siehe die vereinbarten Antworten
 reports-sheet-actions = Maßnahmen
 reports-sheet-answers = Antworten
+reports-sheet-actions-import = Maßnahmen für den Import
 reports-sheet-import = Für den Import
 reports-sheet-meta = Meta
 reports-sheet-people = Personen
@@ -286,6 +287,7 @@ reports-state-open = offen
 reports-state-revealed = aufgedeckt, nicht abgeschlossen
 reports-status = Status
 reports-step = Schritt
+reports-step-keep = { $title } (es bleibt bei { $level }; nötig sind Nachweis und Prüfung)
 reports-step-proven = { $title } ({ $from } → { $to }, durch Nachweis und Prüfung gezeigt)
 reports-to-discuss =
     { $n ->
@@ -370,6 +372,11 @@ reports-slide-lift =
     { $n ->
         [one] { $n } bessere Antwort würde zur Stufe { $tier } führen.
        *[other] { $n } bessere Antworten würden zur Stufe { $tier } führen.
+    }
+reports-slide-lift-proof =
+    { $n ->
+        [one] Nachweis und Prüfung für { $n } Antwort würden zur Stufe { $tier } führen.
+       *[other] Nachweis und Prüfung für { $n } Antworten würden zur Stufe { $tier } führen.
     }
 reports-slide-no-actions = Es sind noch keine Maßnahmen geplant.
 reports-slide-no-tier = Noch keine Stufe

@@ -120,6 +120,7 @@ results-lift-needed = Vielleicht genügen weniger; von diesen hier ist jede nöt
 results-lift-no-answer = ohne Antwort
 results-lift-change = Jetzt { $from }; nötig: { $to }
 results-lift-change-proven = Jetzt { $from }; nötig: { $to }, mit Nachweis und Prüfung
+results-lift-keep = Es bleibt bei { $level }; nötig sind Nachweis und Prüfung
 results-lift-not-found = Es wurde nicht herausgefunden
 results-lift = Was die Stufe hebt
 results-lift-looking = Der Weg zur nächsten Stufe wird gesucht
@@ -294,7 +295,7 @@ results-as-none =
     Keine Zuordnungstabelle verbindet dieses Rahmenwerk mit einem anderen. Auf der Seite „Rahmenwerke“ lässt sich eine
     importieren.
 results-as-import = Zu den Rahmenwerken
-results-as-coverage = Fragen dieses Durchgangs berühren { $n } von { $of } Teilen, Antworten { $answered }
+results-as-coverage = Dieser Durchgang hat Fragen zu { $n } der { $of } Teile jenes Rahmenwerks und Antworten zu { $answered } davon.
 results-as-means =
     Verwandte Anforderungen haben etwas gemeinsam. Eine Beziehung bedeutet nicht, dass eine Anforderung erfüllt ist.
 results-as-through =

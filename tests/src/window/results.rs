@@ -113,7 +113,7 @@ fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
     );
     wait_for(&mut window, "What lifts it");
     wait_until(&mut window, |it| !shows(it, "The way to the next tier is being looked for"));
-    let proof = window.query_all_by_label_contains(", with evidence and a test").count();
+    let proof = window.query_all_by_label_contains("; add evidence and a test").count();
     assert!(proof > 0, "the highest tier needs evidence and tests");
 }
 
@@ -154,7 +154,7 @@ fn the_result_can_be_shown_in_the_categories_of_another_framework() {
     window.get_by_label("NIST CSF 2.0").click_accesskit();
     window.run();
     assert!(shows(&window, "GV.RR Roles, Responsibilities, and Authorities"));
-    assert!(shows_text(&window, "Own work"), "a source");
+    assert!(shows_text(&window, "Own mapping by subject"), "a source");
     press_anywhere(&mut window, "Go to L1 Is it clear");
     let state = window.state().state();
     assert_eq!(state.screen, Screen::Answer);
