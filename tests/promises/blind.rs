@@ -194,6 +194,6 @@ fn a_report_names_a_former_facilitator_who_could_read_early() {
     let path = ana.dir.join("report.md");
     ana.ok(&["--offline", "report", "--out", path.to_str().unwrap()]);
     let report = std::fs::read_to_string(path).unwrap();
-    let sentence = report.lines().find(|it| it.contains("facilitators could")).unwrap();
+    let sentence = report.lines().find(|it| it.contains("and owners could")).unwrap();
     assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
 }
