@@ -95,7 +95,7 @@ fn a_majority_is_recorded_with_reason_and_dissent() {
     window.key_press(MAJORITY);
     window.run();
     press_anywhere(&mut window, "Priya Raman disagrees");
-    type_into(&mut window, "In the text of Priya Raman", "We test it every month");
+    type_into(&mut window, "In the words of Priya Raman", "We test it every month");
     type_into(&mut window, "Reason", "Nobody else has seen a test.");
     press_anywhere(&mut window, "Record");
     let requested = fake_node.requested();
