@@ -91,6 +91,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     let output = ana.ok(&["answers", "import", replies, "--dry-run"]);
     assert!(output.contains("1 answer by Jana Novak, 1 line not understood"), "{output}");
     assert!(output.contains("S2: 2 or 3"), "{output}");
+    assert!(output.contains(": level 3, Defined, “two vacancies”"), "{output}");
     assert!(ana.ok(&["answer", "S1", "--for", "Jana"]).contains("no answer"));
     let imported = ana.json(&["answers", "import", replies]);
     assert_eq!(imported["changed"], 1, "{imported}");

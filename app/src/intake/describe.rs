@@ -1,7 +1,7 @@
 //! Sentences about received responses, for the window and the command line.
 
 use muster_model::{
-    answer::{Answer, AnswerBasis},
+    answer::{Answer, AnswerBasis, AnswerRoute},
     framework::Framework,
     workspace::{ReviewState, Workspace},
 };
@@ -73,6 +73,20 @@ pub fn lines_to_read(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<
     let framework = framework_of(workspace, preview);
     let outdated = preview.outdated.iter().filter_map(|it| Some(kept_answer(framework?, it)));
     unread.chain(outdated).collect()
+}
+
+/// Returns a line for the new answers that the user should check: all from a mail, whose text can be misread, and
+/// otherwise those with a comment.
+pub fn new_answers(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<String> {
+    let Some(framework) = framework_of(workspace, preview) else { return Vec::new() };
+    let is_mail = preview.response.route == AnswerRoute::Mail;
+    let is_listed =
+        |it: &&AnswerChange| it.before.is_none() && (is_mail || !it.after.note.is_empty());
+    let describe = |change: &AnswerChange| {
+        let answer = describe_with_details(framework, change, Some(&change.after));
+        format!("{}: {answer}", labels::node_title(framework, &change.question))
+    };
+    preview.changes.iter().filter(is_listed).map(describe).collect()
 }
 
 /// Returns a line for every recorded answer that a response would replace.

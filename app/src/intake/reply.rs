@@ -8,6 +8,7 @@
 
 mod answer_words;
 mod as_last_time;
+mod comment;
 mod courtesy;
 mod line_text;
 mod parser;

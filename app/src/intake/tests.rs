@@ -119,6 +119,52 @@ fn sample_replies_give_the_expected_answers() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
+#[test]
+fn a_number_that_may_count_something_or_is_contradicted_is_unclear() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for line in [
+        "S5: 4 people were trained last year",
+        "S5: 4 external people",
+        "S5: 3 defined roles",
+        "S7: 2 of our 5 sites have one",
+        "S7: 2 von 5 Standorten",
+        "S5: 3 times a year",
+        "S5: 3 mal im Jahr",
+        "S8: 2 weeks delay usually",
+        "S9: 1 last year, now 3",
+        "S9: 1, last year, now 3",
+        "Answer S4: 4 no wait, 2",
+        "Answer S4: 4 (or 2)",
+        "Answer S6: 3 = Partial",
+        "S6 3 (Teilweise)",
+        "S6 3 but rather partial",
+        "S10: 1,5 days",
+    ] {
+        assert_eq!(summary(&asked, &asked.parse_reply(line, "")), format!("? {line}"));
+    }
+}
+
+#[test]
+fn a_comment_that_is_set_off_or_begins_a_new_statement_is_kept() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for (line, expected) in [
+        ("S1 3 two vacancies", "S1=3 (two vacancies)"),
+        ("S1 3 we have a rota", "S1=3 (we have a rota)"),
+        ("S1 level 3 rota in place", "S1=3 (rota in place)"),
+        ("S1 3, only 2 posts are filled", "S1=3 (only 2 posts are filled)"),
+        ("S1 3 - partial cover at night", "S1=3 (partial cover at night)"),
+        ("S1 3 Defined, mostly", "S1=3 (mostly)"),
+        ("S1 3 S2 1", "S1=3; S2=1"),
+        ("S10 40 % of my time", "S10=40 (of my time)"),
+        ("S10 40 Prozent", "S10=40"),
+        ("S10 40, roughly", "S10=40 (roughly)"),
+    ] {
+        assert_eq!(summary(&asked, &asked.parse_reply(line, "")), expected);
+    }
+}
+
 /// Generates parts of replies, including texts that could be mistaken for answers.
 fn fragment() -> impl Strategy<Value = String> {
     let fixed = [

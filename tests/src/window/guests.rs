@@ -15,6 +15,7 @@ use muster_model::{
 
 use super::{
     drop_file, fake_node, open, open_workspace_on, press, press_anywhere, press_key, shows,
+    shows_text,
     test_review::{JONAS, MARA, TestReview, level, person},
     type_into, wait_for,
 };
@@ -97,6 +98,7 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     drop_file(&mut window, &reply);
     wait_for(&mut window, "1 answer by Jonas Weber, 1 line not understood, for “2026 H2”");
     assert!(shows(&window, "S2 2 or 3 (unclear)"));
+    assert!(shows_text(&window, ": level 3, Defined, “two vacancies”"));
     assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
     press(&mut window, "Take over 1 answer");
     let requested = fake_node.requested();

@@ -177,13 +177,16 @@ fn report_undecided(preview: &IntakePreview) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Prints the summary of a reply, the answers that it replaces, and the lines that the user has to check by hand.
+/// Prints the summary of a reply, its new and replacing answers, and the lines that the user has to check by hand.
 fn print_response(
     workspace: &Workspace,
     previewed: &PreviewedResponse,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     out.line(describe::summarize(workspace, previewed))?;
+    for line in describe::new_answers(workspace, previewed) {
+        out.line(format!("  {line}"))?;
+    }
     for line in describe::replaced_answers(workspace, previewed) {
         out.line(format!("  {line}"))?;
     }

@@ -279,7 +279,7 @@ impl ReplyParser<'_> {
             let repeated = repeated.filter(|it| !is_text || it.is_empty());
             let (statement, comment) = match repeated {
                 Some(comment) => (Statement::AsLastTime, comment),
-                None => statement::parse_statement(named.rest, question)?,
+                None => statement::parse_statement(named.rest, question, self.asked)?,
             };
             // A text answer may contain names of other questions.
             next = match question.form {

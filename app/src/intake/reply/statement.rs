@@ -2,7 +2,10 @@
 //!
 //! **Invariant:** an ambiguous text gives no answer.
 
-use super::{AnswerForm, AskedLevel, AskedQuestion, UnreadReason, line_text::LineText};
+use super::{
+    AnswerForm, AskedLevel, AskedQuestion, AskedQuestions, UnreadReason, comment,
+    line_text::LineText,
+};
 
 /// An answer as a guest typed it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,6 +27,8 @@ pub(super) const SEPARATORS: &[char] =
 
 /// Words that may precede the number of a level.
 const LEVEL_WORDS: &[&str] = &["level", "lvl", "stufe", "reifegrad", "niveau", "nivel", "livello"];
+
+const PERCENT_WORDS: &[&str] = &["%", "percent", "per cent", "prozent"];
 
 /// Words that connect two levels: `2 or 3`, `3 bis 4`.
 const CONNECTORS: &[&str] = &[
@@ -96,6 +101,7 @@ pub(super) fn fixed_phrases() -> Vec<&'static str> {
 pub(super) fn parse_statement<'a>(
     text: LineText<'a>,
     question: &AskedQuestion,
+    asked: &AskedQuestions,
 ) -> Result<(Statement, LineText<'a>), UnreadReason> {
     let text = text.without_leading(SEPARATORS);
     // “Don't know whether …” has another meaning, so the sentence has to end after the phrase.
@@ -112,7 +118,7 @@ pub(super) fn parse_statement<'a>(
         return parse_not_applicable(rest.without_leading(SEPARATORS), question);
     }
     match &question.form {
-        AnswerForm::Levels(levels) => parse_level(text, levels),
+        AnswerForm::Levels(levels) => parse_level(text, levels, asked),
         AnswerForm::Number => parse_number(text),
         AnswerForm::Words if text.is_empty() => Err(UnreadReason::Unclear),
         AnswerForm::Words => {
@@ -155,9 +161,10 @@ fn parse_not_applicable<'a>(
 fn parse_level<'a>(
     text: LineText<'a>,
     levels: &[AskedLevel],
+    asked: &AskedQuestions,
 ) -> Result<(Statement, LineText<'a>), UnreadReason> {
-    let text = LEVEL_WORDS.iter().find_map(|it| text.strip_word(it)).unwrap_or(text);
-    let text = text.without_leading(SEPARATORS);
+    let after_level_word = strip_phrase(text, LEVEL_WORDS);
+    let text = after_level_word.unwrap_or(text).without_leading(SEPARATORS);
     let digits = digits_of(text.normalized());
     let (level, rest) = if digits.is_empty() {
         let (level, rest) = parse_label(text, levels).ok_or(UnreadReason::Unclear)?;
@@ -176,12 +183,25 @@ fn parse_level<'a>(
     if has_second_level(rest.normalized(), levels) {
         return Err(UnreadReason::Unclear);
     }
-    let comment = rest.without_leading(SEPARATORS);
-    Ok((Statement::Level(level), without_level_text(comment, levels.get(level))))
+    let after_label = without_level_text(rest, levels.get(level));
+    let comment = after_label.without_leading(SEPARATORS);
+    // The next answer may follow on the same line: `S1 3 S2 1`.
+    if asked.find_named_question(comment).is_none() {
+        let is_quantity = after_level_word.is_none()
+            && !comment::is_set_off(rest)
+            && comment::may_be_counted(after_label);
+        if is_quantity || comment::states_other_level(after_label, levels, level) {
+            return Err(UnreadReason::Unclear);
+        }
+    }
+    Ok((Statement::Level(level), comment))
 }
 
 /// Returns the level whose label begins the text, and the rest of the text. The longest label is preferred.
-fn parse_label<'a>(text: LineText<'a>, levels: &[AskedLevel]) -> Option<(usize, LineText<'a>)> {
+pub(super) fn parse_label<'a>(
+    text: LineText<'a>,
+    levels: &[AskedLevel],
+) -> Option<(usize, LineText<'a>)> {
     let strip_label = |it: (usize, &AskedLevel)| {
         let rest = it.1.labels.iter().filter(|it| !it.is_empty());
         let rest = rest.filter_map(|label| text.strip_word(label));
@@ -195,8 +215,8 @@ fn without_level_text<'a>(comment: LineText<'a>, level: Option<&AskedLevel>) -> 
     let Some(level) = level else { return comment };
     let mut rest = comment;
     for text in level.labels.iter().chain(&level.descriptions).filter(|it| !it.is_empty()) {
-        if let Some(after) = rest.strip_word(text) {
-            rest = after.without_leading(SEPARATORS);
+        if let Some(after) = rest.without_leading(SEPARATORS).strip_word(text) {
+            rest = after;
         }
     }
     rest
@@ -250,13 +270,12 @@ fn parse_number(text: LineText<'_>) -> Result<(Statement, LineText<'_>), UnreadR
         return Err(UnreadReason::Unclear);
     }
     let rest = text.after(number.len());
-    let rest = rest
-        .strip_word("%")
-        .or_else(|| rest.without_leading(&[' ']).strip_word("%"))
-        .unwrap_or(rest);
+    let after_percent = strip_phrase(rest.without_leading(&[' ']), PERCENT_WORDS);
+    let rest = after_percent.unwrap_or(rest);
     let comment = rest.without_leading(SEPARATORS);
     // Any second number could be the other end of a range.
     let is_clear = is_number_end(rest.normalized())
+        && (after_percent.is_some() || !comment::may_be_counted(rest))
         && !comment.normalized().contains(|it: char| it.is_ascii_digit());
     if is_clear {
         Ok((Statement::Words(number.to_owned()), comment))

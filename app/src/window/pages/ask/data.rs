@@ -52,6 +52,8 @@ pub struct ResponseRow {
     pub title: String,
     /// Reason why it can’t be accepted, if there is one.
     pub obstacle: Option<String>,
+    /// New answers with their comments.
+    pub added: Vec<String>,
     /// Recorded answers that it would replace, each with the new one.
     pub replaced: Vec<String>,
     /// Lines that weren’t understood, each with the reason.
@@ -191,6 +193,7 @@ pub fn read_replies(
     let rows = preview.responses.iter().map(|it| ResponseRow {
         title: describe::summarize(workspace, it),
         obstacle: describe::obstacle(workspace, it),
+        added: describe::new_answers(workspace, it),
         replaced: describe::replaced_answers(workspace, it),
         unread: describe::lines_to_read(workspace, it),
         remarks_title: describe::remarks_title(it),

@@ -156,8 +156,8 @@ pub(super) fn draw_preview(
     AskStage::Closed
 }
 
-/// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, and on request
-/// those without answers.
+/// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, the new
+/// answers, and on request the lines without answers.
 fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
     text::strong(ui, &row.title);
     if let Some(reason) = &row.obstacle {
@@ -165,6 +165,9 @@ fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
     }
     for line in row.replaced.iter().chain(&row.unread) {
         text::body(ui, line);
+    }
+    for line in &row.added {
+        text::muted(ui, line);
     }
     if let Some(title) = &row.remarks_title {
         let icon = if row.is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
