@@ -59,6 +59,15 @@ pub enum AnswerRoute {
     Sheet,
     /// The guest filled in a web page.
     WebPage,
+    /// The guest answered on a phone in a meeting.
+    Room,
+}
+
+impl AnswerRoute {
+    /// Returns whether the guest answered on Muster's page, which shows them an [`answer_code`].
+    pub fn is_page(self) -> bool {
+        matches!(self, Self::WebPage | Self::Room)
+    }
 }
 
 /// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.

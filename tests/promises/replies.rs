@@ -216,6 +216,23 @@ fn a_reply_that_is_imported_again_changes_nothing() {
 }
 
 #[test]
+fn a_mail_restores_the_answers_that_a_phone_replaced() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "S1 3, two vacancies")).unwrap();
+    let import = ["answers", "import", mail.to_str().unwrap()];
+    ana.ok(&import);
+    ana.ok(&["answer", "S1", "1", "--for", "Ben", "--via", "room"]);
+    let answer = || ana.ok(&["answer", "S1", "--for", "Ben"]);
+    let output = ana.ok(&import);
+    assert!(output.contains("1 kept as recorded"), "{output}");
+    assert!(answer().contains("phone in the room, recorded by Ana Sommer"), "{}", answer());
+    ana.ok(&[&import[..], &["--yes"]].concat());
+    assert!(answer().contains("mail, recorded by Ana Sommer"), "{}", answer());
+}
+
+#[test]
 fn a_reply_replaces_only_older_answers_with_their_notes() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -19,6 +19,7 @@ enum RouteArgument {
     Mail,
     Sheet,
     WebPage,
+    Room,
 }
 
 impl From<RouteArgument> for AnswerRoute {
@@ -28,6 +29,7 @@ impl From<RouteArgument> for AnswerRoute {
             RouteArgument::Mail => Self::Mail,
             RouteArgument::Sheet => Self::Sheet,
             RouteArgument::WebPage => Self::WebPage,
+            RouteArgument::Room => Self::Room,
         }
     }
 }

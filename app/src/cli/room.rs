@@ -24,7 +24,10 @@ use super::{
 };
 use crate::{
     intake::{page::PageRequest, page_answers::PageAnswers},
-    room::{self, RoomServer, intake::RoomIntake},
+    room::{
+        self, RoomServer,
+        intake::{RoomDifference, RoomIntake},
+    },
 };
 
 /// Let phones in this network answer during a meeting
@@ -32,6 +35,9 @@ use crate::{
 /// Phones open a page with the questions by scanning the QR code. What they submit is recorded immediately, and people
 /// with a new name become guests. The answers are encrypted on the phone. The page itself isn't: an attacker who
 /// controls the network could replace it. The command ends with Ctrl-C, at the reveal, or with `muster network off`.
+///
+/// Any phone can give any name, so every answer that differs from a recorded one is listed. It replaces an earlier
+/// answer from the room. An answer that came by another route, such as mail, stays unless you use --yes.
 #[derive(Debug, clap::Args)]
 pub(super) struct RoomCommand {
     /// Address of this computer in the network of the phones [default: detected]
@@ -40,6 +46,9 @@ pub(super) struct RoomCommand {
     /// Time after which the command ends, like 30m or 2h
     #[arg(long = "for", value_name = "TIME", value_parser = parse_timeout)]
     timeout_ms: Option<u64>,
+    /// Let phones also replace answers that came by another route
+    #[arg(long)]
+    yes: bool,
 }
 
 impl RoomCommand {
@@ -69,7 +78,7 @@ impl RoomCommand {
         show_address(&server.url, out)?;
         let workspaces = [workspace];
         tokio::select! {
-            result = record_answers(session, &context, server, out) => result,
+            result = record_answers(session, &context, server, self.yes.into(), out) => result,
             () = wait_for_timeout(self.timeout_ms) => Ok(()),
             () = end_signal => Ok(()),
             () = switched_off(session, &workspaces) => Ok(()),
@@ -121,6 +130,7 @@ async fn record_answers(
     session: &CliSession,
     context: &ReviewContext,
     mut server: RoomServer<PageAnswers>,
+    consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let mut intake = RoomIntake::new(context.review.id);
@@ -138,7 +148,11 @@ async fn record_answers(
         if review.is_none_or(|it| it.state != ReviewState::Open) {
             return out.note("The review was revealed. Phones can’t answer any more");
         }
-        for edit in intake.take_edits(&synced.workspace, clock::now()) {
+        let mut edits = intake.take_edits(&synced.workspace, clock::now());
+        if consent == UserConsent::Given {
+            edits.extend(intake.differences.iter().filter_map(|it| it.replacement.clone()));
+        }
+        for edit in edits {
             if let Err(failure) = session.edit(synced.workspace.id, edit).await {
                 out.print_failure(&failure)?;
             }
@@ -147,7 +161,36 @@ async fn record_answers(
             reported = intake.handled;
             show_latest_guest(&intake, out)?;
         }
+        for difference in std::mem::take(&mut intake.differences) {
+            show_difference(&difference, consent, out)?;
+        }
     }
+}
+
+fn show_difference(
+    difference: &RoomDifference,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let needs_consent = difference.replacement.is_some();
+    if needs_consent && consent == UserConsent::Given {
+        out.note(format!(
+            "! A phone replaced answers of {} that came by another route:",
+            difference.name
+        ))?;
+    } else {
+        out.note(format!("! {}:", difference.headline()))?;
+    }
+    for line in &difference.lines {
+        out.note(format!("  {line}"))?;
+    }
+    if needs_consent && consent != UserConsent::Given {
+        let name = &difference.name;
+        out.note(format!(
+            "  To take one over: `muster answer QUESTION LEVEL --for \"{name}\" --via room`"
+        ))?;
+    }
+    Ok(())
 }
 
 fn show_latest_guest(intake: &RoomIntake, out: &mut CliOutput) -> Result<(), Failure> {

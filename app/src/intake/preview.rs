@@ -30,7 +30,8 @@ pub struct PreviewedResponse {
     pub changes: Vec<AnswerChange>,
     /// Number of answers that an earlier import or interview already recorded, even if they were corrected since.
     pub same: usize,
-    /// Received answers that are, or may be, older than the recorded ones. They aren't imported.
+    /// Received answers that may be older than the recorded ones, or not the guest's own. They are imported only with
+    /// the user's consent.
     pub outdated: Vec<AnswerChange>,
     /// Whether every question of the respondent has an answer after the import, so that the answers are submitted.
     pub is_complete: bool,
@@ -121,7 +122,8 @@ impl IntakePreview {
 }
 
 impl PreviewedResponse {
-    fn edit(&self) -> Option<Edit> {
+    /// Returns the edit that records the changes; `None` if there are none, or if the response can't be imported.
+    pub fn edit(&self) -> Option<Edit> {
         let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
         let answers = self.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
         let ReceivedResponse { review, route, on, .. } = self.response;
@@ -147,7 +149,7 @@ struct RecordedAnswers<'a> {
 enum AnswerAge {
     /// The received answer is already recorded, or was recorded and then corrected.
     Recorded,
-    /// The received answer is, or may be, older than the recorded one.
+    /// The received answer may be older than the recorded one, or not the guest's own.
     Outdated,
     /// The received answer is the first one, or newer than the recorded one.
     New,
@@ -297,16 +299,23 @@ impl RecordedAnswers<'_> {
         let Some(before) = before else { return AnswerAge::New };
         let recording = before.recording;
         // A web page shows the guest a short hash of all its answers. For Muster to arrive at the same hash,
-        // an unchanged answer is recorded again unless it already came from a web page on the same day.
-        let can_keep_recording = response.route != AnswerRoute::WebPage
+        // an unchanged answer is recorded again unless it already came by the same route on the same day.
+        let can_keep_recording = !response.route.is_page()
             || recording.is_some_and(|it| (it.route, it.date) == (response.route, response.on));
         if before == after && can_keep_recording {
             return AnswerAge::Recorded;
         }
+        // Any visitor of a page can enter a guest's name. So a phone doesn't replace what came by another route, and an
+        // answer that a page has replaced can be restored from its file. The user decides both.
+        let is_contested = before != after && recording.is_none_or(|it| it.route != response.route);
+        if is_contested && response.route == AnswerRoute::Room {
+            return AnswerAge::Outdated;
+        }
         let recorded_at = self.version(response, question).map(|it| it.at);
         let was_sent_later = response.is_dated && recorded_at.is_some_and(|it| response.at > it);
         if !was_sent_later && self.was_recorded(response, question, entry) {
-            return AnswerAge::Recorded;
+            let can_restore = is_contested && recording.is_some_and(|it| it.route.is_page());
+            return if can_restore { AnswerAge::Outdated } else { AnswerAge::Recorded };
         }
         // A row of an exported sheet remembers the answer that it was exported with. The row counts as new if the guest
         // edited it and the exported answer is still the recorded one.

@@ -3,13 +3,21 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
+    answer::AnswerRoute,
     edit::{Edit, GuestEdit},
     ids::ReviewId,
     time::Timestamp,
     workspace::Workspace,
 };
 
-use crate::intake::{page_answers::PageAnswers, preview::IntakePreview};
+use crate::{
+    intake::{
+        ReceivedResponse, describe,
+        page_answers::PageAnswers,
+        preview::{IntakePreview, PreviewedResponse},
+    },
+    text::i18n::tr,
+};
 
 /// Maximum number of guests that can be added during one meeting.
 const MAX_NEW_GUESTS: usize = 100;
@@ -24,6 +32,31 @@ pub struct RoomGuest {
     pub is_recorded: bool,
 }
 
+/// Answers from a phone that differ from the recorded ones. The user has to see them, because any phone can give any
+/// name.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RoomDifference {
+    /// Name that the phone gave.
+    pub name: String,
+    /// Each recorded answer with the one from the phone.
+    pub lines: Vec<String>,
+    /// The edit that replaces the recorded answers if the user consents. `None` if they are replaced already, because
+    /// they came from a phone too: guests can correct their answers during the meeting.
+    pub replacement: Option<Edit>,
+}
+
+impl RoomDifference {
+    /// Returns a sentence that says whether the recorded answers were replaced.
+    pub fn headline(&self) -> String {
+        let n = self.lines.len();
+        if self.replacement.is_some() {
+            tr!("room-kept", name = &self.name, n = n)
+        } else {
+            tr!("room-replaced", name = &self.name, n = n)
+        }
+    }
+}
+
 /// Answers of a meeting: those that aren't recorded yet, and the people who gave them. People with new names become
 /// guests.
 #[derive(Debug)]
@@ -36,11 +69,20 @@ pub struct RoomIntake {
     pub guests: Vec<RoomGuest>,
     /// Number of deliveries that were recorded or refused.
     pub handled: usize,
+    /// Differences that the user hasn't dealt with yet.
+    pub differences: Vec<RoomDifference>,
 }
 
 impl RoomIntake {
     pub fn new(review: ReviewId) -> Self {
-        Self { review, pending: Vec::new(), added: BTreeSet::new(), guests: Vec::new(), handled: 0 }
+        Self {
+            review,
+            pending: Vec::new(),
+            added: BTreeSet::new(),
+            guests: Vec::new(),
+            handled: 0,
+            differences: Vec::new(),
+        }
     }
 
     /// Adds a delivery.
@@ -53,10 +95,14 @@ impl RoomIntake {
     /// For an unknown name it first returns only the edit that adds the guest. Their answers stay pending until a later
     /// call finds the guest in `workspace`.
     pub fn take_edits(&mut self, workspace: &Workspace, now: Timestamp) -> Vec<Edit> {
-        let mut edits = Vec::new();
-        for answers in std::mem::take(&mut self.pending) {
+        let (mut edits, mut responses) = (Vec::new(), Vec::new());
+        for mut answers in std::mem::take(&mut self.pending) {
             if answers.respondent(workspace).is_some() {
-                edits.extend(self.record_response(workspace, answers, now));
+                // The order of arrival counts, whatever the clock of the phone says.
+                answers.at = now;
+                let response = answers.into_response(workspace, "", now).ok();
+                responses
+                    .extend(response.map(|it| ReceivedResponse { route: AnswerRoute::Room, ..it }));
                 continue;
             }
             if !self.added.contains(&answers.name) {
@@ -69,29 +115,39 @@ impl RoomIntake {
             }
             self.pending.push(answers);
         }
+        for preview in IntakePreview::new(workspace, responses).responses {
+            edits.extend(self.record_response(workspace, preview));
+        }
         edits
     }
 
     /// Returns the edits that record the answers of a member, and submit them.
-    fn record_response(
-        &mut self,
-        workspace: &Workspace,
-        answers: PageAnswers,
-        now: Timestamp,
-    ) -> Vec<Edit> {
-        let Ok(response) = answers.into_response(workspace, "", now) else { return Vec::new() };
-        let (name, count, respondent) =
-            (response.sender.clone(), response.answers.len(), response.respondent);
-        let preview = IntakePreview::new(workspace, vec![response]);
-        let is_recorded = preview.responses.iter().all(|it| it.obstacle.is_none());
+    fn record_response(&mut self, workspace: &Workspace, preview: PreviewedResponse) -> Vec<Edit> {
+        let (name, answers) = (preview.response.sender.clone(), preview.response.answers.len());
+        let guest = preview.response.respondent.filter(|_| preview.obstacle.is_none());
         self.guests.retain(|it| it.name != name);
         self.handled += 1;
-        self.guests.push(RoomGuest { name, answers: count, is_recorded });
-        let mut edits = preview.edits();
-        if let Some(guest) = respondent.filter(|_| is_recorded) {
-            edits.push(Edit::Guest(GuestEdit::Submit { guest, review: self.review }));
-        }
+        self.guests.push(RoomGuest { name, answers, is_recorded: guest.is_some() });
+        let Some(guest) = guest else { return Vec::new() };
+        let submit = Edit::Guest(GuestEdit::Submit { guest, review: self.review });
+        let edits = preview.edit().into_iter().chain([submit]).collect();
+        self.note_differences(workspace, preview);
         edits
+    }
+
+    /// Notes the recorded answers that a delivery replaces, and those that it replaces only with the user's consent.
+    fn note_differences(&mut self, workspace: &Workspace, mut preview: PreviewedResponse) {
+        let name = preview.response.sender.clone();
+        // An equal answer is recorded again only for its route.
+        preview.changes.retain(|it| it.before.as_ref() != Some(&it.after));
+        let lines = describe::replaced_answers(workspace, &preview);
+        let replaced = RoomDifference { name: name.clone(), lines, replacement: None };
+        // This delivery supersedes an earlier one that still waits for consent.
+        self.differences.retain(|it| it.name != name || it.replacement.is_none());
+        preview.changes = std::mem::take(&mut preview.outdated);
+        let lines = describe::replaced_answers(workspace, &preview);
+        let kept = RoomDifference { name, lines, replacement: preview.edit() };
+        self.differences.extend([replaced, kept].into_iter().filter(|it| !it.lines.is_empty()));
     }
 
     /// Returns the edit that adds a guest. In a review with assignments, the guest is asked everything.

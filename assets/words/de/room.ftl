@@ -23,5 +23,17 @@ room-submitted = { $n ->
    *[other] { $n } Personen haben abgegeben
 }
 room-not-recorded = { $name } (antwortet mit Muster, daher nicht erfasst)
+room-kept = { $n ->
+    [one] Ein Telefon hat als { $name } 1 Frage anders beantwortet. Die erfasste Antwort bleibt
+   *[other] Ein Telefon hat als { $name } { $n } Fragen anders beantwortet. Die erfassten Antworten bleiben
+}
+room-replaced = { $n ->
+    [one] Ein Telefon hat 1 Antwort ersetzt, die { $name } im Raum gegeben hatte
+   *[other] Ein Telefon hat { $n } Antworten ersetzt, die { $name } im Raum gegeben hatte
+}
+room-differs-about = Jedes Telefon kann jeden Namen angeben. Fragen Sie, ob es diese Person war.
+room-show-answers = Antworten zeigen
+room-replace = Ersetzen
+room-dismiss = Ausblenden
 room-reveal = Aufdecken
 room-end = Beenden

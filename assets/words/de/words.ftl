@@ -103,6 +103,7 @@ words-recorded-guests = Gäste, deren Antworten andere erfasst haben: { $names }
 words-route-interview = Interview
 words-route-mail = E-Mail
 words-route-sheet = Tabelle
+words-route-room = Telefon im Raum
 words-route-web-page = Webseite
 
 words-grade-low = gering

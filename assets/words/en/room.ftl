@@ -23,5 +23,17 @@ room-submitted = { $n ->
    *[other] { $n } people have submitted
 }
 room-not-recorded = { $name } (answers with Muster, so this wasn’t recorded)
+room-kept = { $n ->
+    [one] A phone answered 1 question differently as { $name }. The recorded answer stays
+   *[other] A phone answered { $n } questions differently as { $name }. The recorded answers stay
+}
+room-replaced = { $n ->
+    [one] A phone replaced 1 answer that { $name } had given in the room
+   *[other] A phone replaced { $n } answers that { $name } had given in the room
+}
+room-differs-about = Any phone can give any name. Ask whether it was this person.
+room-show-answers = Show answers
+room-replace = Replace
+room-dismiss = Dismiss
 room-reveal = Reveal
 room-end = End

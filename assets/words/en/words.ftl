@@ -70,6 +70,7 @@ words-recorded-guests = Guests, whose answers others recorded: { $names }
 words-route-interview = interview
 words-route-mail = mail
 words-route-sheet = sheet
+words-route-room = phone in the room
 words-route-web-page = web page
 
 words-grade-low = low

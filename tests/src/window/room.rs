@@ -11,19 +11,26 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster::{
+    intake::page_answers::PageAnswers,
+    room::intake::RoomIntake,
     text::{advice::Advice, screen::Screen},
     window::{app::App, state::requests::RequestPurpose},
 };
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_model::{
+    answer::{Answer, AnswerRoute, Recording},
+    control::op::Secrecy,
+    workspace::ReviewState,
+};
 use muster_sync::node::{
     command::{DeviceAddress, NetworkMode},
     state::NodeState,
 };
 
 use super::{
-    fake_node::{self, FakeNode, NO_REQUESTS},
+    fake_node::{self, FakeNode, NO_REQUESTS, NOW},
+    guests::with_guest,
     open, open_workspace_on, press, shows,
-    test_review::TestReview,
+    test_review::{JONAS, MARA, TestReview, level, person},
     wait_for,
 };
 
@@ -91,4 +98,55 @@ fn a_strict_review_can_not_be_answered_by_phone() {
     press(&mut window, "Let phones in");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     assert!(!shows(&window, "QR code of the page"));
+}
+
+/// Hands in levels for S1 as Jonas Weber, one phone each. Level 5 is recorded for him by `route`, if there is one.
+/// Returns the intake, and its edits as text.
+fn hand_in(route: Option<AnswerRoute>, levels: &[u32]) -> (RoomIntake, String) {
+    let mut test_review = with_guest(Secrecy::Open);
+    if let Some(route) = route {
+        let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
+        let recording = Some(Recording { route, by, date });
+        test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
+    }
+    let review = test_review.review.id;
+    let mut intake = RoomIntake::new(review);
+    for number in levels {
+        let answers = serde_json::json!({
+            "format": "muster answers", "version": 1, "review": review, "guest": null, "name": "Jonas Weber",
+            "at": NOW, "answers": [["staffing.roles", level(*number).value, ""]],
+        });
+        intake.receive(serde_json::from_str::<PageAnswers>(&answers.to_string()).unwrap());
+    }
+    let state = test_review.node_state();
+    let edits = intake.take_edits(&state.workspaces[&fake_node::workspace_id(1)].workspace, NOW);
+    (intake, format!("{edits:?}"))
+}
+
+#[test]
+fn answers_from_phones_have_their_own_route() {
+    let (intake, edits) = hand_in(None, &[2]);
+    assert!(edits.contains("level2") && edits.contains("route: Room"), "{edits}");
+    assert_eq!(intake.differences, []);
+}
+
+#[test]
+fn a_phone_replaces_an_answer_of_another_route_only_with_consent() {
+    let (intake, edits) = hand_in(Some(AnswerRoute::Mail), &[1, 2]);
+    assert!(!edits.contains("level"), "{edits}");
+    let [difference] = intake.differences.as_slice() else { panic!("{intake:?}") };
+    assert!(difference.lines[0].ends_with("level 5, Optimizing → level 2, Partial"), "{intake:?}");
+    assert!(format!("{:?}", difference.replacement).contains("level2"), "{intake:?}");
+    assert_eq!(hand_in(Some(AnswerRoute::Mail), &[5]).0.differences, []);
+}
+
+#[test]
+fn an_answer_that_another_phone_replaces_is_listed() {
+    for (route, levels) in [(Some(AnswerRoute::Room), &[2][..]), (None, &[5, 2])] {
+        let (intake, edits) = hand_in(route, levels);
+        assert!(edits.contains("level2"), "{edits}");
+        let [difference] = intake.differences.as_slice() else { panic!("{intake:?}") };
+        let headline = "A phone replaced 1 answer that Jonas Weber had given in the room";
+        assert_eq!(difference.headline(), headline);
+    }
 }

@@ -127,13 +127,15 @@ fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Memb
     }
 }
 
-/// Returns a code for each day on which the guest answered on a web page.
+/// Returns a code for each day on which the guest answered on a web page, and for each day in a room.
 fn answer_codes(lane: &LaneView) -> Vec<String> {
-    let mut by_day: BTreeMap<Date, Vec<(&NodeId, &Answer)>> = BTreeMap::new();
+    let mut by_day: BTreeMap<(Date, AnswerRoute), Vec<(&NodeId, &Answer)>> = BTreeMap::new();
     for (question, stated) in lane.counted.iter() {
         let Some(answer) = stated.now.answer.as_deref() else { continue };
-        if let Some(Recording { route: AnswerRoute::WebPage, date, .. }) = answer.recording {
-            by_day.entry(date).or_default().push((question, answer));
+        if let Some(Recording { route, date, .. }) = answer.recording
+            && route.is_page()
+        {
+            by_day.entry((date, route)).or_default().push((question, answer));
         }
     }
     by_day.into_values().map(answer_code).collect()

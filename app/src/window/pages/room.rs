@@ -6,6 +6,7 @@ use std::{cell::Cell, time::Duration};
 use egui::{Key, Ui};
 use muster_model::{
     control::op::{Role, Secrecy},
+    edit::Edit,
     ids::WorkspaceId,
     workspace::{Review, ReviewState, Workspace},
 };
@@ -23,7 +24,7 @@ use crate::{
         command::Intent,
         state::requests::{RequestPurpose, RequestState},
         widgets::{
-            Button, feedback,
+            Button, feedback, field,
             layout::{self, PageHead},
             picker, qr, text,
         },
@@ -61,6 +62,8 @@ pub struct OpenRoom {
     workspace: WorkspaceId,
     server: RoomServer<PageAnswers>,
     intake: RoomIntake,
+    /// Whether differing answers are listed. They are hidden at first, because the page is often on a projector.
+    shows_answers: bool,
 }
 
 /// Returns the reason why phones can't answer in a review, if so.
@@ -98,8 +101,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             picker::chip(ui, Some(icon::MAXIMIZE), tr!("agree-full-screen"), "F", is_full_screen);
         is_toggled.set(chip.clicked());
     };
-    layout::page(ui, PAGE_WIDTH, &head, actions, |ui| match &cx.drafts.room {
+    layout::page(ui, PAGE_WIDTH, &head, actions, |ui| match &mut cx.drafts.room {
         RoomDraft::Open(room) if room.workspace == synced.workspace.id => {
+            if let Some(edit) = draw_differences(ui, room) {
+                cx.intents.push(Intent::Edit(edit));
+            }
             if let Some(end) = draw_open_room(ui, room, synced.sync.mode) {
                 cx.drafts.room = RoomDraft::Closed;
                 if end == RoomEnd::Reveal {
@@ -115,6 +121,30 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if is_toggled.get() {
         cx.push_intent(Intent::SetFullScreen(!is_full_screen));
     }
+}
+
+/// Warns of the oldest difference between a phone and the recorded answers. Returns the edit that replaces these, if
+/// the user consents.
+fn draw_differences(ui: &mut Ui, room: &mut OpenRoom) -> Option<Edit> {
+    let difference = room.intake.differences.first()?;
+    feedback::warning_card(ui, &difference.headline(), tr!("room-differs-about"));
+    field::bare_tick(ui, &mut room.shows_answers, tr!("room-show-answers"));
+    for line in difference.lines.iter().filter(|_| room.shows_answers) {
+        text::body(ui, line);
+    }
+    let (mut is_replaced, mut is_dismissed) = (false, false);
+    ui.horizontal(|ui| {
+        is_replaced = difference.replacement.is_some()
+            && Button::secondary(tr!("room-replace")).ui(ui).clicked();
+        is_dismissed = Button::secondary(tr!("room-dismiss")).ui(ui).clicked();
+    });
+    ui.add_space(theme::L);
+    if !is_replaced && !is_dismissed {
+        return None;
+    }
+    room.shows_answers = false;
+    let difference = room.intake.differences.remove(0);
+    if is_replaced { difference.replacement } else { None }
 }
 
 /// Button with which the user closes the room.
@@ -240,7 +270,12 @@ fn start_server(cx: &PageContext<'_>, id: WorkspaceId) -> RoomDraft {
     match RoomServer::for_review(&request, opener, address) {
         Ok(server) => {
             let intake = RoomIntake::new(review.id);
-            RoomDraft::Open(Box::new(OpenRoom { workspace: id, server, intake }))
+            RoomDraft::Open(Box::new(OpenRoom {
+                workspace: id,
+                server,
+                intake,
+                shows_answers: false,
+            }))
         }
         Err(err) => RoomDraft::Failed(err.to_string()),
     }
