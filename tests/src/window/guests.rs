@@ -153,3 +153,22 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     press(&mut window, "Take over 1 answer");
     assert_eq!(fake_node.requested().len(), 1, "{:#?}", fake_node.requested());
 }
+
+#[test]
+fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
+    let recording = Some(Recording { route: AnswerRoute::Mail, by, date });
+    let test_review = test_review.answer(MARA, "leadership.ownership", level(1)).answer(
+        JONAS,
+        "leadership.ownership",
+        Answer { recording, ..level(4) },
+    );
+    let (mut window, _) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Compare);
+    let in_panel = "Jonas Weber · mail, recorded by Mara Okafor on ";
+    assert!(shows_text(&window, "Jonas Weber (mail, recorded by Mara Okafor on "), "the cell");
+    assert!(shows_text(&window, in_panel));
+    open_workspace_on(&mut window, Screen::Agree);
+    assert!(shows_text(&window, in_panel));
+}

@@ -5,7 +5,7 @@ pub mod groups;
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
-    answer::AnswerValue,
+    answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     disagreement::Disagreement,
     edit::Decision,
@@ -21,6 +21,7 @@ use crate::{
         file_status,
         i18n::tr,
         labels::{self, PersonLabel},
+        recording,
     },
     window::{
         pages::agree::data::{self as agree, AgreementState},
@@ -201,12 +202,20 @@ pub struct CompareAnswer {
     pub who: PersonLabel,
     /// Answer.
     pub text: String,
-    /// Basis and evidence.
+    /// Basis and evidence, after the route of a guest's answer.
     pub basis: String,
     /// The comment; may be empty.
     pub note: String,
     /// Whether it changed after the reveal.
     pub late: bool,
+}
+
+/// The review whose answers are compared.
+#[derive(Clone, Copy)]
+struct CompareSource<'a> {
+    workspace: &'a Workspace,
+    review: &'a Review,
+    framework: &'a Framework,
 }
 
 impl ComparePage {
@@ -235,9 +244,10 @@ impl ComparePage {
         sort_questions(&mut shown, selection.order, framework);
         let inputs = review.inputs.as_deref();
         let comparison = selection.comparison.filter(|_| selection.filter == CompareFilter::Groups);
+        let source = CompareSource { workspace, review, framework };
         let mut rows: Vec<CompareRow> = shown
             .into_iter()
-            .filter_map(|it| CompareRow::new(review, framework, &people, it, names))
+            .filter_map(|it| CompareRow::new(source, &people, it, names))
             .collect();
         if selection.order == RowOrder::Unsorted {
             rows.sort_by_key(|it| it.agreement.is_some());
@@ -353,15 +363,15 @@ fn shown_people(workspace: &Workspace, review: &Review) -> Vec<PersonLabel> {
 
 impl CompareRow {
     fn new(
-        review: &Review,
-        framework: &Framework,
+        source: CompareSource<'_>,
         people: &[PersonLabel],
         disagreement: &Disagreement,
         names: NameDisplay,
     ) -> Option<Self> {
+        let CompareSource { review, framework, .. } = source;
         let node = framework.node(&disagreement.question)?;
-        let mut cells: Vec<CompareCell> =
-            people.iter().map(|who| compare_cell(review, framework, node, who, names)).collect();
+        let cell = |who| compare_cell(source, node, who, names);
+        let mut cells: Vec<CompareCell> = people.iter().map(cell).collect();
         if names == NameDisplay::Hidden {
             // A cell's column would identify its author, so the cells are sorted instead: levels first, lowest first.
             cells.sort_by_cached_key(|it| (it.step.is_none(), it.step, it.symbol.clone()));
@@ -391,12 +401,12 @@ impl CompareRow {
 }
 
 fn compare_cell(
-    review: &Review,
-    framework: &Framework,
+    source: CompareSource<'_>,
     node: &Node,
     who: &PersonLabel,
     names: NameDisplay,
 ) -> CompareCell {
+    let CompareSource { workspace, review, framework } = source;
     let lane = review.lanes.get(&who.id);
     let name = match names {
         NameDisplay::Shown => who.name.as_str(),
@@ -433,7 +443,21 @@ fn compare_cell(
         }
     };
     let text = labels::describe_statement(framework, node, &answer.value);
-    CompareCell { step, symbol, description: format!("{name}: {text}") }
+    let description = match describe_recording(workspace, answer, names) {
+        Some(recording) => format!("{name} ({recording}): {text}"),
+        None => format!("{name}: {text}"),
+    };
+    CompareCell { step, symbol, description }
+}
+
+/// Describes how a guest's answer came; `None` while names are hidden, because the route could identify the guest.
+fn describe_recording(
+    workspace: &Workspace,
+    answer: &Answer,
+    names: NameDisplay,
+) -> Option<String> {
+    let it = answer.recording.filter(|_| names == NameDisplay::Shown)?;
+    Some(recording::describe(it.route, &labels::member_label(workspace, it.by).name, Some(it.date)))
 }
 
 impl CompareCard {
@@ -461,7 +485,7 @@ impl CompareCard {
                 NameDisplay::Shown => who,
                 NameDisplay::Hidden => PersonLabel { name: String::new(), seniority: 0, ..who },
             };
-            compare_answer(framework, node, lane, who)
+            compare_answer(CompareSource { workspace, review, framework }, node, lane, who, names)
         });
         let mut answers: Vec<(CompareAnswer, Option<usize>)> = answers.collect();
         if names == NameDisplay::Hidden {
@@ -495,11 +519,13 @@ impl CompareCard {
 
 /// Returns the answer that counts in `lane`, and the position of its level, if it is one.
 fn compare_answer(
-    framework: &Framework,
+    source: CompareSource<'_>,
     node: &Node,
     lane: &LaneView,
     who: PersonLabel,
+    names: NameDisplay,
 ) -> Option<(CompareAnswer, Option<usize>)> {
+    let CompareSource { workspace, framework, .. } = source;
     let answer = lane.counted.get(&node.id)?.now.answer.as_ref()?;
     let level = match &answer.value {
         AnswerValue::Option(option) => labels::level_at(framework, node, option),
@@ -508,7 +534,8 @@ fn compare_answer(
         | AnswerValue::Text(_)
         | AnswerValue::Number(_) => None,
     };
-    let mut basis = vec![labels::describe_basis(answer.basis, &answer.evidence)];
+    let mut basis = Vec::from_iter(describe_recording(workspace, answer, names));
+    basis.push(labels::describe_basis(answer.basis, &answer.evidence));
     basis.extend(answer.evidence.iter().map(file_status::describe_evidence));
     let compared = CompareAnswer {
         who,
