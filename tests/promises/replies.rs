@@ -71,6 +71,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         request.contains("Hello Jana Novak,") && request.contains("\nAnswer S1: \n"),
         "{request}"
     );
+    assert!(request.contains("a percentage from 0 to 100\nAnswer S10: \n"), "{request}");
     let reminder = fs::read_to_string(drafts.join("2099-01-31.ics")).unwrap();
     assert!(
         reminder.contains("DTSTART;VALUE=DATE:20990131\r\n") && reminder.contains("Jana Novak"),

@@ -34,10 +34,13 @@ pub(crate) fn question_names(framework: &Framework) -> BTreeMap<&NodeId, &str> {
         .collect()
 }
 
-/// Returns the lines for a question in a mail: its text, then its levels.
+/// Returns the lines for a question in a mail: its text, then its levels or the number that it takes.
 pub(crate) fn question_lines(framework: &Framework, question: &Node, name: &str) -> Vec<String> {
     let mut lines = vec![format!("{name}  {}", framework.localized(&question.text))];
-    let Some(scale) = framework.scale_of(question) else { return lines };
+    let Some(scale) = framework.scale_of(question) else {
+        lines.extend(expected_number(question).map(str::to_owned));
+        return lines;
+    };
     lines.extend(scale.numbered_levels().map(|(number, choice)| {
         let name = level_name(framework, number, choice);
         let anchor =
@@ -45,6 +48,15 @@ pub(crate) fn question_lines(framework: &Framework, question: &Node, name: &str)
         if anchor.is_empty() { name } else { format!("{name}: {anchor}") }
     }));
     lines
+}
+
+/// Describes the number that a question takes; `None` if it takes none.
+pub(crate) fn expected_number(question: &Node) -> Option<&'static str> {
+    match question.answer.as_ref()? {
+        OpenAnswerKind::Percent => Some(tr!("ask-expects-percent")),
+        OpenAnswerKind::Number => Some(tr!("ask-expects-number")),
+        OpenAnswerKind::Text => None,
+    }
 }
 
 /// Returns number and label of a level: `3 = Defined`.
@@ -102,7 +114,9 @@ pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
     let questions = framework.questions();
     let asked = questions.into_iter().map(|question| {
         let name = names.get(&question.id).copied().unwrap_or_default();
-        let texts = translated.iter().flat_map(|it| question_lines(it, question, name));
+        let texts = LANGUAGES.iter().zip(&translated).flat_map(|(locale, framework)| {
+            with_locale(*locale, || question_lines(framework, question, name))
+        });
         AskedQuestion {
             name: name.to_owned(),
             form: answer_form(framework, question, &translated),
@@ -134,6 +148,13 @@ pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
     let titles: Vec<String> = dimensions.map(str::to_owned).collect();
     phrases.extend(last_answer_lines(&translated));
     AskedQuestions::new(asked, &titles, in_all_languages(|| vec![tr!("ask-answer")]), &phrases)
+        .with_openings(&LANGUAGES.map(|it| with_locale(it, opening_words)))
+}
+
+/// Returns the words that the first paragraph of every request has: those between the sender and the title.
+fn opening_words() -> String {
+    let opening = tr!("ask-intro", name = "|", title = "|", review = "", n = 1_usize);
+    opening.split('|').nth(1).unwrap_or(&opening).to_owned()
 }
 
 fn answer_form(

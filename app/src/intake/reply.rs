@@ -70,6 +70,8 @@ pub(crate) struct AskedQuestions {
     /// The word that prompts for an answer (“Answer” in “Answer S1:”), in every language.
     prompts: Vec<String>,
     answer_words: AnswerWords,
+    /// Fixed words of the first paragraph of a request, in every language, as [`words_of`] returns them.
+    openings: Vec<String>,
 }
 
 /// An answer in a reply.
@@ -148,7 +150,20 @@ impl AskedQuestions {
             phrases.iter().map(|it| words_of(OwnedLineText::new(it).text().normalized())).collect();
         let names =
             questions.iter().map(|it| OwnedLineText::new(&it.name).text().normalized().to_owned());
-        Self { names: names.collect(), questions, request_words, phrases, prompts, answer_words }
+        Self {
+            names: names.collect(),
+            questions,
+            request_words,
+            phrases,
+            prompts,
+            answer_words,
+            openings: Vec::new(),
+        }
+    }
+
+    /// Adds the words that identify the first paragraph of a request. Its other words differ from mail to mail.
+    pub(crate) fn with_openings(self, openings: &[String]) -> Self {
+        Self { openings: openings.iter().map(|it| words_of(it)).collect(), ..self }
     }
 
     /// Returns the question with this index.

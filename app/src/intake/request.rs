@@ -159,6 +159,14 @@ impl RequestContext<'_> {
             self.readers().to_owned(),
         ];
         titles.push(tr!("ask-sheet-code", code = code));
+        let expected_numbers = respondent.questions.iter().filter_map(|question| {
+            let (expected, column) =
+                (question_text::expected_number(question)?, tr!("ask-sheet-words"));
+            Some((
+                question.id.clone(),
+                tr!("ask-sheet-expects", expected = expected, column = column),
+            ))
+        });
         let texts = QuestionnaireTexts {
             name: tr!("ask-sheet-name"),
             titles,
@@ -175,6 +183,7 @@ impl RequestContext<'_> {
             },
             bases: [tr!("words-basis-claimed"), tr!("words-basis-documented")],
             dont_know: tr!("ask-sheet-unknown"),
+            expected_numbers: expected_numbers.collect(),
         };
         let last_time = last_time.collect();
         write_questionnaire(self.framework, &respondent.questions, &last_time, &texts)

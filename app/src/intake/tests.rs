@@ -165,6 +165,19 @@ fn a_comment_that_is_set_off_or_begins_a_new_statement_is_kept() {
     }
 }
 
+#[test]
+fn the_first_paragraph_of_a_request_is_not_an_unread_line() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for opening in [
+        "Ana asks for your view on “Sec”, H2: 10 questions.",
+        "Ana bittet um Ihre Einschätzung zu „Sec“,\nH2: 10 Fragen. Bitte antworten Sie bis 15. Mai.",
+    ] {
+        let read = asked.parse_reply(&format!("S1 3\n\n{opening}\n\nS2 is 2"), "");
+        assert_eq!(summary(&asked, &read), "S1=3; ? S2 is 2");
+    }
+}
+
 /// Generates parts of replies, including texts that could be mistaken for answers.
 fn fragment() -> impl Strategy<Value = String> {
     let fixed = [

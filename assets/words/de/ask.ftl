@@ -23,6 +23,8 @@ ask-repeat =
     „Letztes Mal“ ist Ihre Antwort aus dem letzten Durchgang. Gilt sie noch, schreiben Sie hinter „Antwort“: wie letztes
     Mal. Gelten alle noch, antworten Sie einfach: Alles wie letztes Mal.
 ask-repeat-sheet = Hat sich seit dem letzten Durchgang nichts geändert, antworten Sie einfach: Alles wie letztes Mal.
+ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
+ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie sie in Muster.
 ask-read-open = Alle in diesem Durchgang können Ihre Antworten mit Ihrem Namen lesen.
@@ -123,6 +125,7 @@ ask-take = { $n ->
 
 ask-sheet-name = Fragen
 ask-sheet-how = Wählen Sie für jede Frage einen Reifegrad, gern mit einem Kommentar. Speichern Sie dann die Tabelle und senden Sie sie zurück.
+ask-sheet-expects = { $expected }, in der Spalte „{ $column }“
 ask-sheet-code = Code: { $code }
 ask-sheet-id = ID
 ask-sheet-question = Frage

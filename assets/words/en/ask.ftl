@@ -21,6 +21,8 @@ ask-repeat =
     “Last time” is your answer of the last review. If it still holds, write “as last time” behind “Answer”. If all of them
     do, just reply: Everything as last time.
 ask-repeat-sheet = If nothing has changed since the last review, just reply: Everything as last time.
+ask-expects-percent = Expected: a percentage from 0 to 100
+ask-expects-number = Expected: a number
 ask-last-time = Last time: { $answer }
 ask-member = Please open Muster and answer them there.
 ask-read-open = Everybody in the review can read your answers, with your name.
@@ -118,6 +120,7 @@ ask-take = { $n ->
 
 ask-sheet-name = Questions
 ask-sheet-how = Choose a level for each question, and add a comment if you like. Then save the sheet and send it back.
+ask-sheet-expects = { $expected }, in the column “{ $column }”
 ask-sheet-code = Code: { $code }
 ask-sheet-id = ID
 ask-sheet-question = Question

@@ -42,6 +42,7 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str, sender: &str) -> P
         section: None,
         current_comment: None,
         signature_start: None,
+        is_in_opening: false,
     };
     for (index, (line, words)) in lines.iter().zip(&words).enumerate() {
         parser.take_line(index, line, words);
@@ -69,6 +70,8 @@ struct ReplyParser<'a> {
     current_comment: Option<OpenComment>,
     /// While in a signature: the index in `reply.unread` at which its lines begin.
     signature_start: Option<usize>,
+    /// Whether the first paragraph of the quoted request continues on the next line.
+    is_in_opening: bool,
     /// A line such as “everything else as last time”, if one was found.
     repetition: Option<RepetitionLine>,
     /// Whether a remark may be an exception to `repetition`, such as “only the budget was cut”.
@@ -196,6 +199,7 @@ impl ReplyParser<'_> {
     }
 
     fn take_empty_line(&mut self) {
+        self.is_in_opening = false;
         if let Some(open) = &mut self.current_comment {
             open.is_interrupted = true;
         }
@@ -428,6 +432,10 @@ impl ReplyParser<'_> {
     /// Takes a line that answers no question. `prompted` is the question of the empty “Answer S1:” above it.
     fn take_other(&mut self, text: LineText<'_>, line: &ReplyLine, prompted: Option<usize>) {
         let words = words_of(text.normalized());
+        if self.is_in_opening || self.asked.openings.iter().any(|it| words.contains(it)) {
+            self.is_in_opening = !text.normalized().ends_with('.');
+            return;
+        }
         if courtesy::is_postscript(&words) {
             self.end_signature();
         }

@@ -32,6 +32,8 @@ pub struct QuestionnaireTexts<'a> {
     pub bases: [&'a str; 2],
     /// Text for “don’t know”, listed below the levels.
     pub dont_know: &'a str,
+    /// Descriptions of the numbers that questions take, shown instead of levels.
+    pub expected_numbers: BTreeMap<NodeId, String>,
 }
 
 /// Headings of the columns.
@@ -83,7 +85,7 @@ pub fn write_questionnaire(
         let last = last_time.get(&question.id).cloned().unwrap_or_default();
         let title = framework.localized(&question.text).to_owned();
         let name = short_name(framework, question).to_owned();
-        let given = [name, title, describe_levels(framework, question), last];
+        let given = [name, title, explain_question(framework, question, texts), last];
         for (column, text) in (0..).zip(given) {
             sheet.write_string_with_format(line, column, cell::guard_cell(&text), &plain)?;
         }
@@ -96,6 +98,17 @@ pub fn write_questionnaire(
     }
     level_lists.write_sheet(&mut workbook)?;
     workbook.save_to_buffer()
+}
+
+/// Returns the levels of a question or the number that it takes, followed by its guidance.
+fn explain_question(
+    framework: &Framework,
+    question: &Node,
+    texts: &QuestionnaireTexts<'_>,
+) -> String {
+    let expected = texts.expected_numbers.get(&question.id).cloned();
+    let answers = expected.unwrap_or_else(|| describe_levels(framework, question));
+    format!("{answers}\n\n{}", framework.localized(&question.guidance)).trim().to_owned()
 }
 
 /// Returns the reference of a question, or its id if the reference isn't unique.
