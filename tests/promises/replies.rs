@@ -234,6 +234,16 @@ fn a_mail_restores_the_answers_that_a_phone_replaced() {
 }
 
 #[test]
+fn an_encrypted_text_that_is_cut_off_is_reported_as_incomplete() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "-----BEGIN AGE ENCRYPTED FILE-----\r\nYWdlLWVu")).unwrap();
+    let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
+    assert!(output.contains("reply.eml: the encrypted text is incomplete; ask for"), "{output}");
+}
+
+#[test]
 fn a_reply_replaces_only_older_answers_with_their_notes() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -174,6 +174,7 @@ pub fn file_problem(problem: &FileProblem) -> String {
                 PageAnswersError::Encrypted(OpenAnswersError::OtherDevices) => {
                     tr!("page-file-other-devices").to_owned()
                 }
+                PageAnswersError::Incomplete => tr!("page-file-incomplete").to_owned(),
                 PageAnswersError::Newer => tr!("page-file-newer").to_owned(),
                 PageAnswersError::OtherReview => tr!("page-file-other-review").to_owned(),
                 PageAnswersError::Answer(err) => err.to_string(),

@@ -44,6 +44,9 @@ pub struct PageAnswers {
 pub enum PageAnswersError {
     #[error(transparent)]
     Encrypted(#[from] OpenAnswersError),
+    /// The first or the last line of the encrypted text is missing.
+    #[error("the encrypted text is incomplete")]
+    Incomplete,
     /// The content doesn't have the page's format.
     #[error("the encrypted text holds no answers of a web page")]
     Content,
@@ -67,6 +70,11 @@ pub fn find(text: &str) -> Vec<Vec<u8>> {
         BASE64_NOPAD.decode(&digits).unwrap_or_default()
     });
     decoded.collect()
+}
+
+/// Returns whether a text has only the beginning or only the end of an encrypted file.
+pub fn is_cut_off(text: &str) -> bool {
+    text.contains(BEGIN) != text.contains(END)
 }
 
 impl PageAnswers {

@@ -211,11 +211,8 @@ impl ResponseReader<'_> {
         for sheet in mail.attachments.iter().filter(|it| is_sheet(&it.name)) {
             self.read_sheet_response(&origin, &sheet.bytes);
         }
-        let others = mail.attachments.iter().filter(|it| !is_sheet(&it.name));
-        for file in
-            others.filter_map(|it| page_answers::find(&String::from_utf8_lossy(&it.bytes)).pop())
-        {
-            self.read_page_response(source, &file);
+        for other in mail.attachments.iter().filter(|it| !is_sheet(&it.name)) {
+            self.read_encrypted_text(source, &[String::from_utf8_lossy(&other.bytes).into_owned()]);
         }
         for inner in &mail.forwarded {
             self.read_mail_responses(source, inner);
@@ -236,8 +233,7 @@ impl ResponseReader<'_> {
         subject: &str,
         texts: &[String],
     ) -> Option<ReceivedResponse> {
-        if let Some(file) = texts.iter().find_map(|it| page_answers::find(it).pop()) {
-            self.read_page_response(origin.source, &file);
+        if self.read_encrypted_text(origin.source, texts) {
             return None;
         }
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
@@ -277,6 +273,19 @@ impl ResponseReader<'_> {
             })
             .collect();
         Some(response)
+    }
+
+    /// Reads the encrypted answers in a text that exists in several formats. Returns whether it has any, even cut off.
+    fn read_encrypted_text(&mut self, source: &str, texts: &[String]) -> bool {
+        if let Some(file) = texts.iter().find_map(|it| page_answers::find(it).pop()) {
+            self.read_page_response(source, &file);
+            return true;
+        }
+        let is_cut_off = texts.iter().any(|it| page_answers::is_cut_off(it));
+        if is_cut_off {
+            self.add_problem(source, FileProblemReason::Page(PageAnswersError::Incomplete));
+        }
+        is_cut_off
     }
 
     /// Reads the encrypted answers of a web page.
