@@ -92,3 +92,26 @@ fn previous_answers_can_be_confirmed_for_a_dimension_or_for_all_questions() {
     let again = ana.ok(&["answers", "confirm", "all"]);
     assert!(again.contains("No unanswered question has an answer from last time"), "{again}");
 }
+
+#[test]
+fn a_review_can_be_opened_like_an_earlier_one_and_keeps_the_targets() {
+    let (_temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["target", "staffing", "4"]);
+    ana.ok(&["review", "close", "--yes"]);
+    let assignments = || ana.json(&["assign", "--list"])["assignments"].clone();
+    ana.ok(&["review", "open", "Spring", "--blind", "--assign", "me=staffing"]);
+    let in_spring = assignments();
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["review", "open", "Summer", "--assign", "me=leadership"]);
+    assert_ne!(assignments(), in_spring);
+    ana.ok(&["review", "close", "--yes"]);
+
+    assert_eq!(ana.run(&["review", "open", "Autumn", "--like", "Winter"]).code, 2);
+    let opened = ana.json(&["review", "open", "Autumn", "--like", "Spring"]);
+    assert_eq!(opened["secrecy"], "blind");
+    assert_eq!(assignments(), in_spring);
+    let targets = ana.json(&["target", "list"]);
+    assert_eq!(targets["review"], opened["review"]);
+    assert_eq!(targets["targets"][0]["aim"], json!({ "option": "level4" }), "{targets}");
+}

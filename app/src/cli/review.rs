@@ -13,7 +13,7 @@ use muster_model::{
     framework::Framework,
     ids::{MemberId, NodeId, ReviewId},
     time::Date,
-    workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
+    workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
 use serde_json::{Value, json};
 
@@ -90,7 +90,8 @@ pub(super) enum ReviewCommand {
 
 /// Open a review: one pass in time, like “2026 H2”
 ///
-/// Without --blind or --strict all members see answers as they come.
+/// Without --blind or --strict all members see answers as they come. People and assignments are those of the last
+/// review, or of the one that --like names. Targets belong to the assessment: the current ones always carry over.
 #[derive(Debug, clap::Args)]
 pub(super) struct OpenReview {
     /// Title
@@ -111,6 +112,9 @@ pub(super) struct OpenReview {
     /// member [default: as last time]
     #[arg(long, value_name = "MEMBER=DIM,…")]
     assign: Vec<String>,
+    /// Review whose assessment, people and assignments are used; also its secrecy, without --blind or --strict
+    #[arg(long, value_name = "REVIEW", conflicts_with = "assign")]
+    like: Option<String>,
 }
 
 impl ReviewCommand {
@@ -141,19 +145,33 @@ impl ReviewCommand {
 }
 
 impl OpenReview {
+    /// Returns the assessment that the arguments name, or else the latest version of that of the review `like`.
+    fn find_assessment<'a>(
+        &self,
+        workspace: &'a Workspace,
+        like: Option<&Review>,
+    ) -> Result<&'a Assessment, Failure> {
+        match (&self.assessment, like.and_then(|it| workspace.assessments.get(&it.assessment))) {
+            (None, Some(assessment)) => Ok(workspace.successor(assessment).unwrap_or(assessment)),
+            (wanted, _) => find::assessment(workspace, wanted.as_deref()),
+        }
+    }
+
     async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         let synced = session.synced_workspace()?;
         let workspace = &synced.workspace;
-        let assessment = find::assessment(workspace, self.assessment.as_deref())?;
+        let like = self.like.as_deref().map(|it| find::review(workspace, Some(it))).transpose()?;
+        let assessment = self.find_assessment(workspace, like.as_deref())?;
         let framework = workspace.frameworks.get(&assessment.framework).ok_or_else(|| {
             Failure::failed("The framework of this assessment is not here yet", "Sync first")
         })?;
         let secrecy = match (self.blind, self.strict) {
             (_, true) => Secrecy::Strict,
             (true, false) => Secrecy::Blind,
-            (false, false) => Secrecy::Open,
+            (false, false) => like.as_ref().map_or(Secrecy::Open, |it| it.secrecy),
         };
         let last = workspace.last_review(assessment).filter(|_| self.assign.is_empty());
+        let last = like.as_deref().or(last);
         let mut assignments = match last {
             Some(last) => workspace.next_assignments(last, framework, secrecy),
             None => BTreeSet::new(),
