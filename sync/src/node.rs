@@ -99,6 +99,10 @@ impl NodeHandle {
     }
 }
 
+/// Name of the folder for mail drafts and reminders, in the folder of a workspace. It is deleted whenever an assessment
+/// is destroyed.
+pub const REQUESTS_FOLDER: &str = "requests";
+
 /// Returns the folder of `workspace` in `data_dir`. Everything that belongs to the workspace is kept there, and is
 /// deleted with it.
 pub fn workspace_folder(data_dir: &Path, workspace: WorkspaceId) -> PathBuf {

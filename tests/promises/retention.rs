@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 use serde_json::json;
 
 use crate::{
-    devices::Team,
+    devices::{Team, read_files},
     evidence::{attach, stored_files},
 };
 
@@ -76,6 +76,32 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
         "copies of the data are left"
     );
     assert!(team.cleo.ok(&["history"]).contains("destroyed the content of"));
+}
+
+#[test]
+fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
+    ana.ok(&["answer", "S1", "3", "--for", "Dora"]);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["review", "open", "2027 H1"]);
+    ben.sync_with(ana);
+    let has_answer = |folder: &Path| {
+        let mut files = read_files(folder).into_iter();
+        files.any(|(_, bytes)| String::from_utf8_lossy(&bytes).contains("Last time: 3"))
+    };
+    for device in [ana, ben] {
+        device.ok(&["ask", "Dora"]);
+        assert!(has_answer(&device.dir));
+    }
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    ben.sync_with(ana);
+    for device in [ana, ben] {
+        assert!(!has_answer(&device.dir));
+        assert!(!device.log().with_file_name("requests").exists());
+    }
 }
 
 /// Checks that nothing is deleted if the export fails.

@@ -27,7 +27,7 @@ pub struct OutgoingFile {
 
 /// Returns the folder for requests in the folder of a workspace. Its files are replaced each time.
 pub fn folder(workspace: &Path) -> PathBuf {
-    workspace.join("requests")
+    workspace.join(muster_sync::node::REQUESTS_FOLDER)
 }
 
 /// Composes a mail for each of `respondents`, and a reminder if the review has a due day.

@@ -75,8 +75,8 @@ impl WorkspaceDir {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain destroyed content: damaged logs that were put aside, and
-    /// files that an interrupted process was writing.
+    /// Removes files beside the log that may still contain destroyed content: damaged logs that were put aside, files
+    /// that an interrupted process was writing, and requests to guests, which quote their earlier answers.
     pub(super) fn remove_copies(&self) -> io::Result<()> {
         const PREFIXES: [&str; 4] =
             ["log.sqlite.damaged-", "log.sqlite.new-", "shown.new-", "draft.new-"];
@@ -87,7 +87,7 @@ impl WorkspaceDir {
                 fs::remove_file(entry.path())?;
             }
         }
-        Ok(())
+        fs::remove_dir_all(self.folder.join(super::REQUESTS_FOLDER)).or_else(folder::ignore_missing)
     }
 
     pub(super) fn folder(&self) -> &Path {
