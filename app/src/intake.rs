@@ -20,6 +20,8 @@ pub mod request;
 mod request_code;
 mod response_reader;
 
+use std::sync::Arc;
+
 use muster_model::{
     answer::AnswerRoute,
     ids::{MemberId, NodeId, ReviewId},
@@ -38,6 +40,8 @@ pub use response_reader::{
 pub struct ReceivedResponse {
     /// Name of the file.
     pub source: String,
+    /// The mail or file as it arrived; `None` for a phone in the room.
+    pub original: Option<Arc<AttachedFile>>,
     /// The respondent; `None` if the file doesn't name one.
     pub respondent: Option<MemberId>,
     /// Name or address that the file gives as its sender; empty if it gives none.

@@ -244,6 +244,20 @@ fn an_encrypted_text_that_is_cut_off_is_reported_as_incomplete() {
 }
 
 #[test]
+fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "S1 3\r\nS2 2")).unwrap();
+    let import = ["answers", "import", mail.to_str().unwrap(), "--attach-original"];
+    assert_eq!(ana.json(&import)["changed"], 2);
+    assert_eq!(ana.json(&import)["changed"], 0);
+    let answer = ana.ok(&["answer", "S1", "--for", "Ben"]);
+    assert!(answer.contains("reply.eml") && answer.contains("mail, recorded by"), "{answer}");
+    assert_eq!(crate::evidence::stored_files(&ana).len(), 1);
+}
+
+#[test]
 fn a_reply_replaces_only_older_answers_with_their_notes() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());

@@ -112,6 +112,7 @@ impl PageAnswers {
         let answers = answers.collect::<Result<_, PageAnswersError>>()?;
         Ok(ReceivedResponse {
             source: source.to_owned(),
+            original: None,
             respondent: self.respondent(workspace),
             sender: self.name,
             review: self.review,

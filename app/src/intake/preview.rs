@@ -10,6 +10,7 @@ use muster_model::{
     import::sheet::{AnswerEntry, SheetProblem},
     workspace::{GuestHistory, ReviewState, Workspace},
 };
+use muster_sync::node::command::AttachedFile;
 
 use super::{ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason, question_text, request};
 
@@ -111,6 +112,12 @@ impl IntakePreview {
         self.responses.iter().filter_map(PreviewedResponse::edit).collect()
     }
 
+    /// Returns the original of each response as evidence for the first answer that it changes. Attach them after
+    /// [`Self::edits`].
+    pub fn originals(&self) -> Vec<AttachedFile> {
+        self.responses.iter().filter_map(PreviewedResponse::original).collect()
+    }
+
     /// Returns the edits that submit the answers of respondents who have answered every question.
     pub fn submissions(&self) -> Vec<Edit> {
         let complete = self.responses.iter().filter(|it| it.is_complete);
@@ -130,6 +137,21 @@ impl PreviewedResponse {
         let answers: Vec<_> = answers.collect();
         let edit = GuestEdit::Answer { guest, review, answers, route, date: on };
         (!self.changes.is_empty()).then_some(Edit::Guest(edit))
+    }
+
+    fn original(&self) -> Option<AttachedFile> {
+        let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
+        let (change, file) = (self.changes.first()?, self.response.original.as_ref()?);
+        Some(AttachedFile {
+            review: self.response.review,
+            guest: Some(guest),
+            question: change.question.clone(),
+            name: file.name.clone(),
+            bytes: file.bytes.clone(),
+            // With a date, the file would count as the record of a test.
+            kind: String::new(),
+            date: None,
+        })
     }
 
     /// Returns the number of answers that differ from earlier ones.

@@ -22,7 +22,7 @@ use muster_sync::answer_opener::AnswerOpener;
 use super::{
     QuotedAnswer, ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason,
     addresses::AddressBook,
-    mail::{self, ReceivedMail},
+    mail::{self, AttachedFile, ReceivedMail},
     outlook,
     page_answers::{self, PageAnswers, PageAnswersError},
     question_text,
@@ -158,9 +158,21 @@ impl ResponseReader<'_> {
         let read = fs::metadata(path)
             .and_then(|it| if it.len() > MAX_BYTES { Ok(None) } else { fs::read(path).map(Some) });
         match read {
-            Ok(Some(bytes)) => self.read_bytes(&source, &bytes, modified_at(path)),
+            Ok(Some(bytes)) => {
+                let first = self.received.responses.len();
+                self.read_bytes(&source, &bytes, modified_at(path));
+                self.set_original(first, AttachedFile { name: source, bytes });
+            }
             Ok(None) => self.add_problem(&source, FileProblemReason::TooLarge),
             Err(err) => self.add_problem(&source, FileProblemReason::Unreadable(err.to_string())),
+        }
+    }
+
+    /// Sets the original of the responses from the index `first` on, unless they have one.
+    fn set_original(&mut self, first: usize, file: AttachedFile) {
+        let file = Arc::new(file);
+        for response in self.received.responses.iter_mut().skip(first) {
+            response.original.get_or_insert_with(|| Arc::clone(&file));
         }
     }
 
@@ -180,8 +192,16 @@ impl ResponseReader<'_> {
         }
         let mails = mail::split_mailbox(bytes);
         if mails.first().is_some_and(|it| mail::is_mail(it)) {
-            for mail in mails.into_iter().filter_map(mail::read) {
+            // A mailbox has the mails of other people too, so each mail is an original of its own.
+            let name = Path::new(source).with_extension("eml").to_string_lossy().into_owned();
+            for bytes in mails {
+                let Some(mail) = mail::read(bytes) else { continue };
+                let first = self.received.responses.len();
                 self.read_mail_responses(source, &mail);
+                self.set_original(
+                    first,
+                    AttachedFile { name: name.clone(), bytes: bytes.to_vec() },
+                );
             }
             return;
         }
@@ -343,6 +363,7 @@ impl ResponseReader<'_> {
             .or_else(|| self.find_member(&stem.unwrap_or_default()));
         ReceivedResponse {
             source: origin.source.to_owned(),
+            original: None,
             respondent,
             sender: origin.sender.to_owned(),
             review: key.map_or(self.context.review, |it| it.review),

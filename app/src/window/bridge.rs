@@ -230,7 +230,7 @@ async fn serve_requests(
         tokio::select! {
             request = requested.recv() => match request {
                 None => break,
-                Some(NodeRequest::Command(command, purpose)) if matches!(*command, NodeCommand::Edit { .. }) => {
+                Some(NodeRequest::Command(command, purpose)) if matches!(*command, NodeCommand::Edit { .. } | NodeCommand::Attach { .. }) => {
                     if edit_sender.send((command, purpose)).await.is_err() { break }
                 }
                 #[cfg(test)]

@@ -117,6 +117,7 @@ ask-replace-newer = { $n ->
     [one] Auch die erfasste Antwort ersetzen, die neuer sein kann
    *[other] Auch die { $n } erfassten Antworten ersetzen, die neuer sein können
 }
+ask-attach = Die Originale als Nachweis anhängen
 ask-nothing-new = Es gibt nichts Neues
 ask-take = { $n ->
     [one] 1 Antwort übernehmen

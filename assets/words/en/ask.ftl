@@ -112,6 +112,7 @@ ask-replace-newer = { $n ->
     [one] Also replace the recorded answer that may be newer
    *[other] Also replace the { $n } recorded answers that may be newer
 }
+ask-attach = Attach the original replies as evidence
 ask-nothing-new = There is nothing new
 ask-take = { $n ->
     [one] Take over 1 answer

@@ -42,6 +42,8 @@ pub(super) struct ReplyImport {
     /// Consent to both exceptions: a reply is recorded for the named guest although another person sent it, and answers
     /// that may be newer are replaced.
     pub(super) consent: UserConsent,
+    /// Whether each reply is attached as evidence.
+    pub(super) attach_original: bool,
 }
 
 /// Imports replies, or only prints them.
@@ -52,7 +54,7 @@ pub(super) async fn import(
     options: ReplyImport,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let ReplyImport { mode, consent } = options;
+    let ReplyImport { mode, consent, attach_original } = options;
     let workspace = context.workspace();
     let ReceivedFiles { mut responses, problems } = read_replies(session, context, paths).await?;
     if let Some(guest) = &context.guest {
@@ -79,6 +81,12 @@ pub(super) async fn import(
     if mode == SheetImportMode::Apply {
         for edit in preview.edits().into_iter().chain(preview.submissions()) {
             session.edit(workspace.id, edit).await?;
+        }
+        let originals = if attach_original { preview.originals() } else { Vec::new() };
+        for attached in originals {
+            let name = attached.name.clone();
+            session.call_node(NodeCommand::Attach { workspace: workspace.id, attached }).await?;
+            out.line(format!("{name} is attached: `muster evidence list` shows it"))?;
         }
     }
     let n = words::count(changed, "answer", "answers");

@@ -61,6 +61,10 @@ pub(in crate::cli) enum AnswersCommand {
         /// Import answers although the file is from another review, workspace or person, and replace newer ones
         #[arg(long)]
         yes: bool,
+        /// Attach each guest's mail or file as evidence to the first answer that it changes; all who can read the
+        /// answer can open it
+        #[arg(long, conflicts_with = "respondent")]
+        attach_original: bool,
         #[command(flatten)]
         guest: ForGuest,
     },
@@ -120,14 +124,14 @@ impl AnswersCommand {
     ) -> Result<(), Failure> {
         let context = self.find_context(session)?;
         match self {
-            Self::Import { files, dry_run, respondent, yes, guest } => {
+            Self::Import { files, dry_run, respondent, yes, attach_original, guest } => {
                 let context = context.for_guest(&guest, AnswerRoute::Sheet)?;
                 let (mode, consent) = (SheetImportMode::from(dry_run), yes.into());
                 let is_sheet = |file: &Path| {
                     respondent.is_some() || !replies::is_reply(context.workspace(), file)
                 };
                 match files.as_slice() {
-                    [file] if is_sheet(file) => {
+                    [file] if !attach_original && is_sheet(file) => {
                         let context =
                             session.unclosed_context()?.for_guest(&guest, AnswerRoute::Sheet)?;
                         let respondent = respondent.as_deref();
@@ -135,7 +139,7 @@ impl AnswersCommand {
                         import::import_answers(session, &context, source, mode, out).await
                     }
                     files => {
-                        let options = ReplyImport { mode, consent };
+                        let options = ReplyImport { mode, consent, attach_original };
                         replies::import(session, &context, files, options, out).await
                     }
                 }

@@ -84,6 +84,8 @@ pub struct ReceivedReplies {
     pub preview: IntakePreview,
     /// Whether recorded answers are replaced even if they may be newer than the reply.
     pub replaces_newer: bool,
+    /// Whether each reply is attached as evidence.
+    pub attaches_originals: bool,
 }
 
 /// Returns the reason why the user can’t ask by mail, if there is one.
@@ -213,5 +215,6 @@ pub fn read_replies(
         problems: received.problems.iter().map(describe::file_problem).collect(),
         preview,
         replaces_newer: false,
+        attaches_originals: false,
     }
 }

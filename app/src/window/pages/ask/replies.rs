@@ -122,6 +122,7 @@ pub(super) fn draw_preview(
             }
         });
         let changed = draw_newer_choice(ui, &mut replies);
+        field::bare_tick(ui, &mut replies.attaches_originals, tr!("ask-attach"));
         let no_changes = (changed == 0).then_some(tr!("ask-nothing-new"));
         dialog::buttons(ui, |ui| {
             let label = tr!("ask-take", n = changed);
@@ -143,17 +144,25 @@ pub(super) fn draw_preview(
     match result {
         DialogResult::Open => return AskStage::Previewed(replies),
         DialogResult::Dismissed | DialogResult::With(false) => {}
-        DialogResult::With(true) => {
-            if replies.replaces_newer {
-                replies.preview.replace_newer();
-            }
-            let edits = replies.preview.edits().into_iter().chain(replies.preview.submissions());
-            for edit in edits {
-                cx.edit(edit);
-            }
-        }
+        DialogResult::With(true) => import_replies(cx, replies),
     }
     AskStage::Closed
+}
+
+fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) {
+    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+    if replies.replaces_newer {
+        replies.preview.replace_newer();
+    }
+    for edit in replies.preview.edits().into_iter().chain(replies.preview.submissions()) {
+        cx.edit(edit);
+    }
+    if replies.attaches_originals {
+        for attached in replies.preview.originals() {
+            let command = NodeCommand::Attach { workspace, attached };
+            cx.push_intent(Intent::CallNode(command, RequestPurpose::Attach));
+        }
+    }
 }
 
 /// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, the new
