@@ -108,6 +108,21 @@ ask-close = Schließen
 ask-not-written = Die Entwürfe können nicht geschrieben werden: { $why }
 ask-written = Die Entwürfe sind bereit
 ask-written-about = Jeden öffnen und senden. Später die Antworten auf dieses Fenster ziehen.
+ask-write-sheets = Excel-Tabellen schreiben…
+ask-write-page = Webseite schreiben…
+ask-folder = Ordner für die Dateien
+ask-no-guests = Kein Gast hat offene Fragen
+ask-sheet-exists = { $name } liegt schon in diesem Ordner. Wählen Sie einen anderen
+ask-sheets-written = Die Tabellen sind bereit
+ask-sheets-written-about = Jedem Gast die eigene Tabelle senden. Später die ausgefüllten Tabellen auf dieses Fenster ziehen.
+ask-page-written = Die Webseite ist bereit
+ask-page-written-about =
+    Dort ablegen, wo Gäste sie im Browser öffnen können; Mailprogramme sperren solche Anhänge oft. Später die Antworten auf
+    dieses Fenster ziehen.
+ask-import = Antworten einlesen…
+ask-import-hint = Eine Mail, einen Text oder eine Tabelle wählen. Antworten lassen sich auch auf das Fenster ziehen
+ask-import-folder = Ordner mit Antworten einlesen…
+ask-open-workspace = Öffnen Sie den Arbeitsbereich, zu dem diese Antwort gehört
 ask-open = { $name } öffnen
 ask-replies = Antworten
 ask-replies-about = Noch ist nichts erfasst.

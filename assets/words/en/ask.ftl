@@ -103,6 +103,21 @@ ask-close = Close
 ask-not-written = The drafts can’t be written: { $why }
 ask-written = The drafts are ready
 ask-written-about = Open each one and send it. Later, drop the replies on this window.
+ask-write-sheets = Write Excel sheets…
+ask-write-page = Write web page…
+ask-folder = Folder for the files
+ask-no-guests = No guest has open questions
+ask-sheet-exists = { $name } is in this folder already. Choose another folder
+ask-sheets-written = The sheets are ready
+ask-sheets-written-about = Send each guest their sheet. Later, drop the returned sheets on this window.
+ask-page-written = The web page is ready
+ask-page-written-about =
+    Put it where guests can open it in a browser; mail programs often block such attachments. Later, drop their replies on
+    this window.
+ask-import = Import replies…
+ask-import-hint = Choose a mail, text or sheet. You can also drop replies on the window
+ask-import-folder = Import a folder of replies…
+ask-open-workspace = Open the workspace that this reply belongs to
 ask-open = Open { $name }
 ask-replies = Replies
 ask-replies-about = Nothing is recorded yet.

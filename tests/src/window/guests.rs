@@ -172,3 +172,16 @@ fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
     open_workspace_on(&mut window, Screen::Agree);
     assert!(shows_text(&window, in_panel));
 }
+
+#[test]
+fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("reply.eml");
+    fs::write(&reply, "From: Jonas Weber <jonas@example.com>\nSubject: Re\n\nS1 3\n").unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    let (sender, files) = std::sync::mpsc::sync_channel(1);
+    sender.send(reply).unwrap();
+    window.state_mut().open_files(files);
+    wait_for(&mut window, "1 answer by Jonas Weber, for “2026 H2”");
+}

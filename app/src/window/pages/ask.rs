@@ -1,11 +1,14 @@
 //! Dialog with two tasks: it writes mails that ask members for their answers, and it previews the replies before they
 //! are imported.
 //!
-//! The user sends the mails with a mail program, and later drops the replies on the window.
+//! The user sends the mails with a mail program, and later imports the replies or drops them on the window. The
+//! dialog also writes sheets and the web page for guests.
 
 pub mod data;
 mod mails;
 mod replies;
+
+use std::path::PathBuf;
 
 use egui::{ScrollArea, Ui};
 
@@ -20,10 +23,10 @@ use crate::{
 };
 
 use super::{PageContext, files::BackgroundTask};
-use data::{AskRow, DroppedReplies, ReceivedReplies, WrittenMail};
+use data::{AskRow, DroppedReplies, ReceivedReplies, WrittenRequests};
 
 pub use mails::begin;
-pub use replies::{accepts_dropped, receive_replies};
+pub use replies::{accepts_dropped, open_reply, receive_replies};
 
 /// Width of the dialogs.
 const DIALOG_WIDTH: f32 = 560.0;
@@ -41,10 +44,14 @@ enum AskStage {
     Closed,
     /// The members who are asked, with their addresses.
     Choosing(Vec<AskRow>),
-    /// Mails are being written.
-    Writing(BackgroundTask<Vec<WrittenMail>>),
-    /// Mails are ready to be sent.
-    Written(Vec<WrittenMail>),
+    /// Mails, sheets or the web page are being written.
+    Writing(BackgroundTask<WrittenRequests>),
+    /// The files are ready to be sent.
+    Written(WrittenRequests),
+    /// The user chooses a file or folder with replies.
+    Picking(BackgroundTask<PathBuf>),
+    /// Replies were opened with Muster. They are read as soon as a workspace is shown.
+    Opened(Vec<PathBuf>),
     /// The keys and the guests' recorded answers are requested from the node after this frame. This stage lasts one
     /// frame, so that the results of an earlier request aren't mistaken for the new ones.
     Requesting(DroppedReplies),
@@ -70,6 +77,13 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             Some(Some(Err(sentence))) => AskStage::Failed(sentence),
         },
         AskStage::Written(mails) => mails::draw_written(ui, cx, mails),
+        AskStage::Picking(pending) => match pending.result() {
+            None => AskStage::Picking(pending),
+            Some(None) => AskStage::Closed,
+            Some(Some(Ok(path))) => replies::request_inputs(ui.ctx(), cx, vec![path]),
+            Some(Some(Err(sentence))) => AskStage::Failed(sentence),
+        },
+        AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths),
         AskStage::Requesting(dropped) => {
             ui.ctx().request_repaint();
             AskStage::Waiting(dropped)
@@ -88,7 +102,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 /// Draws a list that scrolls, so that the buttons below stay in sight.
 fn draw_list(ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
-    let available = (ui.ctx().content_rect().height() - 260.0).max(120.0);
+    let available = (ui.ctx().content_rect().height() - 340.0).max(120.0);
     let area = ScrollArea::vertical().max_height(available).auto_shrink([false, true]);
     area.show(ui, |ui| {
         ui.spacing_mut().item_spacing.y = theme::XS;

@@ -74,6 +74,7 @@ pub fn open_file(ctx: &egui::Context, cx: &mut PageContext<'_>, path: PathBuf) {
     match extension_of(&path).as_deref() {
         Some("bundle") => bundles::preview_bundle(ctx, cx, path),
         Some("request") => join_file::answer_dropped(ctx, cx, path),
+        Some("eml" | "msg" | "mbox") => ask::open_reply(ctx, cx, path),
         Some("ticket" | "txt") => open_ticket(ctx, cx, path),
         // The user has to choose the workspace first, and then drop the card on the page Sites.
         Some("card") => warn_unusable_file(cx, &path, Screen::Sites),

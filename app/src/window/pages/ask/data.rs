@@ -8,6 +8,7 @@ use std::{
 
 use muster_model::{
     control::op::Role,
+    framework::Framework,
     ids::{MemberId, ReviewId},
     time::Timestamp,
     workspace::{GuestHistory, Review, ReviewState, Workspace},
@@ -19,13 +20,14 @@ use crate::{
         IntakeContext,
         addresses::{AddressBook, is_address},
         describe, outbox,
+        page::PageRequest,
         preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
         read_files,
         request::{self, RequestContext},
     },
     system::local_time,
     text::i18n::{self, tr},
-    window::pages::rights,
+    window::pages::{files, rights},
 };
 
 /// A member who can be asked.
@@ -33,17 +35,26 @@ use crate::{
 pub struct AskRow {
     pub member: MemberId,
     pub name: String,
+    pub is_guest: bool,
     /// Number of unanswered questions, as text.
     pub unanswered_label: String,
     pub address: String,
 }
 
-/// A mail that was written as a file, for the user to send.
+/// A file that was written, for the user to send.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct WrittenMail {
+pub struct WrittenFile {
     /// Name of the file, which contains the name of the recipient.
     pub name: String,
     pub path: PathBuf,
+}
+
+/// Mails, sheets or the web page that were written, with the texts of their dialog.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WrittenRequests {
+    pub title: &'static str,
+    pub about: &'static str,
+    pub files: Vec<WrittenFile>,
 }
 
 /// A reply in the preview.
@@ -108,6 +119,7 @@ pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBo
     let row = |it: request::MissingRespondent<'_>| AskRow {
         member: it.member.id,
         name: it.member.name.clone(),
+        is_guest: it.member.guest,
         unanswered_label: if it.member.guest {
             tr!("ask-row-guest", n = it.questions.len())
         } else {
@@ -131,25 +143,74 @@ pub fn write_mails(
     rows: &[AskRow],
     folder: &Path,
     now: Timestamp,
-) -> Result<Vec<WrittenMail>, String> {
+) -> Result<WrittenRequests, String> {
     let to_sentence = |err: io::Error| tr!("ask-not-written", why = err.to_string());
     let workspace = &synced.workspace;
-    let Some(review) = workspace.reviews.get(&review) else { return Ok(Vec::new()) };
-    let Some(framework) = workspace.framework_of(review) else { return Ok(Vec::new()) };
+    let (review, framework) = find_review(workspace, review)?;
     let mut addresses = AddressBook::read(folder).map_err(to_sentence)?;
     for row in rows {
         addresses.set(row.member, &row.address);
     }
     addresses.write(folder).map_err(to_sentence)?;
-    let framework = framework.in_language(i18n::current_locale().code());
     let context = RequestContext { workspace, review, framework: &framework };
     let mut missing = request::missing(workspace, review, &framework);
     missing.retain(|it| rows.iter().any(|row| row.member == it.member.id));
     let files = outbox::compose(context, &missing, &addresses, now).map_err(to_sentence)?;
     let paths = outbox::replace(&outbox::folder(folder), &files).map_err(to_sentence)?;
     let written =
-        files.into_iter().zip(paths).map(|(file, path)| WrittenMail { name: file.name, path });
-    Ok(written.collect())
+        files.into_iter().zip(paths).map(|(file, path)| WrittenFile { name: file.name, path });
+    let (title, about) = (tr!("ask-written"), tr!("ask-written-about"));
+    Ok(WrittenRequests { title, about, files: written.collect() })
+}
+
+/// Writes a sheet for each guest with unanswered questions into `folder`. Replaces no file: it could be a returned sheet.
+pub fn write_sheets(
+    workspace: &Workspace,
+    review: ReviewId,
+    folder: &Path,
+) -> Result<WrittenRequests, String> {
+    let (review, framework) = find_review(workspace, review)?;
+    let mut missing = request::missing(workspace, review, &framework);
+    missing.retain(|it| !it.has_submitted);
+    let context = RequestContext { workspace, review, framework: &framework };
+    let sheets = outbox::compose_sheets(context, &missing)
+        .map_err(|err| tr!("ask-not-written", why = err.to_string()))?;
+    if let Some(existing) = sheets.iter().find(|it| folder.join(&it.name).exists()) {
+        return Err(tr!("ask-sheet-exists", name = &existing.name));
+    }
+    let mut written = Vec::new();
+    for sheet in sheets {
+        let path = files::write_file(&folder.join(&sheet.name), &sheet.bytes)?;
+        written.push(WrittenFile { name: sheet.name, path });
+    }
+    let (title, about) = (tr!("ask-sheets-written"), tr!("ask-sheets-written-about"));
+    Ok(WrittenRequests { title, about, files: written })
+}
+
+/// Writes the web page on which any guest can answer into `folder`.
+pub fn write_page(
+    workspace: &Workspace,
+    review: ReviewId,
+    folder: &Path,
+) -> Result<WrittenRequests, String> {
+    // Not translated: a file name.
+    let name = format!("muster-{}.html", review.short());
+    let (review, framework) = find_review(workspace, review)?;
+    let (framework, questions) = (framework.as_ref(), review.questions(&framework));
+    let page =
+        PageRequest { workspace, review, framework, guest: None, questions, deliver_to: None };
+    let path = files::write_file(&folder.join(&name), page.write().as_bytes())?;
+    let (title, about) = (tr!("ask-page-written"), tr!("ask-page-written-about"));
+    Ok(WrittenRequests { title, about, files: vec![WrittenFile { name, path }] })
+}
+
+/// Returns a review, and its framework in the user's language.
+fn find_review(workspace: &Workspace, id: ReviewId) -> Result<(&Review, Arc<Framework>), String> {
+    let review = workspace.reviews.get(&id).ok_or(tr!("ask-no-open-review"))?;
+    let framework = workspace
+        .framework_of(review)
+        .ok_or_else(|| tr!("ask-file-framework", name = &review.title))?;
+    Ok((review, framework.in_language(i18n::current_locale().code())))
 }
 
 /// Files with replies, and the time at which they were dropped on the window.

@@ -16,7 +16,7 @@ use crate::{
     window::{
         command::Intent,
         pages::{PageContext, files},
-        state::requests::RequestPurpose,
+        state::{requests::RequestPurpose, toasts::ToastKind},
         widgets::{
             Button,
             dialog::{self, DialogResult},
@@ -63,15 +63,40 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
 
 /// Reads replies from files and folders, and shows what they would change.
 pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_>, paths: Vec<PathBuf>) {
-    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+    cx.drafts.ask.stage = request_inputs(ctx, cx, paths);
+}
+
+/// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
+pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    if cx.workspace().is_none() && cx.node_state.reading == 0 {
+        let headline = tr!("ask-open-workspace").to_owned();
+        cx.push_intent(Intent::ShowMessage(ToastKind::Warning, headline, String::new()));
+    }
+    // Several files that are opened at once arrive one by one, and share a preview.
+    let mut paths = Vec::new();
+    if let AskStage::Opened(earlier) = &mut cx.drafts.ask.stage {
+        paths.append(earlier);
+    }
+    paths.push(path);
+    cx.drafts.ask.stage = AskStage::Opened(paths);
+    ctx.request_repaint();
+}
+
+/// Requests the data for reading replies from the node, once a workspace is shown.
+pub(super) fn request_inputs(
+    ctx: &Context,
+    cx: &mut PageContext<'_>,
+    paths: Vec<PathBuf>,
+) -> AskStage {
+    let Some(workspace) = cx.workspace().map(|it| it.id) else { return AskStage::Opened(paths) };
     cx.push_intent(Intent::CallNode(
         NodeCommand::AnswerOpener { workspace },
         RequestPurpose::AnswerOpener,
     ));
     let history = NodeCommand::GuestHistory { workspace };
     cx.push_intent(Intent::CallNode(history, RequestPurpose::GuestHistory));
-    cx.drafts.ask.stage = AskStage::Requesting(DroppedReplies { paths, now: cx.now, review: None });
     ctx.request_repaint();
+    AskStage::Requesting(DroppedReplies { paths, now: cx.now, review: None })
 }
 
 /// Begins to read replies, or waits for data from the node.
@@ -81,7 +106,7 @@ pub(super) fn read_replies(
     dropped: DroppedReplies,
 ) -> AskStage {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
-        return AskStage::Closed;
+        return AskStage::Failed(tr!("ask-no-open-review").to_owned());
     };
     let requests = &cx.state.requests;
     if let Some(error) = requests.answer_opener.error().or(requests.guest_history.error()) {
