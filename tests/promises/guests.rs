@@ -33,6 +33,8 @@ fn the_answer_of_a_guest_counts_on_all_devices_and_names_its_recorder() {
         device.sync_to(&online);
         let sealed = device.json(&["disagreement", "--all"]);
         assert!(!sealed.to_string().contains("nobody covers holidays"), "it is blind");
+        let output = device.ok(&["answer", QUESTION, "--for", "Jana"]);
+        assert!(output.contains("The answers of this guest are sealed"), "{output}");
     }
     ana.ok(&["submit", "--for", "Jana"]);
     ana.ok(&["review", "reveal", "--yes"]);

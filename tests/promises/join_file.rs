@@ -63,6 +63,8 @@ fn two_people_who_are_never_online_together_join_and_converge_by_file() {
         ["Ben.bundle", "ben.need", "for-ben.bundle", "for-ana.bundle"].map(|it| devices.file(it));
     // The bundle is written beside the request.
     assert!(ana.ok(&["members", "accept", &request]).contains("Ben is in"));
+    let again = ana.run(&["members", "accept", &request]);
+    assert!(again.code == 1 && again.err.contains("Ben is already in"), "{again:?}");
 
     let preview = ben.ok(&["bundle", "import", &admission, "--dry-run"]);
     assert!(preview.contains("would bring 1 answer"), "{preview}");

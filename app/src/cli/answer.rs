@@ -460,7 +460,8 @@ fn show_answer(
     let versions = answer_versions(state);
     if versions.iter().all(|it| it.answer.is_none()) && versions.len() < 2 {
         out.line(match (&context.guest, context.sealed_note()) {
-            (Some(guest), _) => format!("There is no answer of {} yet.", guest.name),
+            (Some(_), Some(note)) => note.to_owned(),
+            (Some(guest), None) => format!("There is no answer of {} yet.", guest.name),
             (None, Some(note)) => format!("Not answered on this device. {note}"),
             (None, None) => "You have not answered this yet.".to_owned(),
         })?;

@@ -269,8 +269,8 @@ pub(super) async fn clear_answers(
     let guest = context.guest.as_ref().map(|it| it.name.as_str());
     if n == 0 {
         out.line(match (guest, context.sealed_note()) {
-            (Some(name), _) => format!("There are no answers of {name} in “{}”", review.title),
-            (None, Some(note)) => format!("Nothing can be taken back on this device. {note}"),
+            (Some(name), None) => format!("There are no answers of {name} in “{}”", review.title),
+            (_, Some(note)) => format!("Nothing can be taken back on this device. {note}"),
             (None, None) => format!("You have no answers in “{}”", review.title),
         })?;
         return out.json(json!({ "review": review.id, "cleared": 0 }));

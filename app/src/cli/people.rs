@@ -108,9 +108,18 @@ pub(super) enum MembersCommand {
         yes: bool,
     },
     /// Make a ticket for a member who lost all their devices: they return with their answers
+    ///
+    /// This is also how a guest begins to use Muster: they join with the ticket, keep the answers that were recorded for
+    /// them, and answer on their own device from then on.
     Reinvite {
         /// Member: a name, or the beginning of a name or id
         who: String,
+        /// Write the ticket to this file instead of printing it
+        #[arg(long, value_name = "FILE")]
+        out: Option<std::path::PathBuf>,
+        /// Replace the file if it is there
+        #[arg(long, requires = "out")]
+        force: bool,
     },
     /// Reactivate an invitation that was revoked or whose author has left
     RenewInvite {
@@ -175,7 +184,9 @@ impl MembersCommand {
             Self::RevokeDevice { device, yes } => {
                 access::revoke_device(session, &device, yes.into(), out).await
             }
-            Self::Reinvite { who } => access::reinvite_member(session, &who, out).await,
+            Self::Reinvite { who, out: file, force } => {
+                access::reinvite_member(session, &who, file.as_deref(), force.into(), out).await
+            }
             Self::RenewInvite { invite } => access::renew_invite(session, &invite, out).await,
             Self::Recover(recover) => recover.run(session, out).await,
         }

@@ -17,7 +17,7 @@ use muster_model::{
     ids::{AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
     setting::ReviewSettings,
     time::Timestamp,
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
 use muster_sync::node::{
     self, NodeHandle, clock,
@@ -182,7 +182,13 @@ impl ReviewContext {
 
     /// Returns a remark if this device can't decrypt the respondent's answers.
     pub(super) fn sealed_note(&self) -> Option<&'static str> {
-        labels::sealed_note(self.workspace(), &self.review).filter(|_| self.guest.is_none())
+        let Some(guest) = &self.guest else {
+            return labels::sealed_note(self.workspace(), &self.review);
+        };
+        let lane = self.review.lanes.get(&guest.id);
+        let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
+        is_sealed
+            .then_some("The answers of this guest are sealed: this device can't read them yet.")
     }
 
     /// Returns those of `answered` that count although they aren't assigned to the respondent. In a review without

@@ -102,6 +102,16 @@ impl AcceptCommand {
         path: &Path,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
+        if !self.force
+            && path.exists()
+            && let Some(name) = find_admitted(session, &bytes)
+        {
+            let remedy = format!(
+                "{} exists. To replace it with a new bundle for them, use --force",
+                path.display()
+            );
+            return Err(Failure::failed(format!("{name} is already in"), remedy));
+        }
         files::check_can_write(path, self.force.into())?;
         let decision = if self.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
         let answer = NodeCommand::JoinByFile(JoinByFile::Answer { bytes, decision });
@@ -183,6 +193,17 @@ fn warn_of_former_member(workspace: &Workspace, device: &DeviceId) -> Option<Str
         "A former member is called {name}, too. If this is the same person, they count twice. Take the new one out with \
          `muster members remove {new}`; `muster members reinvite {id}` brings the former one back"
     ))
+}
+
+/// Returns the name of the member who sent a request file, if their device was let in before.
+fn find_admitted(session: &CliSession, bytes: &[u8]) -> Option<String> {
+    let file = RequestFile::parse(bytes).ok()?;
+    let node_state = session.node_state();
+    let workspace = &node_state.workspaces.get(&file.workspace)?.workspace;
+    let device = file.open(workspace.invites.keys())?.card.device;
+    let mut members = workspace.members.values().filter(|it| it.removed.is_none());
+    let member = members.find(|it| it.devices.iter().any(|card| card.device == device))?;
+    Some(member.name.clone())
 }
 
 /// Reads a request file. Returns `None` if `who` isn't the path of one.

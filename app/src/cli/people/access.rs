@@ -1,6 +1,8 @@
 //! The subcommands of `muster members` that change access: `role`, `remove`, `revoke-device`, `renew-invite`,
 //! `reinvite` and `recover`.
 
+use std::path::Path;
+
 use muster_model::{
     control::op::{DeviceCard, Role},
     edit::Edit,
@@ -322,21 +324,31 @@ pub(super) async fn renew_invite(
     out.json(json!({ "renewed": id, "uses_left": invite.uses_left, "expires": expires }))
 }
 
-/// Creates a ticket for a member who lost all their devices.
+/// Creates a ticket for a member who lost all their devices, or for a guest who begins to use Muster.
 pub(super) async fn reinvite_member(
     session: &CliSession,
     who: &str,
+    file: Option<&Path>,
+    overwrite: files::Overwrite,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = synced.workspace.id;
     let member = find::member(&synced.workspace, who)?;
     let (id, name): (MemberId, &str) = (member.id, &member.name);
+    if let Some(path) = file {
+        files::check_can_write(path, overwrite)?;
+    }
     let command = NodeCommand::InviteBack { workspace, member: id, valid_ms: WEEK_MS };
     let reply = session.call_node(command).await?;
     let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
     let text = ticket.to_string();
-    out.line(&text)?;
+    if let Some(path) = file {
+        files::write_file(path, ticket.file_text().as_bytes(), overwrite)?;
+        out.note(format!("The ticket is in {}", path.display()))?;
+    } else {
+        out.line(&text)?;
+    }
     out.note(format!(
         "Whoever has this ticket can ask to be {name} on a new device. Compare the words before you accept, and \
          revoke the devices that are lost."
