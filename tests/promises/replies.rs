@@ -71,6 +71,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         request.contains("Hello Jana Novak,") && request.contains("\nAnswer S1: \n"),
         "{request}"
     );
+    assert!(request.contains("a percentage from 0 to 100\nAnswer S10: \n"), "{request}");
     let reminder = fs::read_to_string(drafts.join("2099-01-31.ics")).unwrap();
     assert!(
         reminder.contains("DTSTART;VALUE=DATE:20990131\r\n") && reminder.contains("Jana Novak"),
@@ -91,6 +92,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     let output = ana.ok(&["answers", "import", replies, "--dry-run"]);
     assert!(output.contains("1 answer by Jana Novak, 1 line not understood"), "{output}");
     assert!(output.contains("S2: 2 or 3"), "{output}");
+    assert!(output.contains(": level 3, Defined, “two vacancies”"), "{output}");
     assert!(ana.ok(&["answer", "S1", "--for", "Jana"]).contains("no answer"));
     let imported = ana.json(&["answers", "import", replies]);
     assert_eq!(imported["changed"], 1, "{imported}");
@@ -212,6 +214,47 @@ fn a_reply_that_is_imported_again_changes_nothing() {
         assert_eq!(answer["said"]["option"], "level4", "{question}");
         assert_eq!(answer["note"], "corrected by phone", "{question}");
     }
+}
+
+#[test]
+fn a_mail_restores_the_answers_that_a_phone_replaced() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "S1 3, two vacancies")).unwrap();
+    let import = ["answers", "import", mail.to_str().unwrap()];
+    ana.ok(&import);
+    ana.ok(&["answer", "S1", "1", "--for", "Ben", "--via", "room"]);
+    let answer = || ana.ok(&["answer", "S1", "--for", "Ben"]);
+    let output = ana.ok(&import);
+    assert!(output.contains("1 kept as recorded"), "{output}");
+    assert!(answer().contains("phone in the room, recorded by Ana Sommer"), "{}", answer());
+    ana.ok(&[&import[..], &["--yes"]].concat());
+    assert!(answer().contains("mail, recorded by Ana Sommer"), "{}", answer());
+}
+
+#[test]
+fn an_encrypted_text_that_is_cut_off_is_reported_as_incomplete() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "-----BEGIN AGE ENCRYPTED FILE-----\r\nYWdlLWVu")).unwrap();
+    let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
+    assert!(output.contains("reply.eml: the encrypted text is incomplete; ask for"), "{output}");
+}
+
+#[test]
+fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = review_with_guests(temp_dir.path());
+    let mail = temp_dir.path().join("reply.eml");
+    fs::write(&mail, mail_of_today(1, "S1 3\r\nS2 2")).unwrap();
+    let import = ["answers", "import", mail.to_str().unwrap(), "--attach-original"];
+    assert_eq!(ana.json(&import)["changed"], 2);
+    assert_eq!(ana.json(&import)["changed"], 0);
+    let answer = ana.ok(&["answer", "S1", "--for", "Ben"]);
+    assert!(answer.contains("reply.eml") && answer.contains("mail, recorded by"), "{answer}");
+    assert_eq!(crate::evidence::stored_files(&ana).len(), 1);
 }
 
 #[test]

@@ -23,6 +23,8 @@ ask-repeat =
     „Letztes Mal“ ist Ihre Antwort aus dem letzten Durchgang. Gilt sie noch, schreiben Sie hinter „Antwort“: wie letztes
     Mal. Gelten alle noch, antworten Sie einfach: Alles wie letztes Mal.
 ask-repeat-sheet = Hat sich seit dem letzten Durchgang nichts geändert, antworten Sie einfach: Alles wie letztes Mal.
+ask-expects-percent = Erwartet: ein Prozentwert von 0 bis 100
+ask-expects-number = Erwartet: eine Zahl
 ask-last-time = Letztes Mal: { $answer }
 ask-member = Bitte beantworten Sie sie in Muster.
 ask-read-open = Alle in diesem Durchgang können Ihre Antworten mit Ihrem Namen lesen.
@@ -106,6 +108,21 @@ ask-close = Schließen
 ask-not-written = Die Entwürfe können nicht geschrieben werden: { $why }
 ask-written = Die Entwürfe sind bereit
 ask-written-about = Jeden öffnen und senden. Später die Antworten auf dieses Fenster ziehen.
+ask-write-sheets = Excel-Tabellen schreiben…
+ask-write-page = Webseite schreiben…
+ask-folder = Ordner für die Dateien
+ask-no-guests = Kein Gast hat offene Fragen
+ask-sheet-exists = { $name } liegt schon in diesem Ordner. Wählen Sie einen anderen
+ask-sheets-written = Die Tabellen sind bereit
+ask-sheets-written-about = Jedem Gast die eigene Tabelle senden. Später die ausgefüllten Tabellen auf dieses Fenster ziehen.
+ask-page-written = Die Webseite ist bereit
+ask-page-written-about =
+    Dort ablegen, wo Gäste sie im Browser öffnen können; Mailprogramme sperren solche Anhänge oft. Später die Antworten auf
+    dieses Fenster ziehen.
+ask-import = Antworten einlesen…
+ask-import-hint = Eine Mail, einen Text oder eine Tabelle wählen. Antworten lassen sich auch auf das Fenster ziehen
+ask-import-folder = Ordner mit Antworten einlesen…
+ask-open-workspace = Öffnen Sie den Arbeitsbereich, zu dem diese Antwort gehört
 ask-open = { $name } öffnen
 ask-replies = Antworten
 ask-replies-about = Noch ist nichts erfasst.
@@ -115,6 +132,7 @@ ask-replace-newer = { $n ->
     [one] Auch die erfasste Antwort ersetzen, die neuer sein kann
    *[other] Auch die { $n } erfassten Antworten ersetzen, die neuer sein können
 }
+ask-attach = Die Originale als Nachweis anhängen
 ask-nothing-new = Es gibt nichts Neues
 ask-take = { $n ->
     [one] 1 Antwort übernehmen
@@ -123,6 +141,7 @@ ask-take = { $n ->
 
 ask-sheet-name = Fragen
 ask-sheet-how = Wählen Sie für jede Frage einen Reifegrad, gern mit einem Kommentar. Speichern Sie dann die Tabelle und senden Sie sie zurück.
+ask-sheet-expects = { $expected }, in der Spalte „{ $column }“
 ask-sheet-code = Code: { $code }
 ask-sheet-id = ID
 ask-sheet-question = Frage

@@ -21,6 +21,8 @@ ask-repeat =
     “Last time” is your answer of the last review. If it still holds, write “as last time” behind “Answer”. If all of them
     do, just reply: Everything as last time.
 ask-repeat-sheet = If nothing has changed since the last review, just reply: Everything as last time.
+ask-expects-percent = Expected: a percentage from 0 to 100
+ask-expects-number = Expected: a number
 ask-last-time = Last time: { $answer }
 ask-member = Please open Muster and answer them there.
 ask-read-open = Everybody in the review can read your answers, with your name.
@@ -101,6 +103,21 @@ ask-close = Close
 ask-not-written = The drafts can’t be written: { $why }
 ask-written = The drafts are ready
 ask-written-about = Open each one and send it. Later, drop the replies on this window.
+ask-write-sheets = Write Excel sheets…
+ask-write-page = Write web page…
+ask-folder = Folder for the files
+ask-no-guests = No guest has open questions
+ask-sheet-exists = { $name } is in this folder already. Choose another folder
+ask-sheets-written = The sheets are ready
+ask-sheets-written-about = Send each guest their sheet. Later, drop the returned sheets on this window.
+ask-page-written = The web page is ready
+ask-page-written-about =
+    Put it where guests can open it in a browser; mail programs often block such attachments. Later, drop their replies on
+    this window.
+ask-import = Import replies…
+ask-import-hint = Choose a mail, text or sheet. You can also drop replies on the window
+ask-import-folder = Import a folder of replies…
+ask-open-workspace = Open the workspace that this reply belongs to
 ask-open = Open { $name }
 ask-replies = Replies
 ask-replies-about = Nothing is recorded yet.
@@ -110,6 +127,7 @@ ask-replace-newer = { $n ->
     [one] Also replace the recorded answer that may be newer
    *[other] Also replace the { $n } recorded answers that may be newer
 }
+ask-attach = Attach the original replies as evidence
 ask-nothing-new = There is nothing new
 ask-take = { $n ->
     [one] Take over 1 answer
@@ -118,6 +136,7 @@ ask-take = { $n ->
 
 ask-sheet-name = Questions
 ask-sheet-how = Choose a level for each question, and add a comment if you like. Then save the sheet and send it back.
+ask-sheet-expects = { $expected }, in the column “{ $column }”
 ask-sheet-code = Code: { $code }
 ask-sheet-id = ID
 ask-sheet-question = Question

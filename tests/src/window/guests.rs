@@ -15,6 +15,7 @@ use muster_model::{
 
 use super::{
     drop_file, fake_node, open, open_workspace_on, press, press_anywhere, press_key, shows,
+    shows_text,
     test_review::{JONAS, MARA, TestReview, level, person},
     type_into, wait_for,
 };
@@ -97,6 +98,7 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     drop_file(&mut window, &reply);
     wait_for(&mut window, "1 answer by Jonas Weber, 1 line not understood, for “2026 H2”");
     assert!(shows(&window, "S2 2 or 3 (unclear)"));
+    assert!(shows_text(&window, ": level 3, Defined, “two vacancies”"));
     assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
     press(&mut window, "Take over 1 answer");
     let requested = fake_node.requested();
@@ -150,4 +152,36 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     assert!(shows(&window, "It was a pleasure to meet you."));
     press(&mut window, "Take over 1 answer");
     assert_eq!(fake_node.requested().len(), 1, "{:#?}", fake_node.requested());
+}
+
+#[test]
+fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
+    let recording = Some(Recording { route: AnswerRoute::Mail, by, date });
+    let test_review = test_review.answer(MARA, "leadership.ownership", level(1)).answer(
+        JONAS,
+        "leadership.ownership",
+        Answer { recording, ..level(4) },
+    );
+    let (mut window, _) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Compare);
+    let in_panel = "Jonas Weber · mail, recorded by Mara Okafor on ";
+    assert!(shows_text(&window, "Jonas Weber (mail, recorded by Mara Okafor on "), "the cell");
+    assert!(shows_text(&window, in_panel));
+    open_workspace_on(&mut window, Screen::Agree);
+    assert!(shows_text(&window, in_panel));
+}
+
+#[test]
+fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("reply.eml");
+    fs::write(&reply, "From: Jonas Weber <jonas@example.com>\nSubject: Re\n\nS1 3\n").unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    let (sender, files) = std::sync::mpsc::sync_channel(1);
+    sender.send(reply).unwrap();
+    window.state_mut().open_files(files);
+    wait_for(&mut window, "1 answer by Jonas Weber, for “2026 H2”");
 }

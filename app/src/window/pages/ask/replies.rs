@@ -16,7 +16,7 @@ use crate::{
     window::{
         command::Intent,
         pages::{PageContext, files},
-        state::requests::RequestPurpose,
+        state::{requests::RequestPurpose, toasts::ToastKind},
         widgets::{
             Button,
             dialog::{self, DialogResult},
@@ -63,15 +63,40 @@ pub fn accepts_dropped(screen: Screen, paths: &[PathBuf]) -> bool {
 
 /// Reads replies from files and folders, and shows what they would change.
 pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_>, paths: Vec<PathBuf>) {
-    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+    cx.drafts.ask.stage = request_inputs(ctx, cx, paths);
+}
+
+/// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
+pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    if cx.workspace().is_none() && cx.node_state.reading == 0 {
+        let headline = tr!("ask-open-workspace").to_owned();
+        cx.push_intent(Intent::ShowMessage(ToastKind::Warning, headline, String::new()));
+    }
+    // Several files that are opened at once arrive one by one, and share a preview.
+    let mut paths = Vec::new();
+    if let AskStage::Opened(earlier) = &mut cx.drafts.ask.stage {
+        paths.append(earlier);
+    }
+    paths.push(path);
+    cx.drafts.ask.stage = AskStage::Opened(paths);
+    ctx.request_repaint();
+}
+
+/// Requests the data for reading replies from the node, once a workspace is shown.
+pub(super) fn request_inputs(
+    ctx: &Context,
+    cx: &mut PageContext<'_>,
+    paths: Vec<PathBuf>,
+) -> AskStage {
+    let Some(workspace) = cx.workspace().map(|it| it.id) else { return AskStage::Opened(paths) };
     cx.push_intent(Intent::CallNode(
         NodeCommand::AnswerOpener { workspace },
         RequestPurpose::AnswerOpener,
     ));
     let history = NodeCommand::GuestHistory { workspace };
     cx.push_intent(Intent::CallNode(history, RequestPurpose::GuestHistory));
-    cx.drafts.ask.stage = AskStage::Requesting(DroppedReplies { paths, now: cx.now, review: None });
     ctx.request_repaint();
+    AskStage::Requesting(DroppedReplies { paths, now: cx.now, review: None })
 }
 
 /// Begins to read replies, or waits for data from the node.
@@ -81,7 +106,7 @@ pub(super) fn read_replies(
     dropped: DroppedReplies,
 ) -> AskStage {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
-        return AskStage::Closed;
+        return AskStage::Failed(tr!("ask-no-open-review").to_owned());
     };
     let requests = &cx.state.requests;
     if let Some(error) = requests.answer_opener.error().or(requests.guest_history.error()) {
@@ -122,6 +147,7 @@ pub(super) fn draw_preview(
             }
         });
         let changed = draw_newer_choice(ui, &mut replies);
+        field::bare_tick(ui, &mut replies.attaches_originals, tr!("ask-attach"));
         let no_changes = (changed == 0).then_some(tr!("ask-nothing-new"));
         dialog::buttons(ui, |ui| {
             let label = tr!("ask-take", n = changed);
@@ -143,21 +169,29 @@ pub(super) fn draw_preview(
     match result {
         DialogResult::Open => return AskStage::Previewed(replies),
         DialogResult::Dismissed | DialogResult::With(false) => {}
-        DialogResult::With(true) => {
-            if replies.replaces_newer {
-                replies.preview.replace_newer();
-            }
-            let edits = replies.preview.edits().into_iter().chain(replies.preview.submissions());
-            for edit in edits {
-                cx.edit(edit);
-            }
-        }
+        DialogResult::With(true) => import_replies(cx, replies),
     }
     AskStage::Closed
 }
 
-/// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, and on request
-/// those without answers.
+fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) {
+    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+    if replies.replaces_newer {
+        replies.preview.replace_newer();
+    }
+    for edit in replies.preview.edits().into_iter().chain(replies.preview.submissions()) {
+        cx.edit(edit);
+    }
+    if replies.attaches_originals {
+        for attached in replies.preview.originals() {
+            let command = NodeCommand::Attach { workspace, attached };
+            cx.push_intent(Intent::CallNode(command, RequestPurpose::Attach));
+        }
+    }
+}
+
+/// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, the new
+/// answers, and on request the lines without answers.
 fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
     text::strong(ui, &row.title);
     if let Some(reason) = &row.obstacle {
@@ -165,6 +199,9 @@ fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
     }
     for line in row.replaced.iter().chain(&row.unread) {
         text::body(ui, line);
+    }
+    for line in &row.added {
+        text::muted(ui, line);
     }
     if let Some(title) = &row.remarks_title {
         let icon = if row.is_expanded { icon::CHEVRON_DOWN } else { icon::CHEVRON_RIGHT };
