@@ -189,8 +189,8 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         settings: BTreeMap::new(),
         plans: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
-        sealed_own: BTreeMap::new(),
-        absent_answers: BTreeMap::new(),
+        own_sealed_answers: BTreeMap::new(),
+        answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
     }
 }

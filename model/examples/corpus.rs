@@ -23,8 +23,8 @@ use muster_model::{
 struct Expected {
     /// Files or folders, which are imported together.
     paths: &'static [&'static str],
-    /// Numbers of items by name. [`check_counts`] explains some of the names. All others are kinds of items, as the file
-    /// itself names them.
+    /// Numbers of items by name. A name is one that [`check_counts`] lists, or else a kind of item as the imported file
+    /// calls it, such as `subcategory`.
     counts: &'static [(&'static str, usize)],
     /// Texts in the error; none if the import succeeds.
     error: &'static [&'static str],

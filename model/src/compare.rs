@@ -65,7 +65,7 @@ pub enum Movement {
     Unchanged,
     /// It has a value now and had none before.
     New,
-    /// It had a value before that hasn't been confirmed since.
+    /// It had a value in the earlier result, and has none in the later one yet.
     NotReconfirmed,
     /// It had a value before and does not apply any more.
     NoLongerApplies,
@@ -159,7 +159,8 @@ enum ComparableValue {
 }
 
 impl ComparableValue {
-    /// Returns the value of a question. Values on different scales are converted to their relative height.
+    /// Returns the value of a question. If the scales may differ, it is converted to its relative height (see
+    /// [`scale_height`]), so that 3 on a scale from 1 to 5 equals 2 on a scale from 1 to 3.
     fn new(result: ComparedResult<'_>, id: &NodeId, comparison: &ScaleComparison) -> Self {
         let Some(question) = result.outcome.questions.get(id) else { return Self::Missing };
         let QuestionValue::Value { value, met, credit } = &question.value else {
@@ -189,7 +190,7 @@ impl ComparableValue {
 /// Way of comparing values of a question.
 #[derive(PartialEq)]
 enum ScaleComparison {
-    /// By relative height, because the scales differ.
+    /// By relative height, because the question changed and may have another scale.
     Relative,
     /// By value, because the scales are equal.
     Absolute,
@@ -288,12 +289,13 @@ fn main_ladder(outcome: &ReviewOutcome) -> Option<&LadderOutcome> {
 fn changed_conditions(before: &ReviewOutcome, after: &ReviewOutcome) -> Vec<ConditionChange> {
     let Some(ladder) = main_ladder(after) else { return Vec::new() };
     let earlier = main_ladder(before).filter(|it| it.ladder == ladder.ladder);
-    let position = |tier: Option<&Tier>| {
+    // Number of rungs up to and including a tier; 0 without a tier.
+    let rungs_reached = |tier: Option<&Tier>| {
         let found = tier.and_then(|tier| ladder.rungs.iter().position(|it| it.id == tier.id));
         found.map_or(0, |it| it + 1)
     };
-    let ranks = [before, after].map(|it| position(it.tier.as_ref()));
-    // Rungs between the tier before and after.
+    let ranks = [before, after].map(|it| rungs_reached(it.tier.as_ref()));
+    // Positions of the rungs that were gained or lost.
     let crossed = ranks.into_iter().min().unwrap_or(0)..ranks.into_iter().max().unwrap_or(0);
     let mut changes = Vec::new();
     for (rank, rung) in ladder.rungs.iter().enumerate() {
@@ -305,14 +307,14 @@ fn changed_conditions(before: &ReviewOutcome, after: &ReviewOutcome) -> Vec<Cond
             .conditions
             .iter()
             .map(|new| (old.iter().find(|it| it.text == new.text), Some(new)));
-        for (was, now) in pairs.chain(removed.map(|it| (Some(it), None))) {
-            if was.map(|it| it.holds) != now.map(|it| it.holds) {
+        for (old, new) in pairs.chain(removed.map(|it| (Some(it), None))) {
+            if old.map(|it| it.holds) != new.map(|it| it.holds) {
                 changes.push(ConditionChange {
                     rung: rung.id.clone(),
                     name: rung.name.clone(),
                     decided: crossed.contains(&rank),
-                    before: was.cloned(),
-                    after: now.cloned(),
+                    before: old.cloned(),
+                    after: new.cloned(),
                 });
             }
         }

@@ -1,7 +1,8 @@
 //! Lanes and boards: documents that several devices write offline and that end up the same on every device.
 //!
-//! Devices exchange a [`DocumentEdit`]: texts to put under keys, and the edits that its author had seen. Each device applies
-//! it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Board`] as shared decisions.
+//! Devices exchange a [`DocumentEdit`]: texts to put under keys, and the edits that its author had seen. Each device
+//! applies it to its own [`SharedDocument`]. A [`Lane`] reads and writes such texts as answers, a [`Board`] as shared
+//! decisions.
 
 mod board;
 mod edit;

@@ -1,8 +1,11 @@
 //! Gaps: differences between targets and results, and the next rung of each ladder. The glossary in `README.md`
 //! explains measures, ladders and rungs.
 //!
-//! If a ladder requires certain questions, only those of its next rung count as gaps. Questions that are needed for
-//! higher rungs are counted, but not listed.
+//! A *target* is set for a node. It is an option for its questions to reach, or a rung of its ladder.
+//!
+//! If the next rung of a ladder requires specific questions, only these are listed as gaps, so that the list shows the
+//! next step. For example, a domain at maturity level 1 lists its unmet questions of level 2. Those of level 3 are only
+//! counted.
 
 use std::{
     cmp::Reverse,
@@ -60,8 +63,8 @@ pub struct DimensionGap {
     pub target_level: Option<TargetLevel>,
     /// Current figure.
     pub now: Option<Exact>,
-    /// Figure that it would have if all questions reached their targets. If the target is a rung, the lowest figure for
-    /// it.
+    /// Figure that the dimension would have if all questions reached their targets. If the target is a rung, it is the
+    /// lowest figure that the rung allows.
     pub target: Option<Exact>,
     /// Difference between target and current figure.
     pub gap: Option<Exact>,
@@ -93,10 +96,10 @@ pub struct QuestionGap {
     pub steps: usize,
     /// Difference between the level numbers of target and current value, for scales with values.
     pub gap: Option<Exact>,
-    /// Whether it is part of the known lift to the next tier; `false` before [`Gaps::mark_lift`].
+    /// Whether the lift to the next tier changes this question. It is `false` until [`Gaps::mark_lift`] is called.
     #[serde(rename = "lifts")]
     pub helps_next_tier: bool,
-    /// The most useful planned action for it, if plans were considered.
+    /// Its most useful open action. [`find_gaps`] doesn't know the plan and leaves it `None`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub planned: Option<PlannedAction>,
 }
@@ -109,7 +112,8 @@ pub struct PlannedAction {
     pub impact: Option<Grade>,
 }
 
-/// Benefit of an action with equal grades of impact and effort. It is divisible by every weight, so ratios stay whole.
+/// Benefit of an action with equal grades of impact and effort. It is divisible by the weight of every [`Grade`], so
+/// all benefits are whole numbers.
 const EVEN_BENEFIT: u32 = 12;
 
 impl PlannedAction {
@@ -163,9 +167,9 @@ pub fn find_gaps(
     let finder = GapFinder { framework, inputs, targets, outcome, live: &live };
     let next_rungs = finder.next_rungs();
     let (mut questions, reached) = finder.question_gaps();
-    let number_before = questions.len();
+    let count_with_hidden = questions.len();
     questions.retain(|it| finder.is_listed(it, &next_rungs));
-    let needed_by_later_rungs = number_before.saturating_sub(questions.len());
+    let needed_by_later_rungs = count_with_hidden.saturating_sub(questions.len());
     let dimensions = finder.dimension_gaps(&questions);
     let mut gaps = Gaps { dimensions, questions, next_rungs, needed_by_later_rungs, reached };
     gaps.sort_questions();
@@ -367,8 +371,8 @@ impl<'a> GapFinder<'a> {
         self.flat().questions_at(node_index).iter().filter_map(|it| self.flat().id(*it)).collect()
     }
 
-    /// Returns the next rung of the main ladder, and of each dimension whose target is a higher rung. Without a main
-    /// ladder, it returns the next rung of every ladder.
+    /// Returns the next rung of each ladder for the whole framework, and at each node whose target is a higher rung.
+    /// If the whole framework has no ladder, nodes without a target rung are included too.
     fn next_rungs(&self) -> Vec<NextRung> {
         let has_main = self.outcome.ladders.iter().any(|it| it.node.is_none());
         let is_relevant = |it: &&LadderOutcome| match &it.node {
@@ -466,8 +470,11 @@ impl<'a> GapFinder<'a> {
         }
     }
 
-    /// Returns the unmet questions that another ladder requires for its rung `min`, at the nodes that `nodes_of`
-    /// returns. It must be listed before the ladder at position `ladder_index`.
+    /// Returns the unmet questions that the ladder `id` requires for its rungs up to `min`, at the nodes that
+    /// `nodes_of` returns.
+    ///
+    /// `ladder_index` is the position of the ladder that refers to `id`. It may only refer to ladders listed before it,
+    /// which also ends the recursion.
     fn questions_up_to_rung(
         &self,
         id: &LadderId,
@@ -486,7 +493,8 @@ impl<'a> GapFinder<'a> {
         nodes_of(ladder).into_iter().flat_map(questions_at).collect()
     }
 
-    /// Returns the questions with a value below `limit`, if the measure is the lowest value of its questions.
+    /// Returns the questions that are unanswered or below `limit`, if the measure is the minimum of its questions. With
+    /// other operators, such as a mean, no specific question is required.
     fn questions_below_limit(
         &self,
         measure: &MeasureId,
@@ -538,8 +546,10 @@ impl<'a> GapFinder<'a> {
         flat.node(node_index).is_some_and(|it| ladder::may_be_unmet(limit, it, scale, option))
     }
 
-    /// Returns whether a gap is listed. It is hidden if a ladder over its question has a next rung that requires
-    /// specific questions, and no next rung requires this one.
+    /// Returns whether a gap is listed.
+    ///
+    /// It is listed if a next rung requires its question. Otherwise it is hidden if a next rung at a node above the
+    /// question requires other questions, because those come first.
     fn is_listed(&self, gap: &QuestionGap, next_rungs: &[NextRung]) -> bool {
         if next_rungs.iter().any(|it| it.questions.contains(&gap.id)) {
             return true;

@@ -149,7 +149,8 @@ pub struct ImportedFramework {
     pub skipped: Vec<SkippedItem>,
 }
 
-/// Numbers of items found, in the terms of the source.
+/// Numbers of items found, in the terms of the source. Some sources ask several questions about one requirement, so
+/// `questions` may differ from `assessable`, the nodes that respondents answer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ImportCounts {
     /// Nodes of the tree.

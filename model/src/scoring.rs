@@ -64,13 +64,13 @@ pub struct ScoringInputs {
     pub answers: BTreeMap<NodeId, Arc<QuestionAnswers>>,
     /// Agreed answers.
     pub agreed: BTreeMap<NodeId, AnswerValue>,
-    /// Role of each member, for weights and for voices by role.
+    /// Name of each member's role in the workspace, for weights and for voices by role.
     pub roles: BTreeMap<MemberId, String>,
-    /// Questions with conflicting answers from several devices of one respondent.
+    /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
     pub conflicts: BTreeSet<NodeId>,
-    /// Assigned questions.
+    /// Questions that are assigned to a respondent. They are only counted, for [`Coverage::assigned`].
     pub assigned: Arc<BTreeSet<NodeId>>,
-    /// Facts: numbers counted outside the questions, by name.
+    /// Facts by name: numbers that are entered for a review apart from its questions, such as open audit findings.
     pub facts: BTreeMap<String, Exact>,
     /// Team of each member, for comparisons and for voices by team; if it is empty, `roles` is used instead.
     pub teams: BTreeMap<MemberId, String>,
@@ -195,7 +195,7 @@ impl ReviewOutcome {
 pub struct DueItem {
     /// The question.
     pub question: NodeId,
-    /// Description in the language that the framework prefers; empty for outdated evidence.
+    /// Description of the activity, in the language that the framework prefers; empty if the item is evidence.
     pub what: String,
     /// Period of validity in days.
     pub every_days: u32,
@@ -310,7 +310,7 @@ pub struct ConditionOutcome {
     pub limit: Option<Exact>,
     /// Difference between value and limit.
     pub margin: Option<Exact>,
-    /// Details, such as the places that fail; may be empty.
+    /// Details, such as the dimensions that are below the limit; may be empty.
     pub detail: ClauseList<Clause>,
 }
 

@@ -1,6 +1,8 @@
 //! The immutable snapshot that users are shown: folded control history, lanes, boards and results.
 //!
 //! **Invariant:** a snapshot is a pure function of the envelopes a device can open, in any order.
+//!
+//! Times “as claimed” come from the clock of the author's device, and aren't verified.
 
 mod agreement_basis;
 mod closed_reviews;
@@ -68,10 +70,12 @@ pub struct Workspace {
     pub reviews: BTreeMap<ReviewId, Arc<Review>>,
     /// Reviews that were removed. They can be restored.
     pub removed_reviews: BTreeMap<ReviewId, RemovedReview>,
-    /// Reviews with answers of this device's member that it can't decrypt: another of their devices wrote them.
-    pub sealed_own: BTreeMap<ReviewId, SealedAnswers>,
-    /// By open review: members who submitted on a new device, while only their old one can decrypt earlier answers.
-    pub absent_answers: BTreeMap<ReviewId, BTreeSet<MemberId>>,
+    /// Reviews in which this device can't decrypt some of the user's own answers, because another of the user's devices
+    /// wrote them.
+    pub own_sealed_answers: BTreeMap<ReviewId, OwnAnswersAccess>,
+    /// For each open review: members who went on with a new device, while only their old device can decrypt the answers
+    /// that they submitted earlier.
+    pub answers_only_on_old_device: BTreeMap<ReviewId, BTreeSet<MemberId>>,
     /// Sign-offs by review; reviews without any are left out.
     pub sign_offs: BTreeMap<ReviewId, SignOff>,
     /// The control history in its order, one line per operation.
@@ -84,11 +88,11 @@ pub struct Workspace {
     pub device_exit: Option<DeviceExit>,
 }
 
-/// Devices that can read answers of this device's member that it can't decrypt itself.
+/// Tells who can still read those answers of the user that this device can't decrypt. Ordered from best to worst.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
-pub enum SealedAnswers {
+pub enum OwnAnswersAccess {
     /// Devices of other members can read them. The answers count until new ones replace them.
     ReadByOthers,
     /// Only another device of the same member can read them. The answers count once it syncs.
@@ -97,14 +101,15 @@ pub enum SealedAnswers {
     Lost,
 }
 
-/// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the member was
-/// removed or got another role.
+/// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the
+/// member was removed or got another role.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ExpiredChanges {
     /// Review of the answers; `None` for decisions on the board of an assessment.
     pub review: Option<ReviewId>,
     /// Title of the review or assessment.
     pub title: String,
+    /// Number of changes.
     pub changes: usize,
     /// The questions they were about.
     pub questions: BTreeSet<NodeId>,
@@ -118,7 +123,7 @@ impl Workspace {
 
     /// Returns whether the member has answers in `review` that this device can't decrypt, and that may count.
     pub fn has_sealed_answers(&self, review: ReviewId) -> bool {
-        self.sealed_own.get(&review).is_some_and(|it| *it != SealedAnswers::Lost)
+        self.own_sealed_answers.get(&review).is_some_and(|it| *it != OwnAnswersAccess::Lost)
     }
 
     /// Returns whether `member` never had a device of their own.
@@ -126,7 +131,8 @@ impl Workspace {
         self.members.get(&member).is_some_and(|it| it.guest)
     }
 
-    /// Returns the name of the person behind a join request. A member who comes with a further device has a name here.
+    /// Returns the name of the person behind a join request. For a further device of a member it is the member's name,
+    /// else the name in the request.
     pub fn requester_name<'a>(&'a self, request: &'a JoinRequest) -> &'a str {
         let member = self.invites.get(&request.invite).and_then(|it| it.member);
         let known = member.and_then(|it| self.members.get(&it));
@@ -136,11 +142,11 @@ impl Workspace {
     /// Returns the members on whose devices the answers of `guest` are recorded.
     pub fn recorders(&self, guest: &Member) -> Vec<&Member> {
         let recorders = guest.devices.iter().filter_map(|it| it.recorder);
-        let owner = |recorder: DeviceId| {
+        let member_with_device = |recorder: DeviceId| {
             let mut members = self.members.values();
             members.find(|it| it.devices.iter().any(|card| card.device == recorder))
         };
-        recorders.filter_map(owner).collect()
+        recorders.filter_map(member_with_device).collect()
     }
 
     /// Returns the role of the member this device belongs to.
@@ -148,8 +154,8 @@ impl Workspace {
         self.own_member().map(|it| it.role)
     }
 
-    /// Returns whether some owner still has a device once those that `is_removed` selects are gone. Otherwise only the
-    /// recovery code can make a new owner.
+    /// Returns whether an owner would still have a device if the devices that `is_removed` selects were gone. If not,
+    /// only the recovery code could make a new owner.
     pub fn keeps_owner_without(&self, is_removed: impl Fn(&Member, &DeviceCard) -> bool) -> bool {
         let owners = self.members.values().filter(|it| it.role == Role::Owner);
         let mut devices = owners.flat_map(|it| it.devices.iter().map(move |card| (it, card)));
@@ -170,13 +176,15 @@ impl Workspace {
         self.reviews.values().max_by_key(|it| (it.state != ReviewState::Closed, it.ordinal, it.id))
     }
 
-    /// Returns the reviews that a user may mean without naming one: of each assessment the one opened last. Closed
-    /// reviews are among them only if all are closed.
+    /// Returns the reviews that a user may mean without naming one: the one opened last in each series of assessments.
+    ///
+    /// A *series* is the assessments with the same title and scope that use versions of the same framework. Closed
+    /// reviews are considered only if all reviews are closed.
     pub fn current_reviews(&self) -> Vec<&Arc<Review>> {
-        let is_open = |it: &Review| it.state != ReviewState::Closed;
-        let any_open = self.reviews.values().any(|it| is_open(it));
+        let is_running = |it: &Review| it.state != ReviewState::Closed;
+        let is_any_running = self.reviews.values().any(|it| is_running(it));
         let mut latest: BTreeMap<AssessmentId, &Arc<Review>> = BTreeMap::new();
-        for review in self.reviews.values().filter(|it| !any_open || is_open(it)) {
+        for review in self.reviews.values().filter(|it| !is_any_running || is_running(it)) {
             let assessment = self.assessments.get(&review.assessment);
             let series = assessment.map_or(review.assessment, |it| self.latest_in_series(it).id);
             let last = latest.entry(series).or_insert(review);
@@ -200,7 +208,8 @@ pub struct Member {
     /// Display name.
     pub name: String,
     pub role: Role,
-    /// Devices, in the order of admission. For a guest, those that record their answers: see [`Self::own_devices`].
+    /// Current devices, in the order of admission. They include a guest's stand-in devices; [`Self::own_devices`]
+    /// leaves those out.
     pub devices: Vec<DeviceCard>,
     /// Whether this is a guest: a member who never had a device of their own.
     pub guest: bool,
@@ -215,8 +224,8 @@ pub struct Member {
 }
 
 impl Member {
-    /// Returns the devices that the member uses. A guest has none: `devices` then holds the keys with which other members
-    /// record the guest's answers.
+    /// Returns the devices that the member uses in person. A guest has none, only stand-in devices: keys with which
+    /// facilitators sign the guest's answers.
     pub fn own_devices(&self) -> impl Iterator<Item = &DeviceCard> {
         self.devices.iter().filter(|it| it.recorder.is_none())
     }
@@ -264,8 +273,9 @@ pub struct Invite {
     pub revoked: bool,
     /// Devices that joined with it, with the operations that admitted them.
     pub joined: Vec<(DeviceId, AuthoredOperation)>,
-    /// Whether a member let a device in without knowing that it was revoked or used up, or revoked it without knowing
-    /// that a device had joined.
+    /// Whether a device joined although the invitation was revoked or used up on another device at the same time.
+    ///
+    /// The admission counts, and facilitators get a warning.
     pub exceeded: bool,
     /// Note on the intended person.
     pub note: String,
@@ -280,7 +290,7 @@ pub struct JoinRequest {
     pub card: DeviceCard,
     /// The name they gave.
     pub name: String,
-    /// Signatures that the asker holds ticket and device.
+    /// Signatures by the ticket's key and by the device, which prove that the requester holds both.
     pub proof: Vec<u8>,
     /// Time at which a member passed it on, as claimed.
     pub at: Timestamp,
@@ -346,7 +356,8 @@ pub struct Review {
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
     /// Settings that facilitators made for the review.
     pub settings: ReviewSettings,
-    /// Whether this device can't decrypt some answers that count: its result is then not the shared one.
+    /// Whether some answers that count are missing here or can't be decrypted. The result may then differ from the one
+    /// that other members see.
     pub sealed: bool,
     /// Hash of framework, counted heads of every lane, and board; hexadecimal.
     pub inputs_hash: String,
@@ -367,7 +378,8 @@ pub struct Review {
 }
 
 impl Review {
-    /// Returns whether this is a blind review before its reveal: answers of others, and results, may not be shown yet.
+    /// Returns whether this is a blind or strict review that is neither revealed nor closed. Answers of others, and
+    /// results, may not be shown yet.
     pub fn is_blind_phase(&self) -> bool {
         self.state == ReviewState::Open && self.secrecy != Secrecy::Open
     }
@@ -381,7 +393,7 @@ impl Review {
     ) {
         self.result = Some(result);
         self.inputs = Some(Arc::clone(&inputs));
-        // For most changes only the result is needed.
+        // Disagreements are computed on first use, because most snapshots are only asked for the result.
         let framework = Arc::clone(framework);
         self.disagreements =
             DerivedValue::new(move || disagreement::find_disagreements(&framework, &inputs));
@@ -429,7 +441,7 @@ pub struct LaneView {
     pub submitted: Option<(Timestamp, Vec<EditId>)>,
     /// Current answers. Empty if sealed.
     pub answers: Arc<BTreeMap<NodeId, AnswerState>>,
-    /// Answers that count: as of the reveal once there was one, else the current ones.
+    /// Answers that count: as of the reveal or the closing once there was one, else the current ones.
     pub counted: Arc<BTreeMap<NodeId, AnswerState>>,
     /// Questions whose answer changed after the reveal or the closing: kept, but not counted.
     pub late: BTreeSet<NodeId>,
@@ -452,8 +464,10 @@ fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc
     out.into_iter().map(|(question, it)| (question.clone(), answers(it))).collect()
 }
 
-/// Problem with a lane in a revealed review. Every device checks every entry, its own first, so that a
-/// facilitator can't alter or leave out a submission unseen.
+/// Problem with a lane in a revealed or closed review.
+///
+/// Every device compares the reveal with the submissions, so that a facilitator can't alter or leave out submitted
+/// answers unnoticed.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
@@ -462,8 +476,8 @@ pub enum ReviewAlarm {
     Altered,
     /// The reveal leaves out answers that were submitted. They count.
     LeftOut,
-    /// The submission and the reveal are concurrent, and the answers that the reveal knew count. This can happen
-    /// without a fault.
+    /// The author of the reveal hadn't received the member's latest submission, so only the answers known at the reveal
+    /// count. This also happens between honest devices.
     Concurrent,
     /// Not all answers that count can be read here yet.
     NotReceived,
@@ -484,15 +498,17 @@ impl ReviewAlarm {
 /// Shared decisions of an assessment, for one review.
 #[derive(Debug, Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
 pub struct BoardView {
-    /// Agreed answers: question → every current value, the one that counts first.
+    /// Agreed answers by question, each with author and time. Several were written concurrently; the first one counts.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
     /// Agreed answers that were written concurrently. A value can also be the removal of an agreed answer.
     pub conflicts: conflict::ConflictingAgreements,
     /// Comments, oldest first: question, author, time, text.
     pub comments: Vec<(NodeId, Option<MemberId>, Timestamp, String)>,
-    /// Answers on which an agreed answer was based, and to which their members returned after changing them: the question,
-    /// and the edit that wrote the recorded answer.
-    pub repeated_answers: BTreeSet<(NodeId, EditId)>,
+    /// Answers that were changed after the group agreed and then changed back, so that they don't make the agreement
+    /// outdated.
+    ///
+    /// Each entry is the question and the edit that [`Agreement::based_on`] names.
+    pub restored_answers: BTreeSet<(NodeId, EditId)>,
     /// In a closed review: decisions that came too late to count.
     pub late: Vec<LateDecision>,
 }
@@ -520,5 +536,6 @@ pub struct QuestionHistory {
     pub agreed: Vec<PastAgreement>,
 }
 
-/// Answers that were ever recorded for guests, by review, guest and question. Only questions with an answer are included.
+/// Answers that were ever recorded for guests, by review, guest and question. Only questions with an answer are
+/// included.
 pub type GuestHistory = BTreeMap<(ReviewId, MemberId, NodeId), Vec<PastAnswer>>;

@@ -290,7 +290,7 @@ impl<'a> XrayContext<'a> {
         let is_own = |it: &MemberId| {
             self.review.lanes.get(it).is_some_and(|it| it.access == LaneAccess::Mine)
         };
-        self.review.undecided_members().into_iter().filter(|it| !is_own(it)).collect()
+        self.review.members_with_conflicts().into_iter().filter(|it| !is_own(it)).collect()
     }
 
     /// Returns the questions with conflicting answers of this device's member, or of guests.

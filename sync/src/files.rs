@@ -6,6 +6,9 @@
 //!
 //! **Invariant:** every byte is verified against the piece hashes of its file, and the piece hashes against the file's
 //! id. Missing and damaged files are reported as such and can be fetched again.
+//!
+//! [`WorkspaceFiles`] connects the disk ([`FileStore`]) with the protocol ([`FileExchange`]), and enforces the storage
+//! quotas.
 
 mod bundle_files;
 mod file_store;
@@ -43,7 +46,8 @@ use crate::{
 
 /// Most bytes that the files of one member may use on this device.
 pub const QUOTA: u64 = 512 << 20;
-/// Most bytes of files that no readable answer refers to. They come with bundles.
+/// Most bytes of files that no readable answer refers to. A bundle can bring such files, for example those of answers
+/// that are still sealed here.
 pub const UNREFERENCED_QUOTA: u64 = 256 << 20;
 
 /// Failure to store, find or open an attached file.
@@ -86,7 +90,8 @@ pub enum FileStatus {
     /// The file is complete on this device.
     Here,
     /// It is being downloaded. Holds the number of received pieces and the total number.
-    Coming(u32, u32),
+    #[serde(rename = "Coming")]
+    Downloading(u32, u32),
     /// It is not here yet.
     Missing,
     /// It was here and is damaged; it is fetched again.
@@ -95,7 +100,7 @@ pub enum FileStatus {
     OverQuota,
 }
 
-/// Task that the caller performs for files.
+/// Action for the caller to perform, or an event for it to report.
 #[derive(Debug)]
 pub enum FileTask {
     /// Send this message over the connection.
@@ -112,8 +117,10 @@ pub enum FileTask {
 #[derive(Debug)]
 pub struct WorkspaceFiles {
     file_store: FileStore,
+    /// Complete files on this device, with their sizes.
     local_files: BTreeMap<FileId, u64>,
     damaged: BTreeSet<FileId>,
+    /// Files whose download was refused because it would exceed a quota. They aren't requested again in this run.
     over_quota: BTreeSet<FileId>,
     references: FileReferences,
     exchange: FileExchange,
@@ -150,7 +157,7 @@ impl WorkspaceFiles {
         }
     }
 
-    /// Lists files that another process added.
+    /// Reads the list of local files again, because another process may have added some.
     pub fn refresh(&mut self) {
         let Ok(StoredFiles { complete, .. }) = self.file_store.list_files() else { return };
         for (id, len) in &complete {
@@ -175,9 +182,9 @@ impl WorkspaceFiles {
         if self.local_files.contains_key(&id) {
             return FileStatus::Here;
         }
-        let coming = self.exchange.downloads().find(|(it, ..)| *it == id);
-        match coming {
-            Some((_, stored_pieces, total)) => FileStatus::Coming(stored_pieces, total),
+        let download = self.exchange.downloads().find(|(it, ..)| *it == id);
+        match download {
+            Some((_, stored_pieces, total)) => FileStatus::Downloading(stored_pieces, total),
             None if self.over_quota.contains(&id) => FileStatus::OverQuota,
             None if self.damaged.contains(&id) => FileStatus::Damaged,
             None => FileStatus::Missing,
@@ -261,7 +268,8 @@ impl WorkspaceFiles {
         Ok(true)
     }
 
-    /// Verifies every local file. Returns the damaged ones, which are requested again.
+    /// Verifies every local file. Returns the damaged ones, including those found earlier that an answer still refers
+    /// to. They are requested again.
     pub fn verify_files(&mut self) -> Result<BTreeSet<FileId>, FileError> {
         // Files that no answer refers to can't be fetched again, so they are reported only once.
         let is_referenced = |it: &&FileId| self.references.references().contains_key(it);
@@ -277,6 +285,8 @@ impl WorkspaceFiles {
                 Err(err) => return Err(err),
             }
         }
+        // Earlier damage is forgotten for files that are on disk again. The loop below records those that failed this
+        // time.
         self.damaged.retain(|it| !self.local_files.contains_key(it));
         for id in &damaged {
             self.refetch_damaged(*id);
@@ -296,7 +306,8 @@ impl WorkspaceFiles {
         self.take_tasks(now)
     }
 
-    /// Passes changes of the files to the file exchange. Returns the tasks for the caller.
+    /// Passes all queued inputs to the file exchange and performs its disk actions. Returns the tasks that are left for
+    /// the caller.
     pub fn take_tasks(&mut self, now: Duration) -> Vec<FileTask> {
         while let Some(input) = self.inputs.pop_front() {
             for action in self.exchange.handle(&self.local_files, now, input) {
@@ -328,6 +339,7 @@ impl WorkspaceFiles {
             FileAction::AppendPiece(id, bytes) => {
                 if let Err(err) = self.file_store.append_piece(id, &bytes) {
                     self.handle_write_error(err);
+                    // `None` cancels the download.
                     self.inputs.push_back(FileInput::DownloadStarted(id, None));
                 }
             }
@@ -354,8 +366,8 @@ impl WorkspaceFiles {
         let requests = self.exchange.take_requests(link, limit);
         for request in &requests {
             let (FileRequest::Hashes(id) | FileRequest::Piece(id, _)) = *request;
-            let answer = self.answer_request(*request);
-            let answer = self.refetch_if_damaged(id, answer).unwrap_or_else(|err| {
+            let reply = self.build_reply(*request);
+            let reply = self.refetch_if_damaged(id, reply).unwrap_or_else(|err| {
                 tracing::debug!(%err, "a requested file can't be sent");
                 // An empty reply tells the peer that the file isn't available.
                 match *request {
@@ -367,12 +379,12 @@ impl WorkspaceFiles {
                     }
                 }
             });
-            self.tasks.push(FileTask::Send(link, answer));
+            self.tasks.push(FileTask::Send(link, reply));
         }
         requests.len()
     }
 
-    fn answer_request(&self, request: FileRequest) -> Result<FileMessage, FileError> {
+    fn build_reply(&self, request: FileRequest) -> Result<FileMessage, FileError> {
         let (FileRequest::Hashes(id) | FileRequest::Piece(id, _)) = request;
         let piece_hashes = self.file_store.piece_hashes(id)?;
         let FileRequest::Piece(_, piece) = request else {
@@ -438,6 +450,8 @@ impl WorkspaceFiles {
             .fold(0, |sum, it| sum.saturating_add(*it))
     }
 
+    /// Returns whether `len` more bytes fit into the quota of file `id`: that of the member who attached it, or the
+    /// shared one if no readable answer refers to it.
     fn has_room(&self, id: FileId, len: u64) -> bool {
         let (taken, quota) = if let Some(it) = self.references.references().get(&id) {
             (self.used_storage(it.member), QUOTA)

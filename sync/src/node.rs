@@ -59,8 +59,10 @@ impl NodeHandle {
         reply.await.map_err(|_gone| CommandError::Stopped)?
     }
 
-    /// Exchanges with all reachable devices before a member is removed or a device revoked: changes that this device
-    /// doesn't have by then stop counting. Returns `None` if there is no other device.
+    /// Syncs with all reachable devices. Returns `None` if the workspace has no other device.
+    ///
+    /// Call it before removing a member or revoking a device: the removal cuts off that device's log where this
+    /// device's copy ends, so changes that haven't arrived by then may stop counting.
     pub async fn sync_before_removal(
         &self,
         workspace: WorkspaceId,
@@ -91,9 +93,9 @@ impl NodeHandle {
         }
     }
 
-    /// Returns once every workspace is available, or the node has stopped.
+    /// Returns once every workspace can be shown or has failed to open, or once the node has stopped.
     pub async fn wait_until_loaded(&self) {
-        if self.watch_state().wait_for(|it| it.reading == 0).await.is_err() {
+        if self.watch_state().wait_for(|it| it.loading_count == 0).await.is_err() {
             tracing::debug!("the node stopped before all logs were read");
         }
     }
@@ -115,7 +117,7 @@ pub async fn start_node(options: NodeOptions) -> Result<NodeHandle, CommandError
     Ok(handle)
 }
 
-/// Starts like [`start_node`], and returns while logs are still being read: [`NodeState::reading`] says how many.
+/// Starts like [`start_node`], and returns while logs are still being read: [`NodeState::loading_count`] says how many.
 #[expect(
     clippy::disallowed_methods,
     clippy::unused_async,

@@ -1,5 +1,8 @@
 //! One workspace on this device: its log, and all state that is derived from it.
 //!
+//! The log holds the envelopes of all devices in the order of their arrival. To *open* an envelope is to decrypt it. A
+//! *bare* envelope has no payload; `erasure` explains why. `key_distribution` explains the kinds of keys.
+//!
 //! **Invariant:** local and remote changes take the same path: verified, appended to the log, opened if their keys are
 //! here, applied and shown. Everything but the log can be rebuilt from it at any time.
 
@@ -85,12 +88,13 @@ pub struct Replica {
     /// The log.
     store: Box<dyn EnvelopeStore>,
     state: DerivedState,
-    /// Number that changes whenever there may be something else to show.
+    /// Counter that increases whenever the snapshot may have changed.
     revision: u64,
     /// Envelopes that came in since they were last drained.
     new_envelopes: Vec<EnvelopeId>,
-    /// History that had arrived at the last call of `write_due_operations`; see [`removal`].
-    received: ReceivedState,
+    /// Extent of the history at the last `write_due_operations`. It can be confirmed if a removal arrives; see
+    /// [`removal`].
+    last_received: ReceivedState,
 }
 
 /// State derived from the log. If something in it must be undone, it is rebuilt as a whole.
@@ -106,16 +110,16 @@ struct DerivedState {
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
     /// Lanes of closed reviews that aren't decrypted at the start, with their rows in the log; see [`closed_reviews`].
-    unread_lanes: BTreeMap<StreamId, Vec<u64>>,
-    /// Set if such a lane could not be read later.
-    has_lost_answers: Arc<AtomicBool>,
+    deferred_lanes: BTreeMap<StreamId, Vec<u64>>,
+    /// Set if reading one of the `deferred_lanes` failed. The snapshot then lacks answers, and must not be cached.
+    has_deferred_read_failed: Arc<AtomicBool>,
     /// Edits of lanes and boards that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,
     views: WorkspaceViews,
     /// Records that can't be read.
     warnings: Vec<Warning>,
     /// Stand-in devices with which this device writes for guests, in the order of their admission.
-    guests: Vec<Identity>,
+    stand_ins: Vec<Identity>,
 }
 
 impl DerivedState {
@@ -125,7 +129,7 @@ impl DerivedState {
         let proofs =
             move |claim: &JoinClaim<'_>| ticket::verify_claim(&*verifier, workspace, claim);
         let mut views = WorkspaceViews::new(workspace, device, Arc::new(proofs));
-        views.build_with(|tasks| tasks.par_iter_mut().for_each(|it| it()));
+        views.set_task_runner(|tasks| tasks.par_iter_mut().for_each(|it| it()));
         Self {
             last_row: 0,
             index: EnvelopeIndex::default(),
@@ -135,12 +139,12 @@ impl DerivedState {
             keys: KeyDistribution::new(workspace),
             sealed: BTreeMap::new(),
             packs: PackParts::default(),
-            unread_lanes: BTreeMap::new(),
-            has_lost_answers: Arc::default(),
+            deferred_lanes: BTreeMap::new(),
+            has_deferred_read_failed: Arc::default(),
             pending_edits: Vec::new(),
             views,
             warnings: Vec::new(),
-            guests: Vec::new(),
+            stand_ins: Vec::new(),
         }
     }
 }
@@ -171,7 +175,7 @@ impl Replica {
     ) -> Result<Self, StoreError> {
         let mut state = DerivedState::new(workspace, identity.device_id(), &crypto);
         let lanes = saved.iter().flat_map(|it| it.lanes.keys());
-        state.unread_lanes = lanes.map(|it| (*it, Vec::new())).collect();
+        state.deferred_lanes = lanes.map(|it| (*it, Vec::new())).collect();
         let mut replica = Self {
             workspace,
             identity,
@@ -180,7 +184,7 @@ impl Replica {
             state,
             revision: 0,
             new_envelopes: Vec::new(),
-            received: ReceivedState::default(),
+            last_received: ReceivedState::default(),
         };
         replica.refresh()?;
         if let Some(saved) = saved {
@@ -216,7 +220,7 @@ impl Replica {
     pub fn refresh(&mut self) -> Result<(), StoreError> {
         self.read_new_records()?;
         match self.erase_destroyed() {
-            // If the log can't be written, content that is to be destroyed is merely hidden.
+            // In a read-only log, destroyed content can't be erased. It stays on disk, but isn't shown.
             Err(StoreError::NotWritable) => Ok(()),
             done => done,
         }
@@ -225,7 +229,7 @@ impl Replica {
     /// Reads new records of the log and writes nothing.
     fn read_new_records(&mut self) -> Result<(), StoreError> {
         self.read_log()?;
-        self.drop_revoked_keys()
+        self.drop_ungranted_keys()
     }
 
     fn read_log(&mut self) -> Result<(), StoreError> {
@@ -238,7 +242,7 @@ impl Replica {
             for (stored, verified) in page.iter().zip(verified) {
                 match verified {
                     Ok(envelope) => {
-                        if let Some(rows) = self.state.unread_rows(&envelope) {
+                        if let Some(rows) = self.state.deferred_lane_rows(&envelope) {
                             rows.push(stored.row);
                         }
                         self.apply_envelope(envelope);
@@ -251,7 +255,7 @@ impl Replica {
             }
         }
         self.process_pending();
-        self.find_guests();
+        self.find_stand_ins();
         Ok(())
     }
 
@@ -264,7 +268,7 @@ impl Replica {
     pub fn own_envelopes(&self) -> u64 {
         let written =
             |it: &Identity| self.state.index.count_in(DevicePrefix::of_device(&it.device_id()));
-        let authors = std::iter::once(&self.identity).chain(&self.state.guests);
+        let authors = std::iter::once(&self.identity).chain(&self.state.stand_ins);
         authors.map(|it| u64::from(written(it))).sum()
     }
 
@@ -273,9 +277,9 @@ impl Replica {
         self.store.has_changed()
     }
 
-    /// Rebuilds the state if a key in it was distributed by an unauthorised member. Content that was read with it is
-    /// sealed again.
-    fn drop_revoked_keys(&mut self) -> Result<(), StoreError> {
+    /// Rebuilds the state if a lane key here came from an operation that has since lost its effect, for example because
+    /// its author had been removed. Content that was read with that key is sealed again.
+    fn drop_ungranted_keys(&mut self) -> Result<(), StoreError> {
         let DerivedState { keys, views, .. } = &mut self.state;
         if keys.has_lost_grant(views, self.identity.device_id()) {
             self.rebuild_state()
@@ -305,7 +309,7 @@ impl Replica {
         Ok((records, looked_up))
     }
 
-    /// Returns the record of an envelope, or its bare record if the content isn't here.
+    /// Returns the record of an envelope. Peers may also request a placeholder id, which gives the bare record.
     fn read_record(&mut self, id: &EnvelopeId) -> Result<Option<Vec<u8>>, StoreError> {
         match self.store.read_record(*id)? {
             None if self.state.index.missing_payloads() > 0 => {
@@ -322,6 +326,7 @@ impl Replica {
         let is_control = matches!(header.kind, EnvelopeKind::Control | EnvelopeKind::Keys);
         let entry = IndexEntry { id, author, seq, is_control };
         let DerivedState { index, device_logs, quota, erasures, views, .. } = &mut self.state;
+        // A bare envelope adds nothing if the same envelope is already here, complete or bare.
         if envelope.is_bare() && (index.contains(&id) || !erasures.add_bare(header.stream, entry)) {
             return;
         }
@@ -339,6 +344,7 @@ impl Replica {
             erasures.add_complete(&envelope);
         }
         quota.count_record(Some(author), envelope.record().len());
+        // An envelope is opened only after its predecessor in its author's log, so one arrival can release several.
         let accepted = device_logs.add_envelope(envelope);
         for envelope in &accepted {
             let header = envelope.header();
@@ -351,7 +357,7 @@ impl Replica {
 
     /// Opens an envelope, or keeps it until its key comes.
     fn open_envelope(&mut self, envelope: VerifiedEnvelope) {
-        if envelope.is_bare() || self.state.unread_rows(&envelope).is_some() {
+        if envelope.is_bare() || self.state.deferred_lane_rows(&envelope).is_some() {
             return;
         }
         let key = envelope.header().key;
@@ -425,8 +431,8 @@ impl Replica {
         is_any
     }
 
-    /// Applies edits to lanes and boards. An edit of a board waits until the control history names its key: before that, not
-    /// every member can read it.
+    /// Applies pending edits to lanes and boards. A board edit waits until the control history names the key that
+    /// sealed it. Only then will all members get that key, and so see the same board.
     fn apply_edits(&mut self) {
         let DerivedState { pending_edits, views, .. } = &mut self.state;
         if pending_edits.is_empty() {
@@ -439,7 +445,7 @@ impl Replica {
         };
         let ready: Vec<DocumentChange> =
             pending_edits.extract_if(.., is_ready).map(|(_, change)| change).collect();
-        // Reading the log leaves much unused memory behind.
+        // At the start this list held every edit of the log; release that memory.
         pending_edits.shrink_to_fit();
         views.add_changes(ready);
     }
@@ -449,7 +455,7 @@ impl Replica {
         self.state.warnings.push(Warning::InvalidEnvelope { envelope, device, why });
     }
 
-    /// Returns a number that changes whenever there may be something else to show.
+    /// Returns a counter that increases whenever the snapshot may have changed.
     pub fn revision(&self) -> u64 {
         self.revision
     }
@@ -459,15 +465,15 @@ impl Replica {
         let is_readable = self.lanes_with_keys();
         let mut workspace = self.state.views.snapshot(&is_readable);
         workspace.warnings.extend(self.warnings());
-        workspace.sealed_own = self.sealed_own_answers();
-        workspace.absent_answers = self.absent_answers();
+        workspace.own_sealed_answers = self.sealed_own_answers();
+        workspace.answers_only_on_old_device = self.absent_answers();
         workspace
     }
 
     fn warnings(&self) -> Vec<Warning> {
         let DerivedState { device_logs, erasures, keys, warnings, .. } = &self.state;
         let mut out = warnings.clone();
-        for (key, by) in keys.unopened_keys() {
+        for (key, by) in keys.keys_with_broken_copies() {
             out.push(Warning::UnusableKey { key, from: by.iter().copied().collect() });
         }
         out.extend(device_logs.forked_devices().map(Warning::ForkedLog));
@@ -542,9 +548,10 @@ impl Replica {
         self.state.views.control()
     }
 
-    /// Returns the member of the current identity: this device's own member, or a guest during `run_as`.
+    /// Returns the member that this device writes as: its own, or a guest while [`Self::run_as`] uses a stand-in
+    /// device.
     fn me(&self) -> Option<MemberId> {
-        self.control().member_of(&self.identity.device_id()).map(|it| it.id)
+        self.control().current_member_of(&self.identity.device_id()).map(|it| it.id)
     }
 
     /// Returns the role of [`Self::me`].
@@ -572,8 +579,8 @@ impl Replica {
     }
 }
 
-/// Does `work` for each of `records` and returns the results in their order. Few records are not worth waking other threads,
-/// which can take long on a busy machine.
+/// Maps `records` with `work`, keeping their order. Only long lists are mapped in parallel, because waking other
+/// threads can take long on a busy machine.
 fn map_records<T: Sync, R: Send>(records: &[T], work: impl Fn(&T) -> R + Sync + Send) -> Vec<R> {
     if records.len() < MIN_PARALLEL {
         records.iter().map(work).collect()

@@ -1,4 +1,5 @@
-//! The log of a workspace: envelopes are appended and never removed. Only destroyed content is replaced.
+//! The log of a workspace: envelopes are appended and never removed. A record is only replaced to drop its payload when
+//! its assessment is destroyed, or to add a payload that was missing.
 //!
 //! **Invariant:** what a successful [`EnvelopeStore::commit`] covers is on disk; a failed one leaves nothing behind.
 
@@ -62,15 +63,16 @@ pub struct StoredRecord {
     pub row: u64,
     /// The whole record.
     pub record: Vec<u8>,
-    /// Keyed hash of the record, which this device added after it had checked the signature.
+    /// MAC of the record under this device's local key, stored after the signature was checked. It spares checking the
+    /// signature again at each start.
     pub mark: Option<[u8; 32]>,
 }
 
 impl StoredRecord {
-    /// Accepts the record if this device marked it as verified. Otherwise checks its signature.
+    /// Verifies the record: by its `mark` if it has a valid one, otherwise by its signature.
     ///
     /// A mark can't be made without `key`, so an altered file is detected either way. Checking a mark takes a few
-    /// microseconds instead of some forty.
+    /// microseconds, and a signature about forty.
     pub fn verify(
         &self,
         workspace: WorkspaceId,

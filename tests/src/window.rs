@@ -104,7 +104,7 @@ fn open_with_node(options: NodeOptions) -> Harness<'static, App> {
     let mut window = open_with_bridge(Box::new(
         NodeThread::start(options, move || this_thread.unpark()).unwrap(),
     ));
-    wait_until(&mut window, |it| it.state().node_state().reading == 0);
+    wait_until(&mut window, |it| it.state().node_state().loading_count == 0);
     window
 }
 

@@ -59,9 +59,9 @@ fn exchange_row(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Vec<Stri
     let outcome = match &exchange.outcome {
         ExchangeOutcome::Equal if exchange.device.is_none() => String::new(),
         ExchangeOutcome::Equal => "both have the same".to_owned(),
-        ExchangeOutcome::Partly => "ended before all was exchanged".to_owned(),
-        ExchangeOutcome::TurnedAway(reason) => advice::on_disconnect(&who, reason).headline,
-        ExchangeOutcome::CutOff(reason) => {
+        ExchangeOutcome::Incomplete => "ended before all was exchanged".to_owned(),
+        ExchangeOutcome::RefusedByPeer(reason) => advice::on_disconnect(&who, reason).headline,
+        ExchangeOutcome::RefusedHere(reason) => {
             format!("this device closed the connection: {}", disconnect_headline(reason))
         }
     };
@@ -88,11 +88,11 @@ fn transport_name(transport: Transport) -> &'static str {
 fn exchange_json(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Value {
     let (outcome, why, description) = match &exchange.outcome {
         ExchangeOutcome::Equal => ("equal", None, None),
-        ExchangeOutcome::Partly => ("partly", None, None),
-        ExchangeOutcome::TurnedAway(reason) => {
+        ExchangeOutcome::Incomplete => ("partly", None, None),
+        ExchangeOutcome::RefusedByPeer(reason) => {
             ("turned-away", Some(reason), Some(reason.to_string()))
         }
-        ExchangeOutcome::CutOff(reason) => {
+        ExchangeOutcome::RefusedHere(reason) => {
             ("cut-off", Some(reason), Some(disconnect_headline(reason)))
         }
     };

@@ -397,9 +397,9 @@ impl CliSession {
         }
     }
 
-    /// Returns the review for an irreversible step: the one that the arguments name, or the only one for which
-    /// `is_waiting` holds.
-    pub(super) fn review_for_step(
+    /// Returns the review for an irreversible step: the one that the arguments name, else the only one for which
+    /// `is_waiting` holds. If it holds for none, returns the default review.
+    pub(super) fn selected_review_preferring(
         &self,
         is_waiting: impl Fn(&Review) -> bool,
     ) -> Result<ReviewContext, Failure> {

@@ -8,7 +8,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     framework::Node,
     ids::{MemberId, NodeId},
-    workspace::{LaneAccess, LaneView, Member, Review, ReviewAlarm, SealedAnswers, Workspace},
+    workspace::{LaneAccess, LaneView, Member, OwnAnswersAccess, Review, ReviewAlarm, Workspace},
 };
 
 use crate::text::i18n::tr;
@@ -50,8 +50,8 @@ pub(crate) fn members_with_unavailable_answers(
     review: &Review,
 ) -> Vec<MemberId> {
     let are_own_on_other_device =
-        workspace.sealed_own.get(&review.id) == Some(&SealedAnswers::OnOtherDevice);
-    let with_key_elsewhere = workspace.absent_answers.get(&review.id);
+        workspace.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::OnOtherDevice);
+    let with_key_elsewhere = workspace.answers_only_on_old_device.get(&review.id);
     let is_unavailable = |lane: &&LaneView| {
         // In a strict review, the author's device passes its key on when it learns of the reveal.
         let awaits_key = review.revealed.is_some()

@@ -46,7 +46,7 @@ pub fn describe_file_status(
     // Not translated: values for scripts.
     let (word, sentence) = match status {
         FileStatus::Here => ("here", tr!("answer-file-here").to_owned()),
-        FileStatus::Coming(received, total) => {
+        FileStatus::Downloading(received, total) => {
             let percent = u64::from(received).saturating_mul(100).checked_div(u64::from(total));
             ("coming", tr!("answer-file-coming", percent = percent.unwrap_or(0)))
         }

@@ -13,7 +13,7 @@ use muster_model::{
     scoring::Exact,
     setting::TargetLevel,
     time::{CalendarSpan, Date, Timestamp},
-    workspace::{Review, ReviewState, SealedAnswers, Workspace},
+    workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
 };
 
 use crate::{
@@ -37,14 +37,16 @@ pub struct PersonLabel {
 
 /// Returns a remark if the user gave answers in `review` that this device can't read.
 pub fn sealed_note(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    match workspace.sealed_own.get(&review.id)? {
-        SealedAnswers::ReadByOthers => Some(tr!("words-own-sealed")),
-        SealedAnswers::OnOtherDevice if review.state == ReviewState::Open => {
+    match workspace.own_sealed_answers.get(&review.id)? {
+        OwnAnswersAccess::ReadByOthers => Some(tr!("words-own-sealed")),
+        OwnAnswersAccess::OnOtherDevice if review.state == ReviewState::Open => {
             Some(tr!("words-own-elsewhere"))
         }
-        SealedAnswers::OnOtherDevice => Some(tr!("words-own-elsewhere-ended")),
+        OwnAnswersAccess::OnOtherDevice => Some(tr!("words-own-elsewhere-ended")),
         // After the reveal, the Overview page lists the lost answers instead.
-        SealedAnswers::Lost => (review.state == ReviewState::Open).then(|| tr!("words-own-lost")),
+        OwnAnswersAccess::Lost => {
+            (review.state == ReviewState::Open).then(|| tr!("words-own-lost"))
+        }
     }
 }
 

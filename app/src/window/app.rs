@@ -230,7 +230,7 @@ impl App {
         // The node publishes a change before it replies. Replies are taken first, so that the state contains their
         // changes: undo needs that.
         let replies = self.bridge.poll();
-        let was_loading = self.node_state.reading > 0;
+        let was_loading = self.node_state.loading_count > 0;
         let translated = self.translator.translate(self.bridge.node_state(), self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
@@ -252,7 +252,7 @@ impl App {
         {
             self.state.requests.progress = self.bridge.progress();
         }
-        if was_loading && self.node_state.reading == 0 && self.state.screen == Screen::Home {
+        if was_loading && self.node_state.loading_count == 0 && self.state.screen == Screen::Home {
             self.state.open_single_workspace(&self.node_state);
         }
         self.state.leave_missing_page(&self.node_state);

@@ -172,7 +172,7 @@ impl WindowState {
         }
         self.update_conflicts(node_state);
         let lacks_workspace = self.screen.needs_workspace() && self.workspace.is_none();
-        let has_workspaces = !node_state.workspaces.is_empty() || node_state.reading > 0;
+        let has_workspaces = !node_state.workspaces.is_empty() || node_state.loading_count > 0;
         if lacks_workspace
             || (self.screen == Screen::Welcome && has_workspaces && !self.stays_on_welcome)
         {
@@ -193,7 +193,7 @@ impl WindowState {
 
     /// Opens the workspace if this device has exactly one, after all are loaded.
     pub fn open_single_workspace(&mut self, node_state: &NodeState) {
-        if node_state.reading > 0 {
+        if node_state.loading_count > 0 {
             return;
         }
         let mut all = node_state.workspaces.keys();

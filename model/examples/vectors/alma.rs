@@ -34,7 +34,8 @@ struct Item {
 pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
     let file = source.file;
     tally.run_cases(file, "cases", |case| {
-        // The case of the audit report contains its scores. That of a quarter uses the items of the file.
+        // A case for the audit report has its own scores. A case for a quarterly self-assessment takes them from the
+        // file's list `items`.
         if case["input"].get("scores").is_some() {
             check_audit_report(case)
         } else {

@@ -328,10 +328,10 @@ fn review_of_scores(scores: &[Value], weights: &[&Value], highest: Option<&Exact
 
 /// Checks whether a question is asked if it depends on which answers were given to another, multiple-choice question.
 ///
-/// In Muster, a respondent chooses one option. So if the question `target` needs all of the answers A and B, there is a
-/// yes-or-no question for each: B is asked if A is “yes”, and `target` if B is “yes”. If it needs any of them, it depends
-/// on the question `choice`, where a different respondent gives each of the answers. With an unknown condition, it
-/// depends on the question `never`, which isn't answered.
+/// In Muster, a respondent chooses only one option, so the condition of the dependent question, `target`, is imitated:
+/// - “All of A and B” becomes a chain of yes-or-no questions: B is asked if A is “yes”, and `target` if B is “yes”.
+/// - “Any of A and B” depends on the question `choice`, where a different respondent gives each of the answers.
+/// - An unknown condition depends on the question `never`, which isn't answered.
 fn check_visibility(case: &Value) -> Result<(), String> {
     let rule = &case["input"]["depends_on"];
     let texts = |it: &Value| -> Vec<String> {

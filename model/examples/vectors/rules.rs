@@ -1,7 +1,10 @@
-//! Checks the tier rules of Muster's default framework, and the combination of several respondents' answers.
+//! Checks the scoring of tiers, and the combination of several respondents' answers.
 //!
-//! These rules are our own, so the expected results come from no other program: they were worked out by hand. One
-//! shortened test case of each list in `proposed_rules.json`:
+//! [`tier_framework`] writes out a copy of the tier rules of Muster's default framework. The shipped pack isn't loaded
+//! here; `tests/five_dimensions.rs` tests it.
+//!
+//! These rules are our own, so the expected results come from no other program: they were worked out by hand. They
+//! are in `proposed_rules.json`, which was named before the rules were adopted. One shortened case of each list:
 //!
 //! ```text
 //! tier_cases        {"input": {"answers": [1, 1, 1, 1, [2, 3]], "exercise_age_days": null},

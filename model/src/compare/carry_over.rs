@@ -21,9 +21,9 @@ pub struct CarryOver {
     /// Number of open actions.
     pub actions: usize,
     /// Settings that are dropped because the new version has no such node or level.
-    pub left_behind: Vec<Setting>,
+    pub dropped_settings: Vec<Setting>,
     /// Actions that lose the node they belong to because the new version has no successor for it.
-    pub without_place: Vec<ActionId>,
+    pub actions_without_node: Vec<ActionId>,
 }
 
 impl CarryOver {
@@ -53,7 +53,7 @@ pub fn carry_over(
         };
         match updated.filter(|it| after.check_setting(it, None).is_ok()) {
             Some(it) => carry_over.settings.push(it),
-            None => carry_over.left_behind.push(setting),
+            None => carry_over.dropped_settings.push(setting),
         }
     }
     let actions = plan.into_iter().flat_map(|it| it.actions.values());
@@ -61,7 +61,7 @@ pub fn carry_over(
         carry_over.actions = carry_over.actions.saturating_add(1);
         let (entries, lost_node) = migrate_action(action, &successors);
         if lost_node {
-            carry_over.without_place.push(action.id);
+            carry_over.actions_without_node.push(action.id);
         }
         carry_over.entries.extend(entries.into_iter().map(|it| (action.id, it)));
     }

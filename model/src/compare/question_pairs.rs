@@ -156,7 +156,8 @@ impl<'a> QuestionMatcher<'a> {
         let language = new_pack.languages.iter().find(|it| old_pack.languages.contains(it));
         let share_language = language.is_some();
         let language = language.map_or("en", String::as_str);
-        // Questions connected by a crosswalk aren't paired here, unless both versions have the same id.
+        // The later pack may have a crosswalk: rows that say which earlier question a later one replaces. `versions`
+        // links those, so they aren't paired here, unless the other version has a question with the same id.
         let rows = new_pack.mappings.iter().filter(|it| it.framework == old_pack.id);
         let connected: BTreeSet<(&str, &str)> =
             rows.map(|it| (it.node.as_str(), it.other.as_str())).collect();
@@ -183,10 +184,13 @@ impl<'a> QuestionMatcher<'a> {
         }
     }
 
+    /// Pairs the questions in rounds, from the strictest criterion to the weakest. Each round only considers the
+    /// questions that have no partner yet.
     fn find_pairs(mut self) -> QuestionPairs {
         let same_id = |it: &PairingCandidate<'_>| Some(it.node.id.to_string());
         let reference = |it: &PairingCandidate<'_>| reference_of(it.node);
         let words = |it: &PairingCandidate<'_>| it.words.plain_text();
+        // Joins two keys into one, which is equal only if both are.
         let both = |one: Option<String>, other: Option<String>| Some([one?, other?].join("\n"));
         self.pair_equal(MatchedBy::Id, |it| both(same_id(it), words(it)));
         self.pair_equal(MatchedBy::Reference, |it| both(reference(it), words(it)));
@@ -252,6 +256,7 @@ impl<'a> QuestionMatcher<'a> {
         for pair in self.pairs_with_same_id() {
             let words = old.get(pair.old).zip(new.get(pair.new));
             let score = words.map_or(0, |(earlier, later)| rarity.pair_similarity(earlier, later));
+            // Texts in different languages can't be compared, so the id alone decides.
             if score >= MIN_SIMILARITY_WITH_SAME_ID || !self.share_language {
                 scored.push((Reverse(score + SAME_ID_BONUS), pair));
             }
@@ -294,7 +299,8 @@ impl<'a> QuestionMatcher<'a> {
     }
 }
 
-/// Returns the pairs of questions that are similar enough, and clearly more similar to each other than to other questions.
+/// Returns the pairs of questions that are similar enough, and clearly more similar to each other than to the rest.
+///
 /// `similar` holds the similarity of questions, given by their positions in the old and the new list.
 fn clearly_similar_pairs(
     similar: &BTreeMap<(usize, usize), u32>,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of compared words of a text.
 const MAX_WORDS: usize = 60;
-/// Maximum number of possible pairs for which questions are compared by similar words.
+/// Maximum number of possible pairs (old times new questions). Beyond it, the search for similar ones is skipped.
 const MAX_PAIRS: usize = 4_000_000;
 /// Number of characters of a word that are compared, because word endings vary.
 const STEM_CHARS: usize = 6;
@@ -112,7 +112,8 @@ impl WordRarity {
         stems.filter_map(|it| self.0.get(it)).sum()
     }
 
-    /// Returns the similarity of two sets of words, in thousandths.
+    /// Returns the similarity of two sets of words, in thousandths: the weight of the shared words, divided by the mean
+    /// weight of the two sets.
     fn similarity(&self, stems: &BTreeSet<String>, other_stems: &BTreeSet<String>) -> u32 {
         let weight = self.total_weight(stems.iter());
         let other_weight = self.total_weight(other_stems.iter());
@@ -121,7 +122,8 @@ impl WordRarity {
             return 0;
         }
         let share = 2000 * shared / (weight + other_weight);
-        // If one question contains all words of the other and not many more, they are nearly the same.
+        // Two questions are nearly the same if one contains all words of the other. For that, the shorter one needs two
+        // words or more, and at least two fifths of the weight of the longer one.
         let (smaller, larger) = (weight.min(other_weight), weight.max(other_weight));
         let contains_other = shared == smaller
             && stems.len().min(other_stems.len()) > 1
@@ -151,7 +153,8 @@ impl WordRarity {
             words.stems.iter().for_each(|it| questions_by_stem.entry(it).or_default().push(index));
         }
         for (old_index, words) in old.iter().enumerate() {
-            // Questions that share half of their words have one of the rarer words in common.
+            // A question that shares half of these words has at least one from their rarer half. So only the questions
+            // with one of those words are compared.
             let mut stems: Vec<&String> = words.stems.iter().collect();
             stems.sort_by_key(|it| std::cmp::Reverse(self.0.get(*it)));
             let rare_count = stems.len().div_ceil(2) + 1;

@@ -143,8 +143,10 @@ impl Workspace {
         self.reviews.values().map(AsRef::as_ref).filter(is_in_series).max_by_key(|it| it.ordinal)
     }
 
-    /// Returns the assignments for the review after `last`, with the framework `to`. They are the previous ones,
-    /// without removed questions and members who may not answer. A strict review has no guests.
+    /// Returns the assignments for the review after `last`, which uses the framework `to`.
+    ///
+    /// They are those of `last`, except for removed questions and for members who may no longer answer. Guests are left
+    /// out too if the new review is strict.
     pub fn next_assignments(
         &self,
         last: &Review,

@@ -67,8 +67,11 @@ impl<'a> SuccessorNodes<'a> {
         }
     }
 
-    /// Returns the successor of a group. It is the group with the same id, unless another one has most of its questions
-    /// and consists mostly of them.
+    /// Returns the successor of a group.
+    ///
+    /// That is the later group with the same id, if it kept any of the questions. Another group at the same depth takes
+    /// precedence if it got more of them, at least half, and they make up at least half of its own questions. So a
+    /// renamed “Staffing” is found again, but not one that was merged into a much larger group.
     pub(super) fn successor_of_group(&self, id: &NodeId) -> Option<&'a NodeId> {
         let depth = self.before.depth(id)?;
         let questions = self.questions_below(id);

@@ -1,5 +1,8 @@
 //! Matching questions of two versions of a framework, and migration of answers from one to the other.
 //!
+//! A *crosswalk* is a list in a pack (`mappings`) whose rows relate its questions to those of another framework or
+//! version. Only a crosswalk can tell that questions were split or merged.
+//!
 //! **Invariant:** no answer is lost. Each is either migrated or listed as skipped, with the reason.
 
 use std::{
@@ -108,8 +111,8 @@ pub fn match_questions(before: &Framework, after: &Framework) -> Vec<QuestionMat
     matches
 }
 
-/// Returns whether `after` and `before` are versions of one framework: of the same pack, or a framework that shares
-/// more than half of its questions.
+/// Returns whether `after` and `before` are versions of one framework. They are if their packs have the same id, or if
+/// more than half of the questions of the smaller one are also in the other.
 pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
     let (old, new) = (before.pack(), after.pack());
     if old.id == new.id && (old.version != new.version || before.hash() == after.hash()) {
@@ -117,8 +120,8 @@ pub fn is_version_of(before: &Framework, after: &Framework) -> bool {
     }
     let shared = QuestionPairs::new(before, after).count_certain();
     if old.id == new.id {
-        // Imported lists have the name of their file as id and no version. Two lists that share no question only have
-        // the same file name.
+        // Id and version are equal, but the content differs. That is usual for imported lists, whose id is their file
+        // name. If they share no question, they are unrelated files with the same name.
         return shared > 0;
     }
     2 * shared > before.questions().len().min(after.questions().len())
@@ -174,8 +177,8 @@ impl<'a> VersionLinks<'a> {
         links
     }
 
-    /// Returns all questions connected with a question of the later version, directly or through others: earlier ones,
-    /// and later ones.
+    /// Returns all questions that are connected with the later question `id`, directly or through others. The first set
+    /// holds those of the earlier version, the second those of the later one, including `id`.
     fn linked_questions(&self, id: &NodeId) -> (BTreeSet<&'a NodeId>, BTreeSet<&'a NodeId>) {
         let (mut old_ids, mut new_ids) = (BTreeSet::new(), BTreeSet::new());
         let mut to_visit: Vec<&NodeId> = existing_question(self.after, id).into_iter().collect();

@@ -3,8 +3,11 @@
 //! **Invariant:** folding is total and never fails, and the same operations give the same state in whatever
 //! order they arrived. An operation that is not allowed has no effect and stays in the log, with the reason.
 //!
-//! An operation can affect concurrent ones, so the history is read several times. Each step has a module that explains
-//! its rule:
+//! Two operations are *concurrent* if neither author had seen the other's. Such operations can affect each other: if
+//! Ana removes Ben while Ben, offline, invites Cleo, the invitation has no effect, even if it is read before the
+//! removal. So the history is read several times. Each *reading* starts from an empty state and applies all operations
+//! in the same order on every device, given what the previous readings found. Each step has a module that explains its
+//! rule:
 //!
 //! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
 //! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
@@ -41,8 +44,8 @@ use crate::{
 pub use self::closing::ReviewClosing;
 pub use self::rules::RejectReason;
 pub use self::state::{
-    ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission, RecoveryCode,
-    ReviewRecord, RoleChange, RoleHistory, SignatureRecord,
+    ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission,
+    RecoveryCodeStatus, ReviewRecord, RoleChange, RoleHistory, SignatureRecord,
 };
 
 /// Statement that a joining device signed: it holds this invitation, and its user has this name.
@@ -57,7 +60,8 @@ pub struct JoinClaim<'a> {
     pub proof: &'a [u8],
 }
 
-/// Returns whether the holder of the key and the device signed the claim that an operation carries.
+/// Checks the signatures of a [`JoinClaim`]. The first argument is the id of the operation that carries the claim, so
+/// that the result can be cached.
 pub type VerifyClaimOf<'a> = &'a dyn Fn(EnvelopeId, &JoinClaim<'_>) -> bool;
 
 /// Folds the operations of `workspace`.
@@ -73,17 +77,21 @@ pub fn fold_history(
         read_operations(entries, &context)
     };
     let (no_receipts, no_closings) = (Receipts::default(), EffectiveClosings::new());
+    // Step 1.
     let (mut control, mut revocations) = settle_revocations(Revocations::initial(entries), |it| {
         read(it, &no_receipts, &no_closings)
     });
+    // Step 2. Confirmations change the order of operations, so the revocations have to be settled again.
     let receipts = Receipts::find(&control, past, &revocations);
     if receipts.has_confirmations() {
         (control, revocations) = settle_revocations(revocations.restart(entries), |it| {
             read(it, &receipts, &no_closings)
         });
     } else if control.has_removed_authors() {
+        // Without confirmations, reveals and closings may still keep the submissions of removed members.
         control = read(&revocations, &receipts, &no_closings).0;
     }
+    // Step 3.
     let closings = closing::find_concurrent_closings(&control, past, &receipts);
     if !closings.is_empty() {
         control = read(&revocations, &receipts, &closings).0;
@@ -94,7 +102,9 @@ pub fn fold_history(
 /// Inputs of one reading of the history.
 struct FoldContext<'a> {
     workspace: WorkspaceId,
+    /// Tells which operations the author of an operation had seen.
     past: &'a CausalIndex,
+    /// Revocations that this reading assumes to be in force.
     revocations: &'a Revocations,
     receipts: &'a Receipts,
     /// The closings that take effect in reviews with concurrent operations.
@@ -125,7 +135,8 @@ fn read_operations(
     let mut effective_revocations = BTreeMap::new();
     let mut queue = OperationQueue::new(context.workspace, entries, context.receipts);
     while let Some(entry) = queue.next() {
-        // An operation that some members can't decrypt never counts. Its descendants stay in the queue.
+        // An operation that some members can't decrypt is skipped, so that all devices get the same state. Its
+        // descendants are never released from the queue.
         if !control.is_readable_by_all(context.past, entry) {
             continue;
         }
@@ -139,8 +150,9 @@ fn read_operations(
     }
     control.waiting_count = queue.waiting_count();
     let control_keys: BTreeSet<KeyId> = control.control_keys.iter().copied().collect();
+    // A key that a rejected operation named is authorised after all if a valid one named it too.
     control.unauthorised_keys.retain(|it| !control_keys.contains(it));
-    control.check_key_age(context.past);
+    control.update_needs_new_key(context.past);
     control.find_unreadable_answers();
     (control, effective_revocations)
 }
@@ -154,9 +166,9 @@ fn read_operation(
 ) {
     let (id, what) = (entry.id, descriptions::describe_operation(control, entry));
     let verdict = PendingOperation { control, effective_revocations, context, id, entry }.apply();
-    let by = control.owner_of_device(&entry.author);
+    let by = control.member_id_of(&entry.author);
     if let Some(key) = entry.named_key() {
-        control.named_by.entry(key).or_default().insert(id);
+        control.key_naming_ops.entry(key).or_default().insert(id);
         if verdict.is_err() {
             control.unauthorised_keys.insert(key);
         }

@@ -22,11 +22,11 @@ pub enum EventKind {
     Founded(String),
     /// Created an invitation: the role that it gives, and its number of uses.
     Invited(Role, u32),
-    /// Prepared a further device of another member, or of their own (`None`).
+    /// Invited a further device for the member of this name; `None` if it is for the author.
     PreparedDevice(Option<String>),
     /// Revoked an invitation.
     RevokedInvite(InviteDescription),
-    /// Kept an invitation valid.
+    /// Made an invitation usable again.
     RenewedInvite(InviteDescription),
     /// Was asked to admit a person of this name.
     ReceivedRequest(String),
@@ -76,7 +76,7 @@ pub enum EventKind {
     },
     /// Signed a review off.
     Signed(Option<String>),
-    /// Set the first key of the workspace.
+    /// Set the first control key of the workspace.
     SetKey,
     /// Changed the key of the workspace.
     ChangedKey,
@@ -86,7 +86,7 @@ pub enum EventKind {
     Left,
     /// Removed a member.
     Removed(String),
-    /// Revoked a device: its name, and its owner if that is another member.
+    /// Revoked a device: its name, and the name of its member unless that is the author.
     Revoked(String, Option<String>),
     /// Revoked an unknown device.
     RevokedUnknown,
@@ -144,7 +144,7 @@ pub enum RenamedItem {
 pub enum InviteDescription {
     /// The invitation is unknown.
     Somebody,
-    /// As noted by the inviter.
+    /// The inviter's note on the intended person.
     Noted(String),
     /// For a further device of a member.
     DeviceOf(String),
@@ -160,7 +160,7 @@ pub struct NameSummary {
 }
 
 impl NameSummary {
-    /// Names the first three.
+    /// Keeps the first three names, and counts the rest.
     pub(crate) fn new(names: impl ExactSizeIterator<Item = String>) -> Self {
         let n = names.len();
         let first: Vec<String> = names.take(3).collect();

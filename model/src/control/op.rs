@@ -5,6 +5,9 @@
 //!
 //! **Invariant:** the order of variants and fields is the format (postcard). New variants go right before
 //! [`ControlOp::Newer`], so that an older version can tell an unknown operation by its number.
+//!
+//! Each device also keeps its own *log*: the chain of all envelopes that it wrote. Operations that take rights away
+//! carry a [`LogCutoff`], which says up to which envelope that log still counts.
 
 #[cfg(test)]
 mod tests;
@@ -80,6 +83,7 @@ impl ControlBody {
         if let Ok((body, [])) = postcard::take_from_bytes::<Self>(bytes) {
             return Ok(body);
         }
+        // Reads only the parents, the time and the number of the enum variant.
         match postcard::take_from_bytes::<(Vec<EnvelopeId>, Timestamp, u32)>(bytes) {
             Ok(((parents, at, number), _)) if number >= ControlOp::KNOWN => {
                 Ok(Self { parents, at, op: ControlOp::Newer })
@@ -124,7 +128,7 @@ pub struct DeviceCard {
     pub recipient: String,
     /// Its iroh endpoint key.
     pub endpoint: [u8; 32],
-    /// Name given by its owner.
+    /// Name that its user gave it.
     pub name: String,
     /// Set for a guest's stand-in device: the real device that holds its keys and records the guest's answers.
     pub recorder: Option<DeviceId>,
@@ -173,7 +177,7 @@ pub enum Secrecy {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RevealedLane {
     pub member: MemberId,
-    /// The lane's key; sealed with the rest of the control history. `None` where the author lacks it.
+    /// The lane's key, which every member can read from here on; `None` if the author of the reveal doesn't have it.
     pub key: Option<[u8; 32]>,
     /// The lane's heads that count: those submitted, and those the author saw.
     pub heads: Vec<EditId>,
@@ -260,7 +264,8 @@ pub enum ControlOp {
         uses: u32,
         /// Not usable from then on.
         expires: Timestamp,
-        /// Whether any member may admit a device that presents the ticket, without asking an owner.
+        /// Whether any member may admit a device that presents the ticket. Otherwise a member with the right to invite
+        /// has to decide.
         auto_admit: bool,
         /// Note on the intended person.
         note: String,
@@ -274,7 +279,7 @@ pub enum ControlOp {
         card: DeviceCard,
         /// The name they gave.
         name: String,
-        /// Signatures that the asker holds ticket and device.
+        /// Signatures by the ticket's key and by the device, which prove that the requester holds both.
         proof: Vec<u8>,
     },
     /// Admits a device under an invitation: a new member, or a further device of one.
@@ -283,7 +288,7 @@ pub enum ControlOp {
         card: DeviceCard,
         /// Name of the member (ignored for a further device).
         name: String,
-        /// Signatures that the joiner holds ticket and device.
+        /// Signatures by the ticket's key and by the device, which prove that the joiner holds both.
         proof: Vec<u8>,
     },
     /// Refuses a request.
@@ -323,10 +328,10 @@ pub enum ControlOp {
     /// Hands out the key of a lane.
     LaneKey {
         review: ReviewId,
-        /// Respondent of the lane. The author is one of their devices, or a holder of the key.
+        /// The member whose lane it is. Only they may announce a new key; any member may pass on a known one.
         member: MemberId,
         key: KeyId,
-        /// The key itself, in a review without secrecy.
+        /// The key itself, readable by all members. Only allowed in a review without secrecy, or after the reveal.
         open: Option<[u8; 32]>,
         /// Copies of the key, each sealed to one device.
         wraps: Vec<WrappedKey>,
@@ -336,7 +341,8 @@ pub enum ControlOp {
         review: ReviewId,
         /// Heads of the lane, as far as the author can read it.
         heads: Vec<EditId>,
-        /// Whether earlier submissions from other devices of the member stay: the author can't read all of them.
+        /// Set if this device can't read all answers that the member's other devices submitted. This submission then
+        /// adds to theirs instead of replacing them.
         keeps_earlier: bool,
     },
     /// Opens the lanes to all members.
@@ -373,12 +379,12 @@ pub enum ControlOp {
         /// The device, and the end of its log at the revocation.
         cutoff: LogCutoff,
     },
-    /// Keeps an invitation valid whose author was removed.
+    /// Makes an invitation usable again after it was revoked, usually because its creator was removed.
     RenewInvite { invite: InviteId },
-    /// Admits the device of an owner who has the recovery code. The member who passes it on needs no right of their
-    /// own.
+    /// Admits a device that presents the recovery code. Any member may write this operation on the device's behalf.
     Recover {
-        /// The device: a new one for the founder, or that of a member, who becomes an owner.
+        /// The device. A new one becomes a device of the founder. A known one stays with its member. In both cases the
+        /// member becomes an owner.
         card: DeviceCard,
         /// Signatures of the recovery key and of the device.
         proof: Vec<u8>,
@@ -389,7 +395,7 @@ pub enum ControlOp {
         /// Name of the team; empty takes it back.
         team: String,
     },
-    /// Asks members to sign a review off, or asks them no longer.
+    /// Asks members to sign a review off, or withdraws such requests.
     AskToSign {
         review: ReviewId,
         /// Members who are asked.
@@ -403,7 +409,8 @@ pub enum ControlOp {
         state: SignedState,
         /// Note by the signer.
         note: String,
-        /// The device's signature of [`crate::signing::SignatureClaim::signed_bytes`]: it can be checked without the workspace.
+        /// The device's signature of [`crate::signing::SignatureClaim::signed_bytes`]: it can be checked without the
+        /// workspace.
         proof: Vec<u8>,
     },
     /// Destroys the answers and decisions of a finished assessment on every device. The events and the signatures stay.

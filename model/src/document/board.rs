@@ -1,4 +1,8 @@
 //! Boards: the shared decisions of one assessment.
+//!
+//! A board maps keys to texts, both JSON (see `entry`). It holds agreed answers, comments, settings and the fields of
+//! actions. A key has several current values if devices wrote it concurrently; the first one counts. A closed review
+//! reads the board as of the *heads* (latest edits) that its closing names.
 
 mod entry;
 mod plan;
@@ -6,7 +10,7 @@ mod plan;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::entry::{
-    BoardKey, CommentId, StoredComment, entry_text, from_json, read_report, read_setting,
+    BoardKey, CommentId, StoredComment, entry_text, from_json, read_setting, read_status_report,
 };
 use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
 use crate::{
@@ -56,23 +60,26 @@ pub enum BoardEdit {
     ReportStatus { action: ActionId, status: ActionState },
 }
 
-/// Settings by review and subject: every current value, the one that counts first.
+/// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
+/// concurrent values; the first one counts.
 pub type SettingsPage = BTreeMap<(Option<ReviewId>, SettingKey), Vec<AuthoredValue<Setting>>>;
 
 /// Entries of a board with their current values, the value that counts first.
 type BoardEntries = Vec<(BoardKey, Vec<AuthoredValue<String>>)>;
 
 impl Board<'_> {
-    /// Returns whether an edit that begins with number `start` may write an entry under `key`. A comment names the edit
-    /// that wrote it, so that no later edit can replace it.
+    /// Returns whether an edit with the logical clock `start` may write an entry under `key`.
+    ///
+    /// The key of a comment contains the `start` of the edit that wrote it. All descendants of that edit have a higher
+    /// one, so none of them can overwrite the comment.
     pub(super) fn allows_key(key: &str, start: u32) -> bool {
         BoardKey::comment_id(key).is_none_or(|it| it.start == start)
     }
 
-    /// Writes `edits` as one edit.
+    /// Encodes `edits` as one [`DocumentEdit`]. The document only changes when that is applied.
     ///
-    /// Its only parents are the last edit of its author and the edits that it replaces. So when a member is removed,
-    /// unrelated edits by others don't depend on theirs. The document changes only when the edit is applied.
+    /// Its only parents are the author's last edit and the edits whose values it replaces, not all heads. So if a
+    /// member is removed and their edits expire, unrelated edits by other members don't depend on them.
     pub fn prepare_edit(
         self,
         author: DeviceId,
@@ -103,13 +110,15 @@ impl Board<'_> {
         self.0.prepare_edit(at, parents, entries)
     }
 
-    /// Returns whether `edit` only adds comments and reports the status of actions, which every member may do. Only
-    /// facilitators and owners may drop an action.
-    pub fn only_comments_or_reports(edit: &DocumentEdit) -> bool {
+    /// Returns whether `edit` only adds comments or reports the status of actions. Every member may write such an edit.
+    ///
+    /// The status “dropped” is excluded: only facilitators and owners may drop an action.
+    pub fn only_comments_or_reports_status(edit: &DocumentEdit) -> bool {
         edit.entries.iter().all(|(key, text)| match BoardKey::parse(key) {
             Some(BoardKey::Comment(..) | BoardKey::ActionComment(..)) => true,
             Some(BoardKey::Action(_, field)) => {
-                let status = read_report(text).filter(|_| field == ActionField::Status.name());
+                let status =
+                    read_status_report(text).filter(|_| field == ActionField::Status.name());
                 status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
             }
             Some(BoardKey::Agreed(..) | BoardKey::Setting(..)) | None => false,
@@ -125,11 +134,11 @@ impl Board<'_> {
         edit.written_keys().filter_map(question).collect()
     }
 
-    /// Returns every entry that this version can read, with its values as of the edits `at`, or its current values if
-    /// `at` is `None`. Edits that are not here yet are ignored.
-    fn entries(self, at: Option<&[EditId]>) -> BoardEntries {
+    /// Returns every entry that this version can read, with its values as of `heads`, or its current values for `None`.
+    /// Heads that haven't arrived are ignored.
+    fn entries(self, heads: Option<&[EditId]>) -> BoardEntries {
         let read = |(key, values): (String, _)| Some((BoardKey::parse(&key)?, values));
-        self.0.entries(at).into_iter().filter_map(read).collect()
+        self.0.entries(heads).into_iter().filter_map(read).collect()
     }
 
     /// Returns the comments, each after those that its author had seen.
@@ -137,32 +146,32 @@ impl Board<'_> {
         read_comments(self.entries(None))
     }
 
-    /// Returns everything that belongs to `review`. `owner_of` returns the member who owns a device.
+    /// Returns the agreed answers and comments of `review`. `member_id_of` returns the member to whom a device belongs.
     ///
-    /// With `at`, the agreed answers are those as of these edits, and later decisions are listed separately. All
-    /// comments are included in any case.
+    /// For a closed review, `heads` are those that the closing names. The agreed answers are then read as of these
+    /// heads, and later decisions are listed as late. Comments are always included.
     pub fn review_page(
         self,
         review: ReviewId,
-        at: Option<&[EditId]>,
-        owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+        heads: Option<&[EditId]>,
+        member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) -> BoardView {
         let mut page = BoardView::default();
         let current = self.entries(None);
-        let earlier = at.map(|it| self.entries(Some(it)));
+        let earlier = heads.map(|it| self.entries(Some(it)));
         for (key, values) in earlier.as_ref().unwrap_or(&current) {
             if let BoardKey::Agreed(of, question) = key
                 && *of == review
             {
-                add_agreements(&mut page, question, values, owner_of);
+                add_agreements(&mut page, question, values, member_id_of);
             }
         }
-        // While an edit from before `at` is missing, it is unknown which changes came after.
-        if let Some(earlier) = earlier.filter(|_| at.is_some_and(|it| self.0.has_edits(it))) {
+        // While one of `heads` is missing here, decisions from before the closing could be mistaken for late ones.
+        if let Some(earlier) = earlier.filter(|_| heads.is_some_and(|it| self.0.has_edits(it))) {
             let late = later_decisions(review, &earlier, &current).into_iter();
             let decision = |it: AuthoredValue<SharedDecision>| LateDecision {
                 decision: it.value,
-                by: owner_of(&it.device),
+                by: member_id_of(&it.device),
                 at: it.at,
             };
             page.late = late.map(decision).collect();
@@ -171,7 +180,7 @@ impl Board<'_> {
             if let BoardKey::Comment(of, question, _) = key
                 && of == review
             {
-                let by = owner_of(&comment.device);
+                let by = member_id_of(&comment.device);
                 page.comments.push((question, by, comment.at, comment.value.text));
             }
         }
@@ -189,13 +198,15 @@ impl Board<'_> {
         agreed
     }
 
-    /// Returns everything that was ever agreed on `question` in `review`, each outcome after those that its author had
-    /// seen; with `at`, only up to these edits. `None` stands for an outcome that was taken back.
+    /// Returns every agreed answer that was ever written for `question` in `review`, in causal order, up to `heads` if
+    /// given.
+    ///
+    /// A value of `None` means that the agreed answer was taken back.
     pub fn agreement_history(
         self,
         review: ReviewId,
         question: &NodeId,
-        at: Option<&[EditId]>,
+        heads: Option<&[EditId]>,
     ) -> Vec<PastValue<Option<Agreement>>> {
         let key = BoardKey::Agreed(review, question.clone()).to_text();
         let read = |it: &AuthoredValue<String>| it.with_value(from_json(&it.value));
@@ -203,14 +214,14 @@ impl Board<'_> {
             written: read(&it.written),
             replaced: it.replaced.iter().map(read).collect(),
         };
-        self.0.history(&key, at).into_iter().map(read_past).collect()
+        self.0.history(&key, heads).into_iter().map(read_past).collect()
     }
 
-    /// Returns the settings as of the edits `at`, or the current ones if `at` is `None`. A value that this version
-    /// can't read is left out.
-    pub fn settings(self, at: Option<&[EditId]>) -> SettingsPage {
+    /// Returns the settings as of `heads`, or the current ones for `None`. A value that this version can't read is left
+    /// out.
+    pub fn settings(self, heads: Option<&[EditId]>) -> SettingsPage {
         let mut page = SettingsPage::new();
-        for (key, values) in self.entries(at) {
+        for (key, values) in self.entries(heads) {
             let BoardKey::Setting(review, about) = key else { continue };
             let read =
                 |it: AuthoredValue<String>| Some(it.with_value(read_setting(&about, &it.value)?));
@@ -228,12 +239,12 @@ fn add_agreements(
     page: &mut BoardView,
     question: &NodeId,
     values: &[AuthoredValue<String>],
-    owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+    member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
 ) {
     let values = distinct_agreements(values);
     let agreed: Vec<_> = values
         .iter()
-        .filter_map(|it| Some((it.value.clone()?, owner_of(&it.device), it.at)))
+        .filter_map(|it| Some((it.value.clone()?, member_id_of(&it.device), it.at)))
         .collect();
     if !agreed.is_empty() {
         page.agreed.insert(question.clone(), agreed);
@@ -241,7 +252,7 @@ fn add_agreements(
     if values.len() > 1 {
         let conflicting = values.into_iter().map(|it| ConflictingValue {
             content: ConflictContent::Agreed(it.value),
-            by: owner_of(&it.device),
+            by: member_id_of(&it.device),
             device: Some(it.device),
             at: it.at,
         });
@@ -287,7 +298,7 @@ fn later_decisions(
     earlier: &BoardEntries,
     current: &BoardEntries,
 ) -> Vec<AuthoredValue<SharedDecision>> {
-    // A current value that already existed at the earlier point is among the `earlier` entries too.
+    // A current value is late unless the edit that wrote it also appears among the `earlier` entries.
     let known: BTreeSet<EditId> =
         earlier.iter().flat_map(|(_, values)| values).map(|it| it.edit).collect();
     let mut later = Vec::new();

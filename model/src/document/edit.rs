@@ -1,4 +1,8 @@
-//! Edits: what devices send each other about lanes and boards.
+//! Edits: the changes to lanes and boards that devices send each other.
+//!
+//! An edit puts texts under keys; each such pair is an *entry*. Entries are numbered consecutively, like Automerge's
+//! operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an edit with it as only parent has
+//! `start` 7.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +21,7 @@ const MAX_ENTRIES: usize = 5_000;
 const MAX_KEY: usize = 1024;
 /// Most edits that an edit names as its parents.
 pub(super) const MAX_PARENTS: usize = 256;
-/// Highest number of an entry. Automerge counts operations with 32 bits.
+/// Highest allowed `start` of an edit. Automerge numbers operations with 32 bits.
 const MAX_START: u32 = 1 << 30;
 
 /// An edit of a lane or board: texts to put under keys.
@@ -33,7 +37,7 @@ pub struct DocumentEdit {
     pub start: u32,
     /// The moment that the author claimed.
     pub at: Timestamp,
-    /// Keys and their texts, in the order of the keys. Most edits have one entry, for which a map would be large.
+    /// Keys and their texts, sorted by key. A slice, because most edits have one entry and a map would waste memory.
     pub entries: Box<[(String, String)]>,
 }
 
@@ -58,6 +62,7 @@ pub enum EditError {
     /// It writes a key that such a document doesn't have, or one that belongs to another edit.
     #[error("it writes something that doesn't belong there")]
     Misplaced,
+    /// Its `start` isn't one more than the highest number in its parents.
     #[error("its number doesn't continue those of the edits before it")]
     Misnumbered,
     #[error("its device has written too many edits there")]

@@ -1,4 +1,8 @@
 //! Lanes: one respondent's answers in one review.
+//!
+//! A member's new device may be unable to decrypt the answers that their old device submitted. Its new answers then
+//! can't have the old ones as parents, and would look like conflicts once both are readable. So they carry a
+//! `ReplacementMark`, which says that they replace the old ones.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -42,10 +46,11 @@ struct StoredAnswer {
     recording: Option<Recording>,
 }
 
-/// Mark of an answer that replaces earlier ones of the same person, which couldn't be decrypted where it was written.
+/// Extra field in the JSON of an answer. It marks the answer as replacing an earlier one that the writing device
+/// couldn't decrypt.
 #[derive(Deserialize)]
 struct ReplacementMark {
-    /// The edits that the replaced answers were submitted with.
+    /// Heads of the submission that couldn't be decrypted. The values of this question as of these heads are replaced.
     #[serde(default)]
     replaces_sealed: Vec<EditId>,
 }
@@ -109,7 +114,7 @@ impl Lane<'_> {
         answers
     }
 
-    /// Leaves out `values` under `key` that another one replaces with a [`ReplacementMark`].
+    /// Removes from the concurrent `values` of `key` those that another value replaces through its [`ReplacementMark`].
     fn drop_replaced(self, key: &str, mut values: ConcurrentValues) -> ConcurrentValues {
         if values.len() < 2 {
             return values;
@@ -122,8 +127,9 @@ impl Lane<'_> {
         values
     }
 
-    /// Returns everything that was ever answered to `question`, each answer after those that its author had seen. With
-    /// `counted`, edits after these heads are marked as late.
+    /// Returns every answer that was ever given to `question`, in causal order.
+    ///
+    /// `counted` are the pinned heads of a revealed or closed review. Answers written after them are marked as late.
     pub fn history(self, question: &NodeId, counted: Option<&[EditId]>) -> Vec<PastAnswer> {
         let key = question.as_str();
         let all = self.0.history(key, None);

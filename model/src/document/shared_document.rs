@@ -1,11 +1,14 @@
 //! A document of texts under keys that several devices write offline: an Automerge document.
 //!
-//! Every device composes the same Automerge change from the same [`DocumentEdit`], to the last byte. The change has the
-//! edit's id as its actor id and the device as its author. Each edit is thus an actor of its own, and a restored backup or
-//! a cloned machine merely writes concurrently.
+//! Devices exchange Muster's own [`DocumentEdit`]s. Each device turns an edit into an Automerge *change*, and all get
+//! exactly the same bytes. Each entry of the edit becomes one Automerge *operation*.
 //!
-//! An edit's id begins with the number of its first operation. Edits therefore sort after those that they follow, and the
-//! change of an edit can be found by its id alone.
+//! Automerge requires the changes of one *actor* to form a single sequence, which a restored backup or a cloned machine
+//! would break. So each edit is an actor of its own: its id is the actor id, and the device is stored as the author.
+//! Edits of a cloned machine are then simply concurrent.
+//!
+//! An edit's id begins with the number of its first operation. An edit therefore sorts after its ancestors, and its
+//! change can be found from the id alone.
 //!
 //! Changes in Automerge's own format are never read from other devices. A hostile one of 77 bytes keeps the parser busy
 //! for hours, and one of 79 bytes aborts the process.
@@ -30,10 +33,13 @@ use crate::{
     time::Timestamp,
 };
 
-/// Most edits that a document accepts from one device. A device that writes more than that is broken or hostile. Which of
-/// its concurrent edits are left out can differ between devices until the document is built from the log again.
+/// Most edits that a document accepts from one device. A device that writes more is broken or hostile.
+///
+/// Edits beyond the limit are refused in the order of arrival. Devices can therefore refuse different ones, until they
+/// rebuild the document from the log.
 pub(super) const MAX_EDITS_OF_DEVICE: usize = 10_000;
-/// Number of edits that a merge counts as towards that limit. Automerge may have to read the whole document for it.
+/// An edit with several parents counts as this many edits towards [`MAX_EDITS_OF_DEVICE`], because Automerge may have
+/// to read the whole document to apply it.
 pub(super) const MERGE_WEIGHT: usize = 5;
 
 /// Everything under a key, the value that counts first. Several values were written concurrently.
@@ -57,7 +63,8 @@ pub struct SharedDocument {
     edits_of_device: BTreeMap<DeviceId, usize>,
 }
 
-/// Changes that are composed and not applied yet. Automerge reads the whole document whenever it applies some.
+/// Changes that are collected to be applied together, because each call to Automerge's `apply_changes` reads the whole
+/// document.
 #[derive(Default)]
 struct EditBatch {
     changes: Vec<Change>,
@@ -69,7 +76,8 @@ struct EditBatch {
 
 /// A linear chain of edits in a batch: each has the previous one as its only parent.
 ///
-/// Only the first needs values from the document, so the batch isn't applied in between.
+/// A change must list the operations that it overwrites. Within a run these are known from `written` and from the
+/// document at `base`, so the batch needn't be applied after each edit.
 struct EditRun {
     /// Latest changes in the document before the first edit of the run.
     base: Vec<AutomergeHash>,
@@ -145,7 +153,7 @@ impl SharedDocument {
     ) -> Result<Vec<u8>, InvalidEdit> {
         parents.sort_unstable();
         parents.dedup();
-        // The latest ones are last.
+        // If there are too many parents, the latest are kept. They sort last.
         parents.drain(..parents.len().saturating_sub(MAX_PARENTS));
         let start = self.next_start(&parents);
         EditContent { parents, start, at, entries }.encode()
@@ -164,6 +172,7 @@ impl SharedDocument {
         self.apply_sorted(&edits)
     }
 
+    /// Applies `edits` to a copy of the document, so that an error or a panic in Automerge leaves the document intact.
     fn apply_sorted(&mut self, edits: &[&DocumentEdit]) -> BTreeMap<EditId, EditError> {
         let mut next = self.clone();
         let applied = catch_unwind(AssertUnwindSafe(|| next.try_edits(edits)));
@@ -230,7 +239,7 @@ impl SharedDocument {
                 action: OpType::Put(ScalarValue::Str(text.as_str().into())),
                 obj: ObjectId::Root,
                 key: Key::Map(key.as_str().into()),
-                pred: self.replaced_by(&run, key)?.into(),
+                pred: self.overwritten_operations(&run, key)?.into(),
                 insert: false,
             });
             run.written.insert(key.clone(), OpId(run.next, actor_id(&edit.id)));
@@ -282,8 +291,9 @@ impl SharedDocument {
         self.automerge.apply_changes(changes).map_err(|_err| EditError::Inapplicable)
     }
 
-    /// Returns the operations that the next edit of `run` replaces under `key`: all that its author had seen.
-    fn replaced_by(&self, run: &EditRun, key: &str) -> Result<Vec<OpId>, EditError> {
+    /// Returns the operations under `key` that the next edit of `run` overwrites: the values that were current for its
+    /// author.
+    fn overwritten_operations(&self, run: &EditRun, key: &str) -> Result<Vec<OpId>, EditError> {
         if let Some(last) = run.written.get(key) {
             return Ok(vec![last.clone()]);
         }
@@ -399,7 +409,9 @@ fn automerge_author(device: DeviceId) -> Author<'static> {
     Author::from(device.as_bytes().to_vec())
 }
 
-/// Returns the author as a change carries it: kind of field, length, content. `ExpandedChange::author` is only read.
+/// Encodes the author for the `extra_bytes` of a change: field type, length, device id.
+///
+/// This is done by hand, because Automerge ignores `ExpandedChange::author` when it builds a change.
 fn author_field(device: DeviceId) -> Vec<u8> {
     const AUTHOR: u8 = 1;
     const LENGTH: u8 = 32;

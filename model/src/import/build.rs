@@ -464,7 +464,7 @@ fn any_scored(node: &Node, scales: &BTreeMap<ScaleId, bool>) -> bool {
     (node.is_question() && scored) || node.children.iter().any(|it| any_scored(it, scales))
 }
 
-/// Returns a measure of all questions below its places.
+/// Returns a measure that is computed at the nodes that `place` selects, each time from all questions below the node.
 pub(super) fn new_measure(id: &'static str, place: RulePlace, rule: ScoringRule) -> Measure {
     let is_share = rule == ScoringRule::Share;
     Measure {

@@ -144,7 +144,7 @@ fn describe_other_object(entry: &TableEntry) -> Option<String> {
     })
 }
 
-/// The pack as read so far, and what its requirements refer to.
+/// The pack as read so far, with the scales and questions that its requirements refer to.
 struct LibraryReader<'a> {
     builder: PackBuilder,
     /// Main language of the library.
@@ -232,6 +232,7 @@ impl<'a> LibraryReader<'a> {
         node.tags =
             value.text_list("implementation_groups").into_iter().map(str::to_owned).collect();
         node.weight = value.text_at("weight").parse().ok();
+        // A splash screen only shows a text, and asks nothing.
         if value.text_at("display_mode") == "splash" {
             node.status = NodeStatus::Info;
         }

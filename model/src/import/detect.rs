@@ -145,6 +145,7 @@ fn detect_notation(text: &str, path: &str) -> SourceNotation {
     if start.starts_with('{') {
         return SourceNotation::Json;
     }
+    // Otherwise the first line decides. It is YAML if it begins a document, a list or a `key: value` pair.
     let first = start.lines().find(|it| !it.trim().is_empty() && !it.starts_with('#'));
     let first = first.unwrap_or_default();
     let key = first.split(": ").next().unwrap_or_default();

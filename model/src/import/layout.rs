@@ -16,13 +16,15 @@ pub(super) use self::read::{name_sheets, parse_tree};
 use super::{sheet::cell, table::SourceTable};
 use crate::{framework::Pack, scoring::Exact};
 
-/// Columns for the keys of a node, scale or option.
+/// Columns for the keys of a node, scale or option. These three are the *parts* of a pack that have columns of their
+/// own.
 struct ColumnLayout {
     /// Keys with a single word or number. Their columns have the same name.
     plain: &'static [&'static str],
     /// Keys with text by language, and the names of their columns.
     texts: &'static [(&'static str, &'static str)],
-    /// Keys with text by option and language, and the names of their columns.
+    /// Keys with text by option and language, and the names of their columns. For example, `anchors` describes what
+    /// each level means for a question.
     by_option: &'static [(&'static str, &'static str)],
     /// Treatment of other keys.
     other_keys: OverflowRule,

@@ -20,7 +20,7 @@ use super::{
 use crate::{framework::Node, ids::Name};
 
 /// Prefix of the generated id of a question without one. A hash of its text and headings follows.
-const DIGEST_ID: &str = "q-";
+const GENERATED_ID_PREFIX: &str = "q-";
 /// Number of rows in a preview.
 const PREVIEW_ROWS: usize = 8;
 
@@ -95,6 +95,7 @@ pub(super) fn choose_sheets(
     let position = if let Some(wanted) = sheet {
         tables.iter().position(|it| it.name.trim() == wanted.trim())
     } else {
+        // Reversed, so that the first of several equally good sheets is chosen.
         (0..tables.len()).rev().max_by_key(rank)
     };
     let Some(position) = position else {
@@ -139,7 +140,7 @@ fn names_of(tables: &[SourceTable]) -> String {
 /// Returns whether `other` continues the list of `first`: both have the same columns, and they have no row or id in
 /// common.
 fn continues_list(first: &SourceTable, other: &SourceTable) -> bool {
-    let keys = |it: &SourceTable| -> std::collections::BTreeSet<String> {
+    let row_texts = |it: &SourceTable| -> std::collections::BTreeSet<String> {
         it.rows.iter().map(|it| it.cells.concat().to_lowercase()).collect()
     };
     let ids = |it: &SourceTable| -> std::collections::BTreeSet<String> {
@@ -150,7 +151,7 @@ fn continues_list(first: &SourceTable, other: &SourceTable) -> bool {
     first.header == other.header
         && !other.hidden
         && columns::is_header(&first.header)
-        && keys(first).is_disjoint(&keys(other))
+        && row_texts(first).is_disjoint(&row_texts(other))
         && ids(first).is_disjoint(&ids(other))
 }
 
@@ -232,7 +233,7 @@ pub(super) fn import_list(
 /// ids. Such a reference doesn't identify the same question in another list.
 pub(crate) fn has_generated_reference(question: &Node) -> bool {
     let digits = question.reference.strip_prefix('Q').unwrap_or_default();
-    question.id.as_str().starts_with(DIGEST_ID) && digits.parse::<usize>().is_ok()
+    question.id.as_str().starts_with(GENERATED_ID_PREFIX) && digits.parse::<usize>().is_ok()
 }
 
 /// Refuses sheets of answers, which have an import of their own.

@@ -39,6 +39,7 @@ fn inner_list(table: &LocatedValue) -> Option<&TableEntry> {
     })
 }
 
+/// Returns whether a value is a table with an id. The id can serve as its name.
 fn is_named_table(value: &LocatedValue) -> bool {
     value.entries().is_some()
         && !value.first_text(&ID).is_empty()

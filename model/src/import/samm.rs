@@ -1,6 +1,9 @@
 //! The OWASP SAMM core model: a folder of small files that refer to each other by GUID.
 //!
-//! Its files are named like `G-SM-1-A`, with the level before the stream. The ids of imported questions use the more
+//! Each file holds one *part* of the model. A function has practices, a practice has streams, and a stream has an
+//! activity with a question for each maturity level.
+//!
+//! The files are named like `G-SM-1-A`, with the level before the stream. The ids of imported questions use the more
 //! common order `G-SM-A-1`: function, practice, stream, level.
 
 use std::collections::BTreeMap;

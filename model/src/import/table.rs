@@ -128,6 +128,7 @@ impl SourceTable {
             }
             self.rows = below;
         }
+        // A row repeats the header if at least two of its cells equal the headings above them.
         let header = std::mem::take(&mut self.header);
         self.rows.retain(|row| {
             let headings = row.filled_cells().filter(|(column, text)| {

@@ -93,18 +93,15 @@ pub fn attach_wording(
         let first = problems.into_iter().next();
         first.map_or(WordingError::NoCommonIds(0), WordingError::Unsound)
     })?;
-    let without = framework.questions().into_iter().filter(|it| !it.extra.contains_key(OFFICIAL));
-    let without = without.map(|it| it.id.clone()).collect();
-    let unused = source.framework.questions().into_iter().filter(|it| !used.contains(&it.id));
-    let unused = unused
+    let questions_without_text =
+        framework.questions().into_iter().filter(|it| !it.extra.contains_key(OFFICIAL));
+    let questions_without_text = questions_without_text.map(|it| it.id.clone()).collect();
+    let unmatched_text_ids =
+        source.framework.questions().into_iter().filter(|it| !used.contains(&it.id));
+    let unmatched_text_ids = unmatched_text_ids
         .map(|it| if it.reference.is_empty() { it.id.to_string() } else { it.reference.clone() })
         .collect();
-    Ok(FrameworkWithWording {
-        framework,
-        matched,
-        questions_without_text: without,
-        unmatched_text_ids: unused,
-    })
+    Ok(FrameworkWithWording { framework, matched, questions_without_text, unmatched_text_ids })
 }
 
 /// Joins copyright or licence lines, without repetitions.

@@ -345,8 +345,9 @@ impl<'a> XlsformReader<'a> {
         let option_count = self.builder.pack.scales.get(&scale).map_or(0, |it| it.options.len());
         self.builder.counts.choices += option_count;
         if option_count > MAX_LEVELS {
-            let what =
-                format!("the list “{list}” has more than 100 choices: it is answered as text");
+            let what = format!(
+                "the list “{list}” has more than {MAX_LEVELS} choices: it is answered as text"
+            );
             self.builder.notes.add_note(node.id.as_str(), what);
             node.answer = Some(OpenAnswerKind::Text);
             return Ok(());

@@ -73,6 +73,7 @@ fn due_item(
     Some((node_index, DueItem { question, what: what.to_owned(), every_days, last, overdue }))
 }
 
+/// Returns whether an answer states something, unlike “not applicable” and “don't know”.
 fn is_substantive(answer: &Answer) -> bool {
     match answer.value {
         AnswerValue::Option(_) | AnswerValue::Text(_) | AnswerValue::Number(_) => true,

@@ -35,8 +35,8 @@ pub(crate) struct Evaluation {
 
 /// Values that a change replaced, each as (position of the measure or ladder, node index, old value).
 ///
-/// They are restored after a trial change. Such a trial shows, for example, whether the different answers to a question
-/// would lead to different tiers.
+/// [`Evaluation::restore`] puts them back after a trial change. For example, if Ana chose level 2 and Ben level 4, each
+/// level is tried in turn to see whether their disagreement matters for the tier.
 #[derive(Debug, Default)]
 pub(crate) struct ReplacedValues {
     measure_values: Vec<(usize, usize, MeasureValue)>,
@@ -97,6 +97,8 @@ impl Evaluation {
     }
 
     /// Does the same as [`Self::update_nodes`], but recomputes only the first `ladder_count` ladders.
+    ///
+    /// One pass is enough: a measure or ladder only reads those listed before it, and its own values at lower nodes.
     pub(crate) fn update_with_ladders(
         &mut self,
         context: EvaluationContext<'_>,

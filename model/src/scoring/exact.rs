@@ -175,7 +175,8 @@ impl Exact {
         self.to_rational().to_f64().unwrap_or_default() as f32
     }
 
-    /// Returns whether it is small enough for further calculations.
+    /// Returns whether numerator and denominator have at most [`Self::MAX_BITS`] bits. Larger numbers would let a
+    /// hostile framework make scoring arbitrarily slow.
     pub(crate) fn is_manageable(&self) -> bool {
         match &self.0 {
             ExactForm::Small(..) => true,

@@ -1,5 +1,8 @@
 //! Figures as shown to users: rounded, with the exact number added if the rounded one lies on the other side of a
 //! limit.
+//!
+//! A *limit* is the number in a condition of a rung. If a tier needs at least 2.6, a score of 2.597 is shown as
+//! “2.6 (exactly 2.597)”, because “2.6” alone would suggest that the tier is reached.
 
 use std::collections::BTreeMap;
 
@@ -65,8 +68,10 @@ pub(crate) fn digits_to_distinguish(value: &Exact, limit: &Exact) -> String {
 }
 
 impl ConditionOutcome {
-    /// Formats the difference between value and limit. If the rounded figures differ, it is their difference: 3.285 is
-    /// shown as 3.29, so its difference to 4 is -0.71. It is never shown as 0 unless it is 0.
+    /// Formats the margin, the value minus the limit, so that it agrees with the rounded figures beside it.
+    ///
+    /// The value 3.285 is shown as 3.29, so its margin to the limit 4 is shown as -0.71, not -0.72. If the rounded
+    /// figures are equal, the exact margin decides: 2.597 has the margin -0.003 to 2.6.
     pub fn margin_text(&self) -> Option<String> {
         let margin = self.margin.as_ref()?;
         if let Some(rounded) = self.rounded_margin()

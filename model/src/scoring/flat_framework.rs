@@ -1,7 +1,8 @@
 //! Nodes of a framework as a list, for fast access during scoring.
 //!
 //! A *node index* is the position of a node in this list, or [`FlatFramework::root`] for the whole framework. Measures
-//! and ladders are computed at single nodes, or at the root.
+//! and ladders are computed at single nodes, or at the root. The *position of a question* is another number: its
+//! position in [`FlatFramework::questions`], which lists only the questions that are scored.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -20,10 +21,11 @@ use crate::{
 pub(crate) struct FlatNode<'a> {
     pub(crate) node: &'a Node,
     pub(crate) parent: Option<usize>,
-    /// Position after the last descendant.
+    /// Node index after its last descendant. The descendants directly follow the node in the list.
     pub(crate) end: usize,
+    /// Depth in the tree; 1 for a dimension.
     pub(crate) depth: u32,
-    /// Position of its dimension, which may be the node itself.
+    /// Node index of its dimension, which may be the node itself.
     pub(crate) dimension: usize,
 }
 
@@ -36,9 +38,9 @@ pub(crate) struct FlatScale<'a> {
     /// Highest value of its declared range, or else of its options.
     pub(crate) high: Option<Exact>,
     /// Lowest value of an option.
-    pub(crate) floor: Option<Exact>,
+    pub(crate) lowest_option_value: Option<Exact>,
     /// Highest value of an option.
-    pub(crate) ceiling: Option<Exact>,
+    pub(crate) highest_option_value: Option<Exact>,
 }
 
 impl<'a> FlatScale<'a> {
@@ -48,7 +50,13 @@ impl<'a> FlatScale<'a> {
             Some((low, high)) => (Some(low.clone()), Some(high.clone())),
             None => (values().min(), values().max()),
         };
-        Self { scale, low, high, floor: values().min(), ceiling: values().max() }
+        Self {
+            scale,
+            low,
+            high,
+            lowest_option_value: values().min(),
+            highest_option_value: values().max(),
+        }
     }
 }
 
@@ -122,7 +130,7 @@ impl<'a> FlatFramework<'a> {
         }
     }
 
-    /// Returns the position of a node.
+    /// Returns the node index of the node with this id.
     pub(crate) fn node_index(&self, id: &NodeId) -> Option<usize> {
         let id_at = |node_index: &usize| self.nodes.get(*node_index).map(|it| &it.node.id);
         let by_id = self.by_id.get_or_init(|| {
@@ -287,7 +295,8 @@ impl<'a> FlatFramework<'a> {
             .collect()
     }
 
-    /// Returns the roles or teams that a node is about, from its own `about:ROLE` tags and those of its ancestors.
+    /// Returns the roles or teams that a node is about, from its own `about:ROLE` tags and those of its ancestors. A
+    /// framework may ignore their answers there, so that respondents don't rate themselves.
     pub(crate) fn groups_concerned(&self, node_index: usize) -> BTreeSet<&'a str> {
         let mut about = BTreeSet::new();
         let mut current = self.flat_node(node_index);

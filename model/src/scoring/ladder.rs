@@ -1,8 +1,12 @@
 //! Third stage of scoring: ladders. A ladder is a list of named rungs, such as tiers, with conditions for each rung.
 //!
-//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *record* is here a dated piece of
-//! evidence. A *node index* is the position of a node in the `FlatFramework`; its last index, the root, stands for the
-//! whole framework.
+//! A rung holds, fails, or is *undetermined* because an answer or value is missing. The mode of the ladder says which
+//! rung is reached:
+//! - `Cumulative`: the last rung before the first one that doesn't hold.
+//! - `Highest`: the highest rung that holds, even if lower ones fail.
+//!
+//! An *item* (`QuestionItem`) is a question with the combined value of its answers. A *node index* is the position of a
+//! node in the `FlatFramework`; its last index, the root, stands for the whole framework.
 
 mod conditions;
 
@@ -22,16 +26,18 @@ use crate::{
 /// Result of a ladder at a node.
 #[derive(Debug, Clone)]
 pub(crate) struct LadderEvaluation {
-    /// Position of the rung reached.
+    /// Position of the rung reached; `None` if the result is undetermined or below the lowest rung.
     pub(crate) reached: Option<usize>,
     /// Reason why it can't be determined which rung is reached.
     pub(crate) undetermined: Option<Clause>,
     pub(crate) rungs: Vec<RungOutcome>,
-    /// Position of the first rung whose conditions don't hold.
+    /// Position of the rung that blocks progress: the undetermined one, or else the one above `reached`. It is `None`
+    /// at the top of the ladder.
     pub(crate) stopped_by: Option<usize>,
-    /// Whether its conditions have no applicable inputs.
+    /// Whether the ladder has conditions, but none of them has an applicable input. That happens, for example, if all
+    /// questions of a dimension are “not applicable”.
     pub(crate) nothing_applies: bool,
-    /// Whether a failed rung may still be reached when the missing answers are given.
+    /// Whether any rung that fails now may still hold when the missing answers are given.
     pub(crate) may_still_hold: bool,
 }
 
@@ -125,24 +131,25 @@ impl<'a> LadderContext<'a> {
         let may_still_hold = evaluated.iter().any(|it| it.may_still_hold);
         let rungs: Vec<RungOutcome> = evaluated.into_iter().map(|it| it.outcome).collect();
         let holds: Vec<Option<bool>> = rungs.iter().map(|it| it.holds).collect();
-        let (reached, undecided) = rung_reached(ladder.mode, &holds);
-        let next = undecided.unwrap_or_else(|| reached.map_or(0, |it| it + 1));
+        let (reached, undetermined_rank) = rung_reached(ladder.mode, &holds);
+        let next = undetermined_rank.unwrap_or_else(|| reached.map_or(0, |it| it + 1));
         let mut ladder_evaluation = LadderEvaluation {
-            reached: if undecided.is_some() { None } else { reached },
+            reached: if undetermined_rank.is_some() { None } else { reached },
             undetermined: None,
             stopped_by: (next < rungs.len()).then_some(next),
             rungs,
             nothing_applies,
             may_still_hold,
         };
-        let undecided_rung = undecided.and_then(|it| ladder_evaluation.rungs.get(it));
+        let undetermined_rung = undetermined_rank.and_then(|it| ladder_evaluation.rungs.get(it));
         ladder_evaluation.undetermined =
-            undecided_rung.map(|it| ladder_evaluation.undetermined_reason(it));
+            undetermined_rung.map(|it| ladder_evaluation.undetermined_reason(it));
         ladder_evaluation
     }
 
-    /// Returns whether `ladder` reaches at least the rung at position `needed` at the root. It stops at the first
-    /// condition that decides this and builds no explanations, because the search for a lift asks thousands of times.
+    /// Returns whether `ladder` reaches at least the rung at position `needed` at the root.
+    ///
+    /// It stops at the first condition that decides this, because the search for a lift asks thousands of times.
     pub(crate) fn reaches_rung_at_root(
         self,
         ladder: &'a Ladder,
@@ -170,8 +177,8 @@ impl LadderEvaluation {
         if self.nothing_applies {
             return Clause::NothingApplies;
         }
-        let undecided = rung.conditions.iter().filter(|it| it.holds.is_none());
-        let reasons = undecided.flat_map(|it| match it.detail.0.as_slice() {
+        let undetermined = rung.conditions.iter().filter(|it| it.holds.is_none());
+        let reasons = undetermined.flat_map(|it| match it.detail.0.as_slice() {
             [] => vec![Clause::Condition(Box::new(it.text.clone()))],
             detail => detail.to_vec(),
         });
@@ -187,20 +194,20 @@ impl LadderEvaluation {
     }
 }
 
-/// Returns the rung reached, and the undecided rung that prevents a definite result, if there is one. `holds` tells for
-/// each rung whether its conditions hold.
+/// Returns two positions: that of the rung reached, and that of the undetermined rung that prevents a definite result.
+/// `holds` tells for each rung whether it holds, with `None` for undetermined.
 fn rung_reached(mode: LadderMode, holds: &[Option<bool>]) -> (Option<usize>, Option<usize>) {
     match mode {
         LadderMode::Cumulative => {
             let first_not_met = holds.iter().position(|it| *it != Some(true));
-            let undecided = first_not_met.filter(|it| holds.get(*it) == Some(&None));
+            let undetermined = first_not_met.filter(|it| holds.get(*it) == Some(&None));
             let passed = first_not_met.unwrap_or(holds.len());
-            (passed.checked_sub(1), undecided)
+            (passed.checked_sub(1), undetermined)
         }
         LadderMode::Highest => {
             let highest = holds.iter().rposition(|it| *it != Some(false));
-            let undecided = highest.filter(|it| holds.get(*it) == Some(&None));
-            (if undecided.is_some() { None } else { highest }, undecided)
+            let undetermined = highest.filter(|it| holds.get(*it) == Some(&None));
+            (if undetermined.is_some() { None } else { highest }, undetermined)
         }
     }
 }
@@ -209,30 +216,34 @@ fn rung_reached(mode: LadderMode, holds: &[Option<bool>]) -> (Option<usize>, Opt
 ///
 /// # Errors
 ///
-/// Returns the undecided rung if that can't be determined.
+/// Returns the undetermined rung on which the answer depends, if there is one.
 pub(crate) fn reaches_rung(
     mode: LadderMode,
     rungs: &[RungOutcome],
     needed: usize,
 ) -> Result<bool, &RungOutcome> {
-    let is_undecided = |it: &&RungOutcome| it.holds.is_none();
+    let is_undetermined = |it: &&RungOutcome| it.holds.is_none();
     match mode {
         LadderMode::Cumulative => {
             let first_not_met = rungs.iter().take(needed + 1).find(|it| it.holds != Some(true));
             let is_reached = first_not_met.is_none() && needed < rungs.len();
-            first_not_met.filter(is_undecided).map_or(Ok(is_reached), Err)
+            first_not_met.filter(is_undetermined).map_or(Ok(is_reached), Err)
         }
         LadderMode::Highest => {
             let sufficient = rungs.get(needed..).unwrap_or_default();
             let is_reached = sufficient.iter().any(|it| it.holds == Some(true));
-            let undecided = sufficient.iter().rfind(is_undecided);
-            undecided.filter(|_| !is_reached).map_or(Ok(is_reached), Err)
+            let undetermined = sufficient.iter().rfind(is_undetermined);
+            undetermined.filter(|_| !is_reached).map_or(Ok(is_reached), Err)
         }
     }
 }
 
 /// Returns whether `limit` allows the question `node` to be unmet. `option` is the position of its answer on `scale`,
 /// or `None` if it is unanswered.
+///
+/// A rung may tolerate minor shortfalls, as CMMC's status “conditional” does. It tolerates unmet questions that are
+/// worth at most `points_max`, and the exceptions listed in `but`. It tolerates none of the questions listed in
+/// `never`.
 pub(crate) fn may_be_unmet(
     limit: &UnmetLimit,
     node: &Node,

@@ -26,7 +26,8 @@ const MAX_TRIES: usize = 4000;
 pub struct AnswerChange {
     pub question: NodeId,
     pub to: OptionId,
-    /// Whether evidence and a test on the day of the result are assumed too, because a condition requires them.
+    /// Whether the answer is also assumed to have evidence and a test, dated on the day of the result. Some rules need
+    /// such proof besides the level.
     pub proven: bool,
 }
 

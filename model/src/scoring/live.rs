@@ -1,4 +1,7 @@
 //! Intermediate values of a result that can be changed one question at a time, for trying out other answers.
+//!
+//! A caller replaces the value of a question in `evaluation`, then has the nodes above it recomputed. The search for a
+//! lift and the analysis of disagreements work this way. Nodes are given by their index in the `FlatFramework`.
 
 use std::borrow::Cow;
 
@@ -19,7 +22,7 @@ use crate::framework::Framework;
 pub(crate) struct LiveScoring<'a> {
     /// The framework with the resolved inputs of its measures.
     pub(crate) scoring_plan: ScoringPlan<'a>,
-    /// Possible values of each measure.
+    /// Lowest and highest value that any answers could give each measure.
     pub(crate) ranges: MeasureRanges,
     /// Values of questions, measures and ladders.
     pub(crate) evaluation: Evaluation,

@@ -2,6 +2,12 @@
 //!
 //! An *item* (`QuestionItem`) is a question with the combined value of its answers. The *policies* of a measure say how
 //! missing (`blank`) and “not applicable” (`na`) inputs count; see `framework/rules/measures.rs`.
+//!
+//! A measure is computed at one node of the framework in four steps:
+//! 1. Each input, a question or the value of a measure, becomes a number.
+//! 2. The policies skip or replace inputs without a number, or leave the measure without a value.
+//! 3. The operator, such as mean or sum, combines the numbers.
+//! 4. The result is rescaled, capped and rounded.
 
 use std::collections::BTreeMap;
 
@@ -72,7 +78,9 @@ enum InputValue {
 
 /// Inputs of a measure, classified by its policies as used, excluded or missing.
 struct ClassifiedInputs {
+    /// The lists of inputs that explain the result. Its value is set after all inputs are classified.
     computed: ComputedMeasure,
+    /// The numbers of `computed.used`, in the form that the operator needs.
     used: Vec<CountedNumber>,
     /// Whether an input has no number and may not be skipped, which leaves the measure without a value.
     is_blocked: bool,
@@ -84,6 +92,7 @@ struct ClassifiedInputs {
 pub(crate) struct CountedNumber {
     pub(crate) number: Exact,
     pub(crate) weight: Exact,
+    /// Maturity level to which the framework assigns the question, for `stack`. It isn't the level of the answer.
     pub(crate) level: Option<u32>,
 }
 
@@ -118,19 +127,20 @@ impl<'a> MeasureContext<'a> {
             let share = Exact::count(computed.missing.len()).checked_div(&applicable);
             is_blocked |= share.is_some_and(|it| it > *max_share);
         }
+        // `WorstOnceBegun` counts missing inputs as the worst answer, but only once at least one input has an answer.
         let needs_first_answer = measure.blank == Some(BlankPolicy::WorstOnceBegun) && total > 0;
-        let nothing_yet = (needs_first_answer && computed.missing.len() == total)
+        let is_unanswered = (needs_first_answer && computed.missing.len() == total)
             || (!is_blocked && used.is_empty() && !computed.missing.is_empty());
         computed.measure_value = if !blocking_names.is_empty() {
             MeasureValue::Missing(Clause::NotApplicable(blocking_names))
-        } else if nothing_yet {
+        } else if is_unanswered {
             MeasureValue::Missing(Clause::NothingAnswered)
         } else if is_blocked {
             MeasureValue::Missing(missing_inputs(self.scoring_plan, &computed.missing, total))
         } else if used.is_empty() && total > 0 {
             MeasureValue::NotApplicable(Clause::NothingApplies)
         } else {
-            measure_outcome(self.scoring_plan, measure, &used, &computed.missing)
+            value_from_numbers(self.scoring_plan, measure, &used, &computed.missing)
         };
         computed
     }
@@ -221,7 +231,7 @@ impl<'a> MeasureContext<'a> {
                 let value = match measure_values.get(other).and_then(|it| it.get(&node_index)) {
                     Some(MeasureValue::Value(value)) => {
                         let range = self.ranges.get(other).and_then(|it| it.get(&node_index));
-                        transform_value(measure, value, range, None)
+                        cap_and_normalise(measure, value, range, None)
                             .map_or(InputValue::Blank, InputValue::Number)
                     }
                     Some(MeasureValue::NotApplicable(why)) => {
@@ -249,6 +259,9 @@ fn question_node<'a>(scoring_plan: &ScoringPlan<'a>, position: usize) -> Option<
 }
 
 /// Returns the number that a measure uses for an answer. With `cap: target`, it is at most the value of `target`.
+///
+/// For `deduct`, it is the points that the answer loses. For operators that count, it is 1 for met and 0 for unmet, or
+/// the credit. For the others, the measure's `field` chooses the number; the default is the value of the option.
 pub(crate) fn answer_number(
     scoring_plan: &ScoringPlan<'_>,
     measure: &Measure,
@@ -289,7 +302,7 @@ pub(crate) fn answer_number(
                     let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
                     let range = scale.low.clone().zip(scale.high.clone());
                     let target = target.and_then(|it| it.value.as_ref());
-                    transform_value(measure, combined.value.as_ref()?, range.as_ref(), target)
+                    cap_and_normalise(measure, combined.value.as_ref()?, range.as_ref(), target)
                 }
             }
         }
@@ -297,7 +310,7 @@ pub(crate) fn answer_number(
 }
 
 /// Applies the measure's `cap` to a value, and maps it from `range` onto 0 to 1 if the measure has `normalise`.
-pub(crate) fn transform_value(
+pub(crate) fn cap_and_normalise(
     measure: &Measure,
     value: &Exact,
     range: Option<&(Exact, Exact)>,
@@ -339,13 +352,16 @@ pub(crate) fn input_range(
             }
             let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
             let range = scale.low.clone().zip(scale.high.clone());
-            let transform = |it: &Exact| transform_value(measure, it, range.as_ref(), target);
-            Some((transform(scale.floor.as_ref()?)?, transform(scale.ceiling.as_ref()?)?))
+            let transform = |it: &Exact| cap_and_normalise(measure, it, range.as_ref(), target);
+            Some((
+                transform(scale.lowest_option_value.as_ref()?)?,
+                transform(scale.highest_option_value.as_ref()?)?,
+            ))
         }
         InputOrigin::Measure(other, node_index) => {
             let range = ranges.get(other)?.get(&node_index)?;
-            let low = transform_value(measure, &range.0, Some(range), None)?;
-            Some((low, transform_value(measure, &range.1, Some(range), None)?))
+            let low = cap_and_normalise(measure, &range.0, Some(range), None)?;
+            Some((low, cap_and_normalise(measure, &range.1, Some(range), None)?))
         }
     }
 }
@@ -377,7 +393,7 @@ pub(crate) fn blank_replacement(
     let scale = scoring_plan.flat.scales.get(node.scale.as_ref()?.as_str())?;
     let range = scale.low.clone().zip(scale.high.clone());
     if uses_values(measure) {
-        transform_value(measure, value, range.as_ref(), None)
+        cap_and_normalise(measure, value, range.as_ref(), None)
     } else {
         Some(value.clone())
     }
@@ -422,7 +438,7 @@ pub(crate) fn measure_title(pack: &Pack, measure: &Measure) -> String {
 }
 
 /// Computes the value of a measure from the numbers that count.
-fn measure_outcome(
+fn value_from_numbers(
     scoring_plan: &ScoringPlan<'_>,
     measure: &Measure,
     used: &[CountedNumber],
@@ -431,7 +447,7 @@ fn measure_outcome(
     let Some(number) = apply_operator(measure, used) else {
         return MeasureValue::NotApplicable(Clause::NothingToCompute);
     };
-    let Some(number) = finish_value(scoring_plan, measure, number) else {
+    let Some(number) = rescale_value(scoring_plan, measure, number) else {
         return MeasureValue::Missing(Clause::NoRange);
     };
     let number = match &measure.incomplete_cap {
@@ -484,7 +500,8 @@ fn weighted_sum(used: &[CountedNumber]) -> Option<(Exact, Exact)> {
     Some((sum, weights))
 }
 
-/// Counts complete levels from the lowest upwards, plus the completed share of the first incomplete one.
+/// Counts complete maturity levels from the lowest upwards, plus the completed share of the first incomplete one. If
+/// the questions of three levels are met to 100 %, 40 % and 90 %, the result is 1.4.
 fn stacked_levels(used: &[CountedNumber]) -> Exact {
     // Weighted sum and sum of weights of each level.
     let mut levels: BTreeMap<Option<u32>, (Exact, Exact)> = BTreeMap::new();
@@ -506,7 +523,7 @@ fn stacked_levels(used: &[CountedNumber]) -> Exact {
 }
 
 /// Maps a result back to the range of a scale and multiplies it, if the measure asks for it.
-pub(crate) fn finish_value(
+pub(crate) fn rescale_value(
     scoring_plan: &ScoringPlan<'_>,
     measure: &Measure,
     number: Exact,

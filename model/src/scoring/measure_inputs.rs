@@ -1,5 +1,9 @@
 //! Inputs of each measure at each of its nodes. They depend only on the framework and its baselines, not on answers, so
 //! they are determined once.
+//!
+//! For example, a pack computes `score` at each dimension from the questions below it, and `overall` at the root from
+//! `score` at the dimensions. Nodes are given by their index in the `FlatFramework`, measures by their position in the
+//! pack.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -110,18 +114,18 @@ impl<'a> ScoringPlan<'a> {
     }
 }
 
-/// Returns the inputs of the measure at position `index` when it is computed at the node `top`.
+/// Returns the inputs of the measure at position `index` when it is computed at the node `computed_at`.
 fn inputs_at(
     flat: &FlatFramework<'_>,
     index: usize,
     measure: &Measure,
     source: &InputSource,
-    top: usize,
+    computed_at: usize,
 ) -> Vec<MeasureInput> {
     let selects = |node: usize| measure.filter.as_ref().is_none_or(|it| flat.is_selected(it, node));
     let depth = |node: usize| {
-        let top_depth = flat.flat_node(top).map_or(0, |it| it.depth);
-        flat.flat_node(node).map_or(0, |it| it.depth.saturating_sub(top_depth))
+        let own_depth = flat.flat_node(computed_at).map_or(0, |it| it.depth);
+        flat.flat_node(node).map_or(0, |it| it.depth.saturating_sub(own_depth))
     };
     let question_input = |position: usize, node: usize| MeasureInput {
         origin: InputOrigin::Question(position),
@@ -133,8 +137,8 @@ fn inputs_at(
     };
     match source {
         InputSource::Items => {
-            let range = flat.question_range(top);
-            let nodes = flat.questions_at(top).iter().copied();
+            let range = flat.question_range(computed_at);
+            let nodes = flat.questions_at(computed_at).iter().copied();
             let all = range.zip(nodes).filter(|(_, node)| {
                 selects(*node) && measure.select.as_ref().is_none_or(|it| it.depth == depth(*node))
             });
@@ -143,10 +147,10 @@ fn inputs_at(
         InputSource::Children => {
             let mut inputs = Vec::new();
             // At a question, the measure uses the question itself.
-            if let Ok(position) = flat.questions.binary_search(&top) {
-                inputs.push(question_input(position, top));
+            if let Ok(position) = flat.questions.binary_search(&computed_at) {
+                inputs.push(question_input(position, computed_at));
             }
-            let mut to_visit: Vec<usize> = flat.children(top).into_iter().rev().collect();
+            let mut to_visit: Vec<usize> = flat.children(computed_at).into_iter().rev().collect();
             while let Some(node) = to_visit.pop() {
                 if flat.is_at(&measure.at, node) {
                     inputs.extend(selects(node).then(|| measure_input(index, node)));
@@ -158,11 +162,11 @@ fn inputs_at(
             }
             inputs
         }
-        InputSource::Measures(read) => {
+        InputSource::Measures(other_measures) => {
             let mut inputs = Vec::new();
-            for other in read {
+            for other in other_measures {
                 let Some(other_measure) = flat.pack.measures.get(*other) else { continue };
-                let nodes = nodes_read(flat, measure, &other_measure.at, top);
+                let nodes = source_nodes(flat, measure, &other_measure.at, computed_at);
                 inputs.extend(nodes.into_iter().map(|it| measure_input(*other, it)));
             }
             inputs
@@ -171,40 +175,41 @@ fn inputs_at(
     }
 }
 
-/// Returns the nodes at which `measure`, computed at the node `top`, reads the values of another measure. That other
-/// measure is computed at `other_place`.
-fn nodes_read(
+/// Returns the nodes at which `measure`, computed at the node `computed_at`, reads the values of another measure. That
+/// other measure is computed at `other_place`.
+fn source_nodes(
     flat: &FlatFramework<'_>,
     measure: &Measure,
     other_place: &RulePlace,
-    top: usize,
+    computed_at: usize,
 ) -> Vec<usize> {
     let mut nodes = if let Some(select) = &measure.select {
-        flat.at_depth(other_place, top, select.depth)
-    } else if flat.is_at(other_place, top) {
+        flat.at_depth(other_place, computed_at, select.depth)
+    } else if flat.is_at(other_place, computed_at) {
         // The filter chooses among nodes below, so it doesn't apply here.
-        return vec![top];
+        return vec![computed_at];
     } else if matches!(measure.of, MeasureSource::Many(_)) {
         // Several measures are only read at the same node.
         return Vec::new();
     } else {
-        flat.nearest_below(other_place, top)
+        flat.nearest_below(other_place, computed_at)
     };
     nodes.retain(|it| measure.filter.as_ref().is_none_or(|by| flat.is_selected(by, *it)));
     nodes
 }
 
-/// Returns the weight of an input at the node `own`. `parent` is the node whose weight counts with [`WeightSource::Node`].
+/// Returns the weight of the input at `input_node`. With [`WeightSource::Node`], it is the weight of `group_node`: the
+/// parent of a question, or the node at which an input measure is computed.
 fn input_weight(
     flat: &FlatFramework<'_>,
     measure: &Measure,
-    own: usize,
-    parent: Option<usize>,
+    input_node: usize,
+    group_node: Option<usize>,
 ) -> Exact {
     let node_index = match measure.weight {
         None | Some(WeightSource::None) => None,
-        Some(WeightSource::Item) => Some(own),
-        Some(WeightSource::Node) => parent,
+        Some(WeightSource::Item) => Some(input_node),
+        Some(WeightSource::Node) => group_node,
     };
     let weight = node_index.and_then(|it| flat.node(it)).and_then(|it| it.weight.clone());
     weight.unwrap_or_else(Exact::one)

@@ -36,7 +36,7 @@ pub(crate) struct OutcomeBuilder<'a> {
     pub(crate) provisional: Option<&'a ProvisionalRange>,
 }
 
-/// The previous result, and the nodes where it changed.
+/// The previous result, and the nodes whose values may have changed since. All other parts of it are reused.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PreviousOutcome<'a> {
     pub(crate) outcome: &'a ReviewOutcome,

@@ -8,6 +8,9 @@
 //! 2. [`ResolvedInput`]: the same after the measure's policies for missing and inapplicable inputs.
 //! 3. [`ValueRange`]: the lowest and highest value that the operator makes of them.
 //!
+//! The *full range* of a measure, in contrast, ignores the answers so far. On a scale from 1 to 5, the mean of two
+//! questions has the full range 1 to 5. Once one of them is answered with 3, its provisional range is 2 to 4.
+//!
 //! An input *drops out* if it turns out not to count, for example because it doesn't apply. A question *awaits a
 //! dependency* if an unanswered question decides whether it is asked at all.
 
@@ -24,7 +27,8 @@ use super::{
     exact::median,
     measure::{
         CountedNumber, MeasureRanges, answer_number, apply_operator, best_number,
-        blank_replacement, finish_value, input_range, round_value, transform_value, worst_number,
+        blank_replacement, cap_and_normalise, input_range, rescale_value, round_value,
+        worst_number,
     },
     measure_inputs::{InputOrigin, MeasureInput, ScoringPlan},
     respondents::{CombinedValue, QuestionState},
@@ -50,6 +54,7 @@ struct InputSpan {
     low: Exact,
     high: Exact,
     weight: Exact,
+    /// Maturity level to which the framework assigns the question, for the operator `stack`.
     level: Option<u32>,
     /// Whether the input may turn out not to count.
     may_drop_out: bool,
@@ -206,6 +211,8 @@ impl RangeContext<'_> {
         }
     }
 
+    /// Returns the numbers that an input may have after the measure's policies. If it may turn out inapplicable or
+    /// missing, the number that the policy then substitutes widens its span.
     fn resolve_input(
         self,
         measure: &Measure,
@@ -223,10 +230,10 @@ impl RangeContext<'_> {
         let range = input_range(plan, self.context.ranges, measure, input.origin, target_value);
         let possible = match input.origin {
             InputOrigin::Question(position) => {
-                self.question_input(measure, position, range.as_ref(), target)
+                self.possible_question_input(measure, position, range.as_ref(), target)
             }
             InputOrigin::Measure(other, node_index) => {
-                self.measure_input(measure, other, node_index, value_ranges)
+                self.possible_measure_input(measure, other, node_index, value_ranges)
             }
         };
         let mut numbers: Vec<Exact> =
@@ -272,7 +279,8 @@ impl RangeContext<'_> {
         ResolvedInput { span, may_drop_out, may_be_missing }
     }
 
-    fn question_input(
+    /// Returns the numbers that a question may have: that of its answer, or its whole `range` if it has none yet.
+    fn possible_question_input(
         self,
         measure: &Measure,
         position: usize,
@@ -311,7 +319,7 @@ impl RangeContext<'_> {
         }
     }
 
-    fn measure_input(
+    fn possible_measure_input(
         self,
         measure: &Measure,
         other: usize,
@@ -322,7 +330,7 @@ impl RangeContext<'_> {
             return PossibleInput { may_be_missing: true, ..PossibleInput::default() };
         };
         let full_range = self.context.ranges.get(other).and_then(|it| it.get(&node_index));
-        let transform = |it: &Exact| transform_value(measure, it, full_range, None);
+        let transform = |it: &Exact| cap_and_normalise(measure, it, full_range, None);
         let range = value_range.range.as_ref();
         let range = range.and_then(|(low, high)| transform(low).zip(transform(high)));
         let may_be_missing =
@@ -342,8 +350,8 @@ fn range_of_spans(
         // A negative factor swaps lowest and highest.
         let is_reversed = measure.times.as_ref().is_some_and(Exact::is_negative);
         let number =
-            extreme_outcome(measure, spans, if is_reversed { end.opposite() } else { end })?;
-        Some(round_value(measure, finish_value(scoring_plan, measure, number)?))
+            extreme_result(measure, spans, if is_reversed { end.opposite() } else { end })?;
+        Some(round_value(measure, rescale_value(scoring_plan, measure, number)?))
     };
     let range = bound(RangeEnd::Low)
         .zip(bound(RangeEnd::High))
@@ -352,7 +360,7 @@ fn range_of_spans(
 }
 
 /// Returns the lowest or highest result of the operator.
-fn extreme_outcome(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Option<Exact> {
+fn extreme_result(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Option<Exact> {
     let is_low = end == RangeEnd::Low;
     let bound = |it: &InputSpan| end.bound_of(it);
     let used = |it: &InputSpan| CountedNumber {
@@ -366,8 +374,9 @@ fn extreme_outcome(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opt
         Operator::Min | Operator::Max => {
             let required = || spans.iter().filter(|it| !it.may_drop_out);
             let (is_min, has_required) = (measure.op == Operator::Min, required().next().is_some());
-            // Optional inputs are included if they can only move the result towards `end`. Otherwise they are left out.
-            // If all inputs are optional, the extreme case is that only one of them remains.
+            // More inputs can only lower a minimum. So the lowest minimum includes the optional inputs, and the highest
+            // minimum leaves them out. If all inputs are optional, the highest minimum is reached when only the highest
+            // input remains. For a maximum, it is the other way round.
             let includes_optional = is_min == is_low;
             let takes_min = if includes_optional || has_required { is_min } else { !is_min };
             let candidates: Vec<Exact> = if includes_optional || !has_required {
@@ -378,6 +387,7 @@ fn extreme_outcome(measure: &Measure, spans: &[InputSpan], end: RangeEnd) -> Opt
             if takes_min { candidates.into_iter().min() } else { candidates.into_iter().max() }
         }
         Operator::Sum | Operator::Count => {
+            // An optional input is included only if it moves the sum towards `end`.
             let counts = |it: &InputSpan| {
                 let number = bound(it);
                 !it.may_drop_out
@@ -433,15 +443,15 @@ fn extreme_average(spans: &[InputSpan], end: RangeEnd, average: AverageKind) -> 
     if !is_low {
         optional.reverse();
     }
-    let mut best = included.average(average);
+    let mut extreme = included.average(average);
     for (number, weight) in optional {
-        let improves = match &best {
+        let improves = match &extreme {
             None => true,
-            Some(best) => {
+            Some(extreme) => {
                 if is_low {
-                    number < *best
+                    number < *extreme
                 } else {
-                    number > *best
+                    number > *extreme
                 }
             }
         };
@@ -449,9 +459,9 @@ fn extreme_average(spans: &[InputSpan], end: RangeEnd, average: AverageKind) -> 
             break;
         }
         included.add_number(number, weight);
-        best = included.average(average).or(best);
+        extreme = included.average(average).or(extreme);
     }
-    best
+    extreme
 }
 
 /// Numbers of an average.

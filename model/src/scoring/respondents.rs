@@ -1,7 +1,12 @@
 //! First stage of scoring: combines the answers of all respondents into one value per question.
 //!
 //! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it. The
-//! *figure* of an option is its value, or its position if the scale has no values.
+//! *figure* of an option is its value, or its position if the scale has no values. An *item* (`QuestionItem`) is a
+//! question with its combined value. A *proof* is what a framework may require before an answer counts as met:
+//! evidence, a reason, a document or a test.
+//!
+//! An agreed answer replaces the voices, if the framework says so. A question with `depends_on` is only *asked* after
+//! certain answers to another question; otherwise it counts as not applicable.
 
 mod unscored;
 mod voices;
@@ -81,7 +86,7 @@ pub(crate) fn question_items(
             QuestionContext::new(flat, inputs, *node_index).map(|it| it.to_item(respondents)),
         );
     }
-    let people = by_dimension.into_iter().map(|(dimension, it)| (dimension, it.known)).collect();
+    let people = by_dimension.into_iter().map(|(dimension, it)| (dimension, it.members)).collect();
     if flat.has_dependents {
         exclude_unasked(flat, inputs, &mut items);
     }
@@ -102,7 +107,7 @@ pub(crate) fn respondents_in(
         }
         respondents.end_question();
     }
-    respondents.known
+    respondents.members
 }
 
 /// Marks questions as not applicable if they aren't asked because of the answers to other questions.
@@ -169,15 +174,15 @@ fn asked_states(
     inputs: &ScoringInputs,
     items: &[QuestionItem],
 ) -> Vec<AskedState> {
-    let mut known: BTreeMap<usize, AskedState> = BTreeMap::new();
+    let mut states: BTreeMap<usize, AskedState> = BTreeMap::new();
     for start in &flat.questions {
-        // Stack of undecided questions. Each depends on the one after it.
+        // Stack of questions whose state is still to be found. Each depends on the one after it.
         let mut path = vec![*start];
         while let Some(current) = path.last().copied() {
             let condition = flat.node(current).and_then(|it| it.depends_on.as_ref());
             let state = match condition.and_then(|it| flat.node_index(&it.node)) {
                 None => AskedState::Yes,
-                Some(other) => match known.get(&other) {
+                Some(other) => match states.get(&other) {
                     Some(AskedState::Yes) => is_asked_after(flat, inputs, items, current, other),
                     Some(it) => *it,
                     // Packs with cyclic dependencies are refused. This only ensures that the loop ends.
@@ -188,18 +193,19 @@ fn asked_states(
                     }
                 },
             };
-            known.insert(current, state);
+            states.insert(current, state);
             path.pop();
         }
     }
     flat.questions
         .iter()
-        .map(|node_index| known.get(node_index).copied().unwrap_or(AskedState::Yes))
+        .map(|node_index| states.get(node_index).copied().unwrap_or(AskedState::Yes))
         .collect()
 }
 
-/// Returns whether `question` is asked because of the answers to `other`. The agreed answer decides if agreed answers
-/// count, otherwise one matching answer is enough.
+/// Returns whether `question` is asked, given the answers to `other`, on which it depends.
+///
+/// If `other` has an agreed answer that counts, only that decides. Otherwise one matching answer is enough.
 fn is_asked_after(
     flat: &FlatFramework<'_>,
     inputs: &ScoringInputs,
@@ -221,7 +227,7 @@ fn is_asked_after(
     if answers.any(|it| matches_rule(&it.value)) {
         return AskedState::Yes;
     }
-    // Questions outside the baseline aren't asked, so no answers are missing there.
+    // If `other` is outside the baselines, it will never be answered. `question` is then asked unconditionally.
     let Ok(position) = flat.questions.binary_search(&other) else { return AskedState::Yes };
     if items.get(position).is_none_or(QuestionItem::is_blank) {
         AskedState::Unknown
@@ -261,6 +267,7 @@ impl<'a> QuestionContext<'a> {
         let agreed = agreed.and_then(|it| self.agreed_value(it));
         let (state, source) = agreed.unwrap_or_else(|| self.combine_answers(&tally));
         let mut how = ValueExplanation::from(source);
+        // Whether the chosen option would be met, apart from the proof that the question may require.
         let claimed = match &state {
             QuestionState::Value(combined) => {
                 self.scale.scale.options.get(combined.option).and_then(|it| it.met)
@@ -335,6 +342,7 @@ impl<'a> QuestionContext<'a> {
             && match self.node.na_needs {
                 None => true,
                 Some(NaRequirement::Reason) => !reason.trim().is_empty(),
+                // Only an agreed answer can mark such a question as not applicable.
                 Some(NaRequirement::Approval) => false,
             }
     }
@@ -439,6 +447,8 @@ impl<'a> QuestionContext<'a> {
         let Some(choice) = self.option_at(option) else {
             return CombinedValue { option, value, met: None, credit: None };
         };
+        // An option with `met_if` is met for questions with a certain tag, given a proof. For example, “unmet” with a
+        // reason satisfies a question that is tagged as a recommendation.
         let by_tag = choice.met_if.iter().find(|it| self.node.tags.contains(&it.tag));
         let claimed = choice.met.or((!choice.met_if.is_empty()).then_some(false));
         let mut met = by_tag.map_or(claimed, |it| Some(self.is_proven(it.needs)));

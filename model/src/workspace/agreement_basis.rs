@@ -1,4 +1,8 @@
-//! The answers that an agreed answer was based on, and those that changed since.
+//! Finds out whether an agreed answer is outdated.
+//!
+//! An agreed answer records its *basis*: for each member, the edit that wrote their answer at that time. If Ben
+//! answered 2, the group agreed, and Ben now says 3, the agreement is outdated. If he returns to 2, his answer is
+//! *restored*, and the agreement is up to date again, although another edit wrote that answer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,18 +43,20 @@ impl Review {
             self.lanes.get(member).is_some_and(|it| it.access != LaneAccess::Sealed)
         };
         let changed = current.symmetric_difference(&basis).map(|(member, _)| *member);
-        let is_repeated = |member: &MemberId| {
+        let is_restored = |member: &MemberId| {
             let recorded = agreed.based_on.iter().find(|it| it.0 == *member);
             recorded
-                .is_some_and(|it| self.board.repeated_answers.contains(&(question.clone(), it.1)))
+                .is_some_and(|it| self.board.restored_answers.contains(&(question.clone(), it.1)))
         };
-        changed.filter(readable).filter(|it| !is_repeated(it)).collect()
+        changed.filter(readable).filter(|it| !is_restored(it)).collect()
     }
 }
 
-/// Returns the recorded answers, with their questions, whose value the member changed and then changed back. `history`
-/// returns all that a member ever answered to a question.
-pub(super) fn repeated_answers(
+/// Returns the restored answers: the question, and the edit in the basis whose value equals the member's current
+/// answer.
+///
+/// `history` returns all answers that a member ever gave to a question.
+pub(super) fn restored_answers(
     board: &BoardView,
     lanes: &BTreeMap<MemberId, LaneView>,
     history: impl Fn(MemberId, &NodeId) -> Vec<PastAnswer>,

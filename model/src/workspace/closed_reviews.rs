@@ -5,6 +5,8 @@ use crate::{edit::Edit, ids::ReviewId, setting::Setting};
 
 impl Workspace {
     /// Returns the closed review whose result `edit` would change.
+    ///
+    /// Targets are an exception: they can still be set in a closed review, unless the framework scores against them.
     pub fn closed_review_affected(&self, edit: &Edit) -> Option<&Review> {
         let closed = |id: &ReviewId| {
             let review = self.reviews.get(id)?;
@@ -18,18 +20,18 @@ impl Workspace {
         {
             closed(review)
         } else if let Edit::Set { review: Some(review), settings, .. } = edit {
-            let counts = |it: &Setting| !matches!(it, Setting::Target { .. });
+            let affects_result = |it: &Setting| !matches!(it, Setting::Target { .. });
             let review = closed(review)?;
-            let is_fixed = settings.iter().any(counts) || self.fixes_targets(review);
-            is_fixed.then_some(review)
+            let is_refused = settings.iter().any(affects_result) || self.has_frozen_targets(review);
+            is_refused.then_some(review)
         } else {
             None
         }
     }
 
-    /// Returns whether targets in `review` are fixed: it is closed, and its scores depend on them.
-    pub fn fixes_targets(&self, review: &Review) -> bool {
-        let counts = self.framework_of(review).is_some_and(|it| it.counts_targets());
-        review.state == ReviewState::Closed && counts
+    /// Returns whether the targets of `review` can't be changed any more: it is closed, and its scores depend on them.
+    pub fn has_frozen_targets(&self, review: &Review) -> bool {
+        let uses_targets = self.framework_of(review).is_some_and(|it| it.counts_targets());
+        review.state == ReviewState::Closed && uses_targets
     }
 }

@@ -88,7 +88,9 @@ impl ConflictingField {
     }
 }
 
-/// Questions with conflicting answers of one member, after the reveal has fixed which of them counts.
+/// Conflicts in one member's answers that were still unresolved at the reveal.
+///
+/// “Fixed” means frozen, not repaired: the reveal pinned the answers, so the member can't choose any more.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub struct FixedConflict {
     pub review: ReviewId,
@@ -100,12 +102,13 @@ pub struct FixedConflict {
 pub type ConflictingAgreements = BTreeMap<NodeId, Vec<ConflictingValue>>;
 
 impl Workspace {
-    /// Returns every conflict that this device can read and a member can settle; those that its own member can settle come
-    /// first. Conflicts in answers end with the reveal, which fixes the values that count; those in agreed answers end with
-    /// the closing.
+    /// Returns every conflict that this device can read and that can still be resolved. Those that the user may resolve
+    /// come first.
     ///
-    /// Other people's answers that are hidden until the reveal are not included, even if this device could read them.
-    /// Answers of guests are included for the members who record them.
+    /// Conflicts in answers can be resolved until the reveal, and conflicts in agreed answers until the closing.
+    ///
+    /// In a blind or strict review, other members' answers are left out even if this device can decrypt them. Answers
+    /// of guests are included for facilitators and owners.
     pub fn conflicts(&self) -> Vec<Conflict> {
         let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
         reviews.retain(|it| it.state != ReviewState::Closed);
@@ -116,18 +119,22 @@ impl Workspace {
         out
     }
 
-    /// Returns members who gave different answers to the same question on several devices, with the review. The answers are
-    /// hidden until the reveal, and only these members can choose.
+    /// Returns the other members whose own devices wrote conflicting answers in a blind or strict review, each with the
+    /// review.
+    ///
+    /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only those members can
+    /// resolve them.
     pub fn hidden_conflicts(&self) -> Vec<(ReviewId, MemberId)> {
         let blind = self.reviews.values().filter(|it| it.is_blind_phase());
         let all = blind.flat_map(|review| {
-            review.undecided_members().into_iter().map(|member| (review.id, member))
+            review.members_with_conflicts().into_iter().map(|member| (review.id, member))
         });
         all.filter(|(_, it)| Some(*it) != self.me && !self.may_record_for(*it)).collect()
     }
 
-    /// Returns the questions to which a member gave several answers before the reveal, which fixed the one that counts. Only
-    /// the group can still settle them, by an agreed answer; those that it settled are left out.
+    /// Returns the conflicts in members' answers that a reveal has frozen.
+    ///
+    /// Only an agreed answer can still settle such a question. Questions that have one are left out.
     pub fn fixed_conflicts(&self) -> Vec<FixedConflict> {
         let revealed = self.reviews.values().filter(|it| it.state == ReviewState::Revealed);
         let lanes = revealed.flat_map(|review| review.lanes.values().map(move |it| (review, it)));
@@ -197,12 +204,12 @@ impl Workspace {
         self.is_guest(member) && self.my_role() >= Some(Role::Facilitator)
     }
 
-    /// Returns whether this device's member decides for the group.
+    /// Returns whether the user may resolve conflicts in agreed answers and in answers of guests.
     pub fn may_resolve(&self) -> bool {
         self.my_role() >= Some(Role::Facilitator)
     }
 
-    /// Returns why this device's member can't choose, if so.
+    /// Returns why the user can't resolve `conflict`; `None` if they can.
     pub fn resolve_refusal(&self, conflict: &Conflict) -> Option<ResolveRefusal> {
         match conflict.subject {
             ConflictSubject::Answer(member) => {
@@ -216,18 +223,17 @@ impl Workspace {
 }
 
 impl Review {
-    /// Returns the members with different answers to the same question, written on several devices, as far as they can be
-    /// read here.
-    pub fn undecided_members(&self) -> Vec<MemberId> {
-        let is_undecided = |it: &&LaneView| it.answers.values().any(AnswerState::is_conflict);
-        self.lanes.values().filter(is_undecided).map(|it| it.member).collect()
+    /// Returns the members whose own devices wrote conflicting answers, as far as this device can read them.
+    pub fn members_with_conflicts(&self) -> Vec<MemberId> {
+        let has_conflict = |it: &&LaneView| it.answers.values().any(AnswerState::is_conflict);
+        self.lanes.values().filter(has_conflict).map(|it| it.member).collect()
     }
 }
 
 /// Reason why a member can't resolve a conflict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ResolveRefusal {
-    /// The answer is this person's.
+    /// The answer belongs to this other member, who alone may choose.
     ForeignAnswer(MemberId),
     /// Only facilitators and owners decide for the group.
     NotFacilitator,

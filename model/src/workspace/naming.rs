@@ -10,7 +10,8 @@ use crate::{
 };
 
 impl Workspace {
-    /// Returns whether an item of the same kind has `name` already, or one that users would take for it.
+    /// Returns whether `target` can't be renamed to `name`, because another item of its kind has that name or one that
+    /// looks the same.
     pub fn is_taken(&self, target: RenameTarget, name: &str) -> bool {
         let same = |it: &str| is_same_name(it, name);
         match target {
@@ -36,7 +37,8 @@ impl Workspace {
         }
     }
 
-    /// Returns the title of a review, with its id where another one of the same assessment has that title.
+    /// Returns the title of a review. Its short id is appended if another review in the same series of assessments has
+    /// that title.
     pub fn distinct_title(&self, review: &Review) -> String {
         if self.is_taken(RenameTarget::Review(review.id), &review.title) {
             format!("{} ({})", review.title, review.id.short())
@@ -50,7 +52,7 @@ impl Workspace {
         self.assessments.values().any(|it| is_same_name(&it.title, title))
     }
 
-    /// Returns whether a review of `assessment` has the title already.
+    /// Returns whether a review of `assessment`, or of another assessment in its series, has the title already.
     pub fn has_review(&self, assessment: AssessmentId, title: &str) -> bool {
         self.has_other_review(assessment, None, title)
     }

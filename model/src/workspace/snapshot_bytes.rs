@@ -18,11 +18,12 @@ use crate::{
     time::Timestamp,
 };
 
-/// Format of the bytes; postcard of the [`Workspace`] follows.
+/// Version of the format, written as the first byte. The [`Workspace`] follows, encoded with postcard.
 const FORMAT: u8 = 6;
 
 impl Workspace {
-    /// Writes the snapshot as bytes, with the keys of attached files; `None` if it can't be written.
+    /// Encodes the snapshot; `None` if that fails. The bytes aren't encrypted, and contain answers and the keys of
+    /// attached files.
     pub fn to_bytes(&self) -> Option<Vec<u8>> {
         postcard::to_extend(self, vec![FORMAT]).ok()
     }
@@ -36,6 +37,7 @@ impl Workspace {
         }
         let Self { assessments, frameworks, reviews, sign_offs, .. } = &mut workspace;
         let signatures = sign_offs.values_mut().flat_map(|it| &mut it.signatures);
+        // A signature carries a copy of the review as it was signed, which needs its result too.
         let signed = signatures.filter_map(|it| it.review.as_mut());
         for review in reviews.values_mut().chain(signed) {
             let assessment = assessments.get(&review.assessment);
@@ -64,7 +66,7 @@ pub(super) struct SavedLane {
     access: LaneAccess,
     submitted: Option<(Timestamp, Vec<EditId>)>,
     answers: Arc<BTreeMap<NodeId, AnswerState>>,
-    /// Set if other answers count.
+    /// The answers that count; `None` if they equal `answers`.
     counted: Option<Arc<BTreeMap<NodeId, AnswerState>>>,
     late: BTreeSet<NodeId>,
     alarm: Option<ReviewAlarm>,

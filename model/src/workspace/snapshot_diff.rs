@@ -8,7 +8,7 @@ use crate::{answer::AnswerState, ids::NodeId};
 /// New content of a snapshot.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct SnapshotDiff {
-    /// Answers that are new, or say something else than before.
+    /// Number of answers that are new or changed.
     pub answers: usize,
     /// Names of people who were not known before.
     pub people: Vec<String>,

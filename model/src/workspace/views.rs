@@ -1,7 +1,11 @@
-//! Views of opened envelopes, from which the [`Workspace`](super::Workspace) snapshot is built.
+//! Holds the decrypted content of a workspace's envelopes, and builds the [`Workspace`](super::Workspace) snapshot from
+//! it.
 //!
-//! Envelopes may arrive in any order and repeatedly. Changes that can't be read yet wait, and unauthorised ones are
-//! refused. If the control history changes write permissions, the lanes and boards are rebuilt.
+//! There are two kinds of content: *operations* of the control history, and *changes*, each of which is an edit of a
+//! lane or board with the data of its envelope. The control history decides who may write which document.
+//!
+//! Envelopes may arrive in any order and repeatedly. Changes that can't be applied yet wait, and unauthorised ones are
+//! refused. If new operations alter write permissions, the affected lanes and boards are rebuilt.
 
 mod agreements;
 mod at_time;
@@ -59,12 +63,15 @@ pub struct WorkspaceViews {
     device: DeviceId,
     verify_claim: VerifyClaim,
     entries: BTreeMap<EnvelopeId, ControlEntry>,
-    /// Checked proofs by operation: the key that the proof was compared with, and whether it fits. The history is folded
-    /// often, and signatures are slow to check.
+    /// Cache for the signature checks of join claims, by operation: the public key that was used, and whether the proof
+    /// was valid.
+    ///
+    /// The history is folded often, and signatures are slow to check.
     checked_proofs: BTreeMap<EnvelopeId, OnceLock<(InviteId, bool)>>,
     /// Folded on first use.
     control: OnceLock<ControlState>,
-    /// State after the operation that [`Self::check_effect`] tried last. It is probably added next.
+    /// The operation that [`Self::check_effect`] tried last, and the state with it. If that operation is added next,
+    /// the history needn't be folded again.
     next_state: Option<(EnvelopeId, OnceLock<ControlState>)>,
     /// Whether the lanes and boards were built with the current control history.
     is_up_to_date: bool,
@@ -102,9 +109,9 @@ impl DocumentChange {
         Self { envelope, author, stream, sealing_key, edit }
     }
 
-    /// Returns whether it only comments or reports on actions. On a board, every member may do that.
-    fn only_comments_or_reports(&self) -> bool {
-        self.edit.as_ref().is_ok_and(|it| Board::only_comments_or_reports(it))
+    /// Returns whether it only adds comments or reports the status of actions. On a board, every member may do that.
+    fn only_comments_or_reports_status(&self) -> bool {
+        self.edit.as_ref().is_ok_and(|it| Board::only_comments_or_reports_status(it))
     }
 }
 
@@ -139,8 +146,8 @@ impl WorkspaceViews {
     }
 
     /// Lets `run_tasks` build several documents in parallel.
-    pub fn build_with(&mut self, run_tasks: RunTasks) {
-        self.documents.build_with(run_tasks);
+    pub fn set_task_runner(&mut self, run_tasks: RunTasks) {
+        self.documents.set_task_runner(run_tasks);
     }
 
     /// Adds an operation of the control history, which is folded on next use.
@@ -180,11 +187,13 @@ impl WorkspaceViews {
         reject_reason
     }
 
-    /// Notes that `author` wrote `envelope` right after `previous`, whether it can be read here or not. Call this
-    /// before adding the content of the envelope: the order of a removed device's log decides which changes count.
+    /// Records that `author` wrote `envelope` directly after `previous`.
+    ///
+    /// Call this for every envelope, also one that can't be decrypted, and before adding its content. If the device is
+    /// removed, only the changes up to a certain point of its log count.
     pub fn add_log_link(&mut self, author: DeviceId, envelope: EnvelopeId, previous: EnvelopeId) {
         if self.logs.add_envelope(author, envelope, previous)
-            && self.documents.authority.is_limited(author)
+            && self.documents.authority.has_cutoffs(author)
         {
             self.is_up_to_date = false;
         }
@@ -198,7 +207,7 @@ impl WorkspaceViews {
 
     /// Adds changes, in any order. Adding many in one call is much quicker than one by one.
     pub fn add_changes(&mut self, changes: Vec<DocumentChange>) {
-        // The history is only folded again for authors who could not write so far.
+        // Folding is slow, so it is put off if the permissions known so far allow all of these changes.
         if !self.documents.permits(&changes) {
             self.process_pending();
         }
@@ -211,7 +220,7 @@ impl WorkspaceViews {
             let check = || (*claim.invite, (self.verify_claim)(claim));
             match self.checked_proofs.get(&id).map(|it| it.get_or_init(check)) {
                 Some((key, holds)) if key == claim.invite => *holds,
-                // The valid recovery code has changed since.
+                // The cached check used another key, because a different recovery code was valid then.
                 Some(_) | None => (self.verify_claim)(claim),
             }
         };
@@ -253,8 +262,10 @@ impl WorkspaceViews {
         self.documents.heads(StreamId::lane(review, member))
     }
 
-    /// Returns whether `member` answered all questions with levels that `review` asks of them, as far as this device can
-    /// read it.
+    /// Returns whether `member` answered all questions with levels that `review` assigns to them, as far as this device
+    /// can read the lane.
+    ///
+    /// A member without assignments has answered all once their lane contains anything.
     pub fn has_answered_all(&self, review: ReviewId, member: MemberId) -> bool {
         let control = self.control();
         let Some(record) = control.reviews.get(&review) else { return false };
@@ -271,8 +282,8 @@ impl WorkspaceViews {
         asked.all(|it| framework.scale_of(it).is_none() || is_answered(&it.id))
     }
 
-    /// Returns the heads that a reveal of `review` names, by member: those of their lane, and those that they submitted.
-    /// Submitted edits may not be here yet.
+    /// Returns the heads that a reveal of `review` must name, by member: the heads of the lane on this device, plus the
+    /// submitted heads, whose edits may not have arrived yet.
     pub fn heads_to_pin(&self, review: ReviewId) -> BTreeMap<MemberId, Vec<EditId>> {
         let Some(record) = self.control().reviews.get(&review) else { return BTreeMap::new() };
         let heads = |member: MemberId| {
@@ -306,17 +317,18 @@ impl WorkspaceViews {
         CountedHeads { lanes, board }
     }
 
-    /// Returns every answer to `question` in the lanes that are here, `of` one member or of all, and everything that
-    /// the group agreed on.
+    /// Returns every answer ever given to `question` in the lanes that this device has, and every agreed answer.
+    ///
+    /// With `only_member`, the answers of other members are left out.
     pub fn history(
         &self,
         review: ReviewId,
         question: &NodeId,
-        of: Option<MemberId>,
+        only_member: Option<MemberId>,
     ) -> QuestionHistory {
         let record = self.control().reviews.get(&review);
         let mut people = record.map(|it| self.documents.lane_members(it)).unwrap_or_default();
-        people.retain(|member| of.is_none_or(|it| it == *member));
+        people.retain(|member| only_member.is_none_or(|it| it == *member));
         let record = record.filter(|it| it.is_pinned());
         let readable = |_: ReviewId, _: MemberId| true;
         let source = self.review_source(&readable);
@@ -349,11 +361,13 @@ impl WorkspaceViews {
         history
     }
 
-    /// Applies changes that waited for operations added since, and takes back those that the operations forbid.
+    /// Brings the lanes and boards up to date with the control history: applies changes that new operations allow, and
+    /// takes out those that they forbid.
     pub fn process_pending(&mut self) {
         if self.is_up_to_date {
             return;
         }
+        // Folds the history. The field is then read directly, so that `documents` can be borrowed mutably.
         self.control();
         if let Some(control) = self.control.get() {
             self.documents.update_authority(control, &self.logs);

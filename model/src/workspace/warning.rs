@@ -24,14 +24,14 @@ pub enum Warning {
     },
     /// Number of entries of the control history that wait for others that are not here yet.
     HistoryWaits(usize),
-    /// Changes of another member don't count.
+    /// Changes of another member don't count, because they were written after that member lost the right to.
     ChangesExpired {
         changes: usize,
         by: Option<String>,
         /// Title of the review or assessment.
         title: Option<String>,
     },
-    /// Expired changes count, because others built on them.
+    /// Expired changes count nevertheless, because a reveal or closing names them or valid changes build on them.
     ExpiredChangesAccepted {
         changes: usize,
         by: Option<String>,
@@ -48,7 +48,7 @@ pub enum Warning {
         /// Description of the problem.
         alarm: ReviewAlarm,
     },
-    /// A signature does not hold.
+    /// A sign-off claims another result than the one that this device computes from the signed edits.
     SignatureBroken {
         by: Option<String>,
         /// Title of the review.
@@ -79,7 +79,7 @@ pub enum Warning {
     ForkedLog(DeviceId),
     /// Number of envelopes that wait for earlier ones of their author.
     EnvelopesWait(usize),
-    /// Number of entries that arrived without their content, although no authorised member destroyed it.
+    /// Number of envelopes that arrived without their content, although no owner destroyed their assessment.
     MissingContent(usize),
 }
 
@@ -103,7 +103,7 @@ pub enum ChangeRefusal {
     ForeignLane,
     /// An observer doesn't answer.
     Observer,
-    /// Only facilitators and owners do more than comment, and report on actions.
+    /// On a board, members other than facilitators and owners may only comment and report the status of actions.
     OnlyComments,
     /// Its author had been removed or demoted, or its device revoked, when it was written.
     Past,

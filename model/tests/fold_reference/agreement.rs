@@ -19,7 +19,7 @@ use crate::{
 /// Default number of seeds, each of which gives two histories.
 const SEEDS: u64 = 300;
 
-/// Returns whether the proof in `claim` is valid: it is `ok`, or names the recovery code.
+/// Stands in for the signature check. A valid proof is `ok` for a ticket, and the id of the code for a recovery code.
 fn is_proof_valid(_: EnvelopeId, claim: &JoinClaim<'_>) -> bool {
     claim.proof == b"ok" || claim.proof == claim.invite.as_bytes()
 }
@@ -34,8 +34,8 @@ fn fold(entries: &[HistoryEntry]) -> ControlState {
 
 /// Returns the results of the fold and of the second implementation.
 fn both_results(entries: &[HistoryEntry]) -> (Summary, Summary) {
-    let known_before = naive::causal_pasts(entries);
-    let reference = naive::read(entries, &known_before);
+    let causal_pasts = naive::causal_pasts(entries);
+    let reference = naive::read(entries, &causal_pasts);
     (Summary::of_fold(entries, &fold(entries)), Summary::of_reference(&reference))
 }
 
@@ -125,7 +125,7 @@ impl Coverage {
 
     fn add_reviews(&mut self, control: &ControlState) {
         let reviews = || control.reviews.values();
-        self.add("asked to sign", reviews().map(|it| it.asked.len()).sum());
+        self.add("asked to sign", reviews().map(|it| it.asked_to_sign.len()).sum());
         self.add("signed", reviews().map(|it| it.signed.len()).sum());
         self.add("due dates", reviews().filter(|it| it.due.is_some()).count());
         self.add("removed reviews", reviews().filter(|it| it.removed.is_some()).count());

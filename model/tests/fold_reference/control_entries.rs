@@ -1,4 +1,4 @@
-//! Turns a random history into signed control entries.
+//! Converts a random history into the control entries that the real fold reads. Keys and proofs are fakes.
 
 use std::collections::BTreeMap;
 
@@ -130,7 +130,7 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
             open: openly.then_some([*number; 32]),
             wraps: to
                 .iter()
-                // In place of the encrypted key, the sender.
+                // The fake encrypted key is the number of its sender.
                 .map(|it| WrappedKey { device: device(*it), sealed: vec![entry.by] })
                 .collect(),
         },

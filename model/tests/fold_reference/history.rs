@@ -67,6 +67,7 @@ pub(crate) enum Operation {
         is_proven: bool,
     },
     Refuse(Device),
+    /// Gives a person another role. The cutoffs say which of their operations were written under the previous role.
     SetRole(Device, Role, Cutoffs),
     Remove(Device, Cutoffs),
     /// Revokes a device, of which these last operations count.
@@ -114,7 +115,7 @@ pub(crate) enum Operation {
     ChangeKey(KeyNumber),
     /// Puts a person into a team, see [`team`].
     SetTeam(Device, u8),
-    /// Corrects a name: the number is the new one.
+    /// Renames an item to “name N”, where N is the number.
     Rename(NamedItem, u8),
     /// Sets the due date of a review; 0 removes it.
     SetDue(OpIndex, u8),
@@ -198,12 +199,13 @@ pub(crate) fn key(number: KeyNumber) -> KeyId {
     KeyId::from_bytes(id_bytes("key", usize::from(number)))
 }
 
-/// Returns the number of the key with which a reveal makes the edits `heads` readable.
+/// Returns the number of the fake key that a reveal publishes together with `heads`. The offset keeps it apart from
+/// other keys.
 pub(crate) fn revealed_key(heads: HeadSet) -> KeyNumber {
     100 + heads
 }
 
-/// Returns the number that a key has once its owner published it.
+/// Returns the number of the fake key in a `PublishKey` operation. The offset keeps it apart from other keys.
 pub(crate) fn published_key(key: KeyNumber) -> KeyNumber {
     50 + key
 }
@@ -253,7 +255,7 @@ fn begin_history(seed: u64, random: &mut RandomNumbers) -> Vec<HistoryEntry> {
         add_by_founder(invite);
     }
     for device in 1..PEOPLE {
-        // So the members of `OWNERS` become owners.
+        // Ticket 2 makes owners. This pattern gives it to the people in `OWNERS`.
         let ticket = [0, 1, 2, 0, 2][usize::from(device % 5)];
         add_by_founder(Operation::Admit { device, ticket, is_proven: true });
     }
@@ -263,8 +265,10 @@ fn begin_history(seed: u64, random: &mut RandomNumbers) -> Vec<HistoryEntry> {
     entries
 }
 
-/// Returns a history that is mostly about submitted answers: person 1 submits on two devices and person 3 on one, while
-/// others reveal and close the review. In the end, a device of person 1 may be revoked that alone had a key.
+/// Returns a history that is mostly about submissions.
+///
+/// Person 1 submits on two devices and person 3 on one, while others reveal and close the review. At the end, one
+/// device of person 1 may be revoked, which loses any key that only this device had.
 pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
     /// The second device of person 1.
     const SECOND: Device = PEOPLE;
@@ -455,8 +459,9 @@ fn random_cutoffs(random: &mut RandomNumbers, entries: &[HistoryEntry]) -> Cutof
     (0..random.below(3)).map(|_| (random.byte(DEVICES), random_indexes(random, entries))).collect()
 }
 
-/// Returns the history without the operation `removed`: those that followed it follow its parents. `None` if it created the
-/// assessment or review of another operation.
+/// Returns the history without the operation `removed`. Its children get its parents instead.
+///
+/// Returns `None` if another operation refers to the assessment or review that it created.
 pub(crate) fn without_operation(
     entries: &[HistoryEntry],
     removed: OpIndex,

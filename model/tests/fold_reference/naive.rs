@@ -4,6 +4,9 @@
 //! A revocation is an operation that takes rights away: another role, a removal, a revoked device. It also affects
 //! concurrent operations, which may have been read before it. So each reading of the history assumes that certain
 //! revocations apply. Those that had effect are assumed in the next reading, until both are equal.
+//!
+//! People are identified by the number of their first device, and assessments and reviews by the index of the operation
+//! that created them. A rule returns `None` if its operation has no effect.
 
 mod authors;
 mod closing;
@@ -24,8 +27,10 @@ use crate::history::{
 /// The place of a person in the list of people, which begins with the most senior one.
 type PersonIndex = usize;
 
-/// Seniority of the author of a revocation; the lowest is the most senior. It consists of whether the device was admitted
-/// in another way than with a recovery code, the place of the person, and the order in which devices were admitted.
+/// Seniority of the author of a revocation; the lowest is the most senior.
+///
+/// The parts are: `false` if the device presented a recovery code, the seniority of the person, and the place of the
+/// device in the order of admission.
 type Rank = (bool, PersonIndex, usize);
 
 /// Author of an operation, with the role that counts for it.
@@ -93,15 +98,16 @@ struct Confirmation {
 
 #[derive(Debug, Clone)]
 pub(crate) struct Person {
-    pub(crate) first: Device,
+    /// The number of the person's first device, which identifies the person.
+    pub(crate) first_device: Device,
     pub(crate) role: Role,
     pub(crate) devices: Vec<Device>,
     /// The operation that removed them, and the person who did.
     pub(crate) removed: Option<(OpIndex, Device)>,
     pub(crate) first_role: Role,
-    /// Later roles, each with the operations from before it that count.
+    /// Later roles, each with the last operations that were written under the previous role.
     pub(crate) later_roles: Vec<(Role, Cutoffs)>,
-    /// The team that each operation set, the first one first.
+    /// Current teams, each with the operation that set it, in the order of reading. Several were set concurrently.
     pub(crate) teams: Vec<(OpIndex, u8)>,
 }
 
@@ -134,8 +140,7 @@ pub(crate) struct Ticket {
     made_on: Device,
     /// Devices that it admitted, each with the operation.
     pub(crate) admitted: Vec<(Device, OpIndex)>,
-    /// Whether a member used it without knowing that it was revoked or used up, or revoked it without knowing that it was
-    /// used.
+    /// Whether a device was admitted while the ticket was concurrently revoked or used up.
     pub(crate) exceeded: bool,
 }
 
@@ -146,10 +151,10 @@ pub(crate) struct Lane {
     /// Keys encrypted for devices: the key, the receiver and the sender.
     pub(crate) wraps: BTreeSet<(KeyNumber, Device, Device)>,
     /// Keys that every member has.
-    pub(crate) open: BTreeSet<KeyNumber>,
+    pub(crate) published_keys: BTreeSet<KeyNumber>,
     pub(crate) submissions: Vec<(OpIndex, HeadSet)>,
     /// The keys that the submitting device had received, by submission.
-    held: BTreeMap<OpIndex, BTreeSet<KeyNumber>>,
+    keys_by_submission: BTreeMap<OpIndex, BTreeSet<KeyNumber>>,
     /// The edits that count since the reveal or the closing.
     pub(crate) counted: Option<HeadSet>,
 }
@@ -162,12 +167,12 @@ pub(crate) struct Review {
     pub(crate) closed: Option<OpIndex>,
     pub(crate) revealed: Option<OpIndex>,
     /// People who are asked to answer.
-    pub(crate) asked: BTreeSet<Device>,
+    pub(crate) assigned: BTreeSet<Device>,
     /// Members who were asked and then removed. They are asked again if they return.
-    asked_before_removal: BTreeSet<Device>,
+    assigned_before_removal: BTreeSet<Device>,
     pub(crate) lanes: BTreeMap<Device, Lane>,
     /// Members who are asked to sign, with the member who asked.
-    pub(crate) signers: BTreeMap<Device, Device>,
+    pub(crate) asked_to_sign: BTreeMap<Device, Device>,
     /// Signatures: the operation and its author.
     pub(crate) signed: Vec<(OpIndex, Device)>,
     pub(crate) due: u8,
@@ -195,7 +200,9 @@ struct Admission {
 /// The state during one reading of the history.
 pub(crate) struct ReferenceFold<'a> {
     entries: &'a [HistoryEntry],
-    known_before: &'a [BTreeSet<OpIndex>],
+    /// For each operation: itself and all operations that its author had seen.
+    causal_pasts: &'a [BTreeSet<OpIndex>],
+    /// Findings of the previous reading, which this one takes as given.
     assumed: Assumptions,
     effective_revocations: BTreeMap<OpIndex, Rank>,
     pub(crate) people: Vec<Person>,
@@ -226,34 +233,38 @@ pub(crate) struct ReferenceFold<'a> {
 
 /// Returns for each operation the set of all that its author knew, and the operation itself.
 pub(crate) fn causal_pasts(entries: &[HistoryEntry]) -> Vec<BTreeSet<OpIndex>> {
-    let mut known_before: Vec<BTreeSet<OpIndex>> = Vec::new();
+    let mut causal_pasts: Vec<BTreeSet<OpIndex>> = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         let mut past: BTreeSet<OpIndex> =
-            entry.parents.iter().flat_map(|it| known_before[*it].clone()).collect();
+            entry.parents.iter().flat_map(|it| causal_pasts[*it].clone()).collect();
         past.insert(index);
-        known_before.push(past);
+        causal_pasts.push(past);
     }
-    known_before
+    causal_pasts
 }
 
-/// Reads the history without receipts; then with those that were found, if any; and at last with the closings.
+/// Folds the history in three steps.
+///
+/// 1. Settle the revocations without any receipts.
+/// 2. Find the receipts. If they include confirmations, settle the revocations again.
+/// 3. Choose the closings that take effect, and read once more with them.
 pub(crate) fn read<'a>(
     entries: &'a [HistoryEntry],
-    known_before: &'a [BTreeSet<OpIndex>],
+    causal_pasts: &'a [BTreeSet<OpIndex>],
 ) -> ReferenceFold<'a> {
-    let first = settle_revocations(entries, known_before, Assumptions::default());
+    let first = settle_revocations(entries, causal_pasts, Assumptions::default());
     let receipts = first.find_receipts();
     if receipts.confirmed.is_empty() {
         return first.read_again(receipts);
     }
     let assumed = Assumptions { receipts: receipts.clone(), ..first.assumed };
-    settle_revocations(entries, known_before, assumed).read_again(receipts)
+    settle_revocations(entries, causal_pasts, assumed).read_again(receipts)
 }
 
 /// Reads the history until the revocations that had effect are those that were assumed.
 fn settle_revocations<'a>(
     entries: &'a [HistoryEntry],
-    known_before: &'a [BTreeSet<OpIndex>],
+    causal_pasts: &'a [BTreeSet<OpIndex>],
     mut assumed: Assumptions,
 ) -> ReferenceFold<'a> {
     let is_revocation = |it: &&HistoryEntry| {
@@ -264,7 +275,7 @@ fn settle_revocations<'a>(
     };
     let mut readings_left = entries.iter().filter(is_revocation).count() + 2;
     loop {
-        let reading = ReferenceFold::read_with(entries, known_before, assumed.clone());
+        let reading = ReferenceFold::read_with(entries, causal_pasts, assumed.clone());
         if reading.effective_revocations == assumed.revocations {
             return reading;
         }
@@ -285,12 +296,12 @@ fn settle_revocations<'a>(
 impl<'a> ReferenceFold<'a> {
     fn read_with(
         entries: &'a [HistoryEntry],
-        known_before: &'a [BTreeSet<OpIndex>],
+        causal_pasts: &'a [BTreeSet<OpIndex>],
         assumed: Assumptions,
     ) -> Self {
         let mut reading = Self {
             entries,
-            known_before,
+            causal_pasts,
             assumed,
             effective_revocations: BTreeMap::new(),
             people: Vec::new(),
@@ -327,13 +338,13 @@ impl<'a> ReferenceFold<'a> {
         let revocations = self.assumed.revocations.clone();
         Self::read_with(
             self.entries,
-            self.known_before,
+            self.causal_pasts,
             Assumptions { revocations, receipts, closings },
         )
     }
 
-    /// Returns the operation to be read next: parents and confirmations come first, then the most senior member, then the
-    /// smallest id.
+    /// Returns the operation to be read next: parents and confirmations come first, then the most senior member, then
+    /// the smallest id.
     fn next(&self, unread: &BTreeSet<OpIndex>) -> Option<OpIndex> {
         let ready = unread.iter().copied().filter(|index| {
             let parents = self.entries[*index].parents.iter().copied();
@@ -342,7 +353,7 @@ impl<'a> ReferenceFold<'a> {
         });
         ready.min_by_key(|index| {
             let entry = &self.entries[*index];
-            let person = self.owner_of(entry.by);
+            let person = self.person_of(entry.by);
             // The first operation begins the workspace. Operations of strangers come last.
             (*index != 0, person.is_none(), person, entry.id)
         })
@@ -403,7 +414,8 @@ impl<'a> ReferenceFold<'a> {
         }
     }
 
-    /// Returns whether the current key is older than the removal of a member or device.
+    /// Returns whether a device was removed without the author of the current key knowing it, so that the device may
+    /// have that key.
     pub(crate) fn needs_new_key(&self) -> bool {
         self.key_change
             .is_some_and(|it| self.device_removals.iter().any(|removal| !self.knew(it, *removal)))

@@ -20,13 +20,16 @@ use crate::{
     naive::{Lane, Person, ReferenceFold, Review},
 };
 
-/// Result of a history. Only corrected names are listed, without the word “name”.
+/// Result of a history.
+///
+/// A rename sets a name such as “name 2”, which is listed here as “2”. Names that were never changed are `None` or left
+/// out.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Summary {
     workspace_name: Option<String>,
     /// The most senior first.
     people: Vec<PersonSummary>,
-    /// Removed devices, with the last operations that count after each removal.
+    /// Removed devices. For each operation that removed one: the device's last operations that still count.
     former_devices: BTreeMap<Device, Vec<Vec<OpIndex>>>,
     /// Devices that wait for a decision, with their tickets.
     waiting: BTreeMap<Device, TicketNumber>,
@@ -71,9 +74,9 @@ struct ReviewSummary {
     revealed: Option<OpIndex>,
     removed_by: Option<OpIndex>,
     /// People who are asked to answer.
-    asked: BTreeSet<Device>,
+    assigned: BTreeSet<Device>,
     /// People who are asked to sign, with the person who asked.
-    signers: BTreeMap<Device, Device>,
+    asked_to_sign: BTreeMap<Device, Device>,
     signed: Vec<(OpIndex, Device)>,
     lanes: BTreeMap<Device, LaneSummary>,
 }
@@ -83,7 +86,7 @@ struct ReviewSummary {
 struct LaneSummary {
     keys: Vec<KeyNumber>,
     wraps: BTreeSet<(KeyNumber, Device, Device)>,
-    open: BTreeSet<KeyNumber>,
+    published_keys: BTreeSet<KeyNumber>,
     submissions: Vec<(OpIndex, HeadSet)>,
     /// The edits that count.
     counted: Option<HeadSet>,
@@ -133,8 +136,8 @@ impl Summary {
     pub(crate) fn of_reference(reference: &ReferenceFold<'_>) -> Self {
         let name = |item: NamedItem| reference.names.get(&item).map(ToString::to_string);
         let summarize_person = |it: &Person| PersonSummary {
-            first_device: it.first,
-            name: name(NamedItem::Person(it.first)),
+            first_device: it.first_device,
+            name: name(NamedItem::Person(it.first_device)),
             devices: it.devices.iter().map(|it| (*it, name(NamedItem::Device(*it)))).collect(),
             removed_by: it.removed.map(|(_, by)| by),
             role: it.role,
@@ -148,8 +151,8 @@ impl Summary {
             is_closed: it.closed.is_some(),
             revealed: it.revealed,
             removed_by: it.removed_by,
-            asked: it.asked.clone(),
-            signers: it.signers.clone(),
+            assigned: it.assigned.clone(),
+            asked_to_sign: it.asked_to_sign.clone(),
             signed: it.signed.clone(),
             lanes: it
                 .lanes
@@ -194,7 +197,7 @@ fn summarize_reference_lane(
     LaneSummary {
         keys: lane.keys.clone(),
         wraps: lane.wraps.clone(),
-        open: lane.open.clone(),
+        published_keys: lane.published_keys.clone(),
         submissions: lane.submissions.clone(),
         counted: lane.counted,
         unreadable: reference.unreadable(whose, lane),
@@ -206,19 +209,19 @@ fn corrected_name(name: &str) -> Option<String> {
     name.strip_prefix("name ").map(str::to_owned)
 }
 
-/// Returns the number of a key. The histories use fewer than nine.
+/// Returns the number of a key. The histories only use numbers below nine.
 fn key_number(key: KeyId) -> KeyNumber {
     (0..9).find(|it| history::key(*it) == key).unwrap()
 }
 
-/// Returns the bits of edits.
+/// Converts edits to the bit set that stands for them.
 fn head_set(heads: &[EditId]) -> HeadSet {
     let bit =
         |head: &EditId| (0..3).map(|it| 1 << it).find(|it| history::heads(*it) == [*head]).unwrap();
     heads.iter().map(bit).sum()
 }
 
-/// The numbers of ids.
+/// Maps real ids back to the small numbers that the histories use.
 struct Numbers {
     people: BTreeMap<MemberId, Device>,
     devices: BTreeMap<DeviceId, Device>,
@@ -304,9 +307,9 @@ impl Numbers {
             is_closed: review.state == ReviewState::Closed,
             revealed: review.reveal.as_ref().map(|it| self.indexes[&it.op]),
             removed_by: review.removed.as_ref().map(|it| self.indexes[&it.op]),
-            asked: review.assignments.keys().map(|it| self.people[it]).collect(),
-            signers: review
-                .asked
+            assigned: review.assignments.keys().map(|it| self.people[it]).collect(),
+            asked_to_sign: review
+                .asked_to_sign
                 .iter()
                 .map(|(member, asked)| (self.people[member], self.people[&asked.by]))
                 .collect(),
@@ -320,7 +323,8 @@ impl Numbers {
     }
 
     fn summarize_lane(&self, lane: &LaneRecord) -> LaneSummary {
-        // In these histories, a sealed key is the number of its sender, and a key consists of its number.
+        // These histories use fake keys: an encrypted key is one byte, the number of its sender. A published key is its
+        // own number, repeated 32 times.
         let wraps = lane.wraps.iter().flat_map(|((key, receiver), sealed)| {
             let receiver = self.devices[receiver];
             sealed.iter().map(move |it| (key_number(*key), receiver, it[0]))
@@ -330,7 +334,7 @@ impl Numbers {
         LaneSummary {
             keys: lane.keys.iter().map(|it| key_number(*it)).collect(),
             wraps: wraps.collect(),
-            open: lane.open.iter().map(|it| it[0]).collect(),
+            published_keys: lane.published_keys.iter().map(|it| it[0]).collect(),
             submissions: submissions
                 .map(|it| (self.indexes[&it.op], head_set(&it.heads)))
                 .collect(),

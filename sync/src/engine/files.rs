@@ -1,14 +1,17 @@
 //! Exchange of attached files with all connected peers of a workspace, without disk, sockets or clock.
 //!
 //! ```text
-//! Available                        files that this side has; also whenever one is added
-//! RequestHashes → Hashes           accepted if they lead to the file's id
+//! Available                        files that this side has; sent on connecting, and for each added file
+//! RequestHashes → Hashes           accepted if they combine to the file's id, which is its BLAKE3 hash
 //! RequestPiece → Piece             at most 4 in transit; each is verified, then stored
 //! ```
 //!
-//! One file is transferred over one connection at a time, in order. The part on disk is therefore a prefix, and a lost
-//! connection costs at most the pieces in transit. Pieces are sent to others only while little else waits to be sent,
-//! so that answers are never delayed by files.
+//! A file is transferred in *pieces* of 64 KiB. Its *piece hashes* are fetched first, so that each piece can be
+//! verified on its own. A *link* is a connection to one peer.
+//!
+//! Each connection downloads one file at a time, and its pieces in order. The part on disk is therefore a prefix, and a
+//! lost connection costs at most the pieces in transit. The caller serves peers' requests
+//! ([`FileExchange::take_requests`]) only while little else waits to be sent, so that files never delay envelopes.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -46,8 +49,9 @@ pub enum FileInput {
     Disconnected(FileLinkId),
     /// Files that answers refer to and that are missing here, with their lengths. Small ones are fetched first.
     MissingFiles(BTreeMap<FileId, u64>),
-    /// Answers [`FileAction::StartDownload`] with the number of stored pieces. `None` means that the file can't be
-    /// stored. The caller also sends `None` if a later piece can't be written.
+    /// Reply to [`FileAction::StartDownload`], with the number of pieces that an earlier attempt has already stored.
+    ///
+    /// `None` cancels the download: the file can't be stored, or a later piece could not be written.
     DownloadStarted(FileId, Option<u32>),
     /// A file was added by the user or by a bundle.
     FileAdded(FileId),
@@ -88,20 +92,24 @@ struct FilePeer {
     /// Requests of the peer that aren't answered yet.
     requests: VecDeque<FileRequest>,
     download: Option<FileDownload>,
-    /// Number of expected replies that are no longer needed.
+    /// Number of replies that are still in transit for cancelled downloads. They are ignored instead of being treated
+    /// as protocol violations.
     obsolete_replies: u32,
 }
 
 #[derive(Debug)]
 struct FileDownload {
     id: FileId,
+    /// `None` until the peer has sent them.
     piece_hashes: Option<PieceHashes>,
-    /// Whether the number of stored pieces is known.
+    /// Whether the caller has sent [`FileInput::DownloadStarted`]. No piece is requested before that.
     is_started: bool,
     /// Next piece to request.
     next_request: u32,
-    /// Number of pieces received, in order.
+    /// Number of pieces that are stored, including those of earlier attempts. Also the index of the next expected
+    /// piece.
     received: u32,
+    /// Time of the peer's last reply, or of the first request.
     last_message: Duration,
 }
 
@@ -185,7 +193,7 @@ impl FileExchange {
         })
     }
 
-    /// Notes how many pieces of a file are stored, or that it can't be stored.
+    /// Lets the download of `id` continue after `stored_pieces`, or cancels it if that is `None`.
     fn download_started(&mut self, id: FileId, stored_pieces: Option<u32>) {
         let mut peers = self.peers.values_mut();
         let Some(peer) = peers.find(|it| it.download.as_ref().is_some_and(|it| it.id == id)) else {
@@ -196,6 +204,7 @@ impl FileExchange {
             download.next_request = stored_pieces;
             download.received = stored_pieces;
         } else {
+            // The file can't be stored. Forgetting it keeps `advance` from starting the download again.
             self.missing.remove(&id);
             peer.available.remove(&id);
             peer.cancel_download();
@@ -227,7 +236,8 @@ impl FileExchange {
         );
     }
 
-    /// Sends the requests that are possible now.
+    /// Starts a download on each idle connection (the smallest missing file that its peer has), requests further
+    /// pieces, and finishes complete files.
     fn advance(&mut self, now: Duration, out: &mut Vec<FileAction>) {
         let mut downloading: BTreeSet<FileId> =
             self.peers.values().filter_map(|it| it.download.as_ref()).map(|it| it.id).collect();
@@ -293,6 +303,7 @@ impl FilePeer {
     fn cancel_download(&mut self) {
         if let Some(download) = self.download.take() {
             let in_transit = if download.piece_hashes.is_none() {
+                // Only the reply to `RequestHashes`.
                 1
             } else {
                 download.next_request.saturating_sub(download.received)
@@ -335,7 +346,7 @@ impl FilePeer {
         Ok(None)
     }
 
-    /// Accepts a reply to a request of a cancelled download, without effect.
+    /// Ignores a reply that belongs to a cancelled download. Fails if no such reply is outstanding.
     fn skip_reply(&mut self) -> Result<Option<FileAction>, ProtocolViolation> {
         let left = self.obsolete_replies.checked_sub(1);
         self.obsolete_replies =
@@ -383,7 +394,8 @@ impl FilePeer {
         let Some(piece_hashes) = &download.piece_hashes else {
             return Err(ProtocolViolation::InvalidFile);
         };
-        // An empty piece means that the peer can't provide the file any more.
+        // An empty piece means that the peer can't provide the file any more. It is counted as received, so that
+        // `cancel_download` doesn't expect this reply again.
         if bytes.is_empty() {
             download.received = download.received.saturating_add(1);
             self.available.remove(&id);

@@ -1,10 +1,14 @@
 //! Index of a replica's envelopes, with digests by which two replicas find their differences.
 //!
-//! Envelopes are grouped by the first eight bytes of their author's key. Two devices may share a group. A group is
-//! divided into buckets of 64 sequence numbers. If a log has forked, a sequence number has several ids.
+//! A *group* holds the envelopes of one device. It is named by the first eight bytes of the device's key, so two
+//! devices may, rarely, share a group. A group is divided into *buckets* of 64 consecutive sequence numbers. If a
+//! device's log has forked, a sequence number has several ids. Each bucket and each group has a digest, and the *root*
+//! digest covers all groups.
 //!
-//! A *placeholder* represents an envelope that arrived without its payload although its assessment isn't known to be
-//! destroyed. Its id is the envelope's id with all bits inverted, so that replicas can compare placeholders too.
+//! When an assessment is destroyed, its envelopes lose their payloads. An envelope may arrive without its payload
+//! before this device knows of such a destruction. It is then indexed as a *placeholder*, under its id with all bits
+//! inverted. So the real id still counts as missing and is requested from peers, while replicas can compare and
+//! exchange placeholders like other envelopes.
 //!
 //! **Invariant:** equal sets have equal digests, in whatever order they were built.
 
@@ -44,7 +48,7 @@ digest!(
     /// Digest of all a replica has.
     RootDigest, 32);
 
-fn first_bytes<const N: usize>(bytes: &[u8; 32]) -> [u8; N] {
+fn truncate_bytes<const N: usize>(bytes: &[u8; 32]) -> [u8; N] {
     let mut out = [0; N];
     out.iter_mut().zip(bytes).for_each(|(to, from)| *to = *from);
     out
@@ -53,7 +57,7 @@ fn first_bytes<const N: usize>(bytes: &[u8; 32]) -> [u8; N] {
 impl DevicePrefix {
     /// Returns the group of the envelopes that `device` wrote.
     pub fn of_device(device: &DeviceId) -> Self {
-        Self(first_bytes(device.as_bytes()))
+        Self(truncate_bytes(device.as_bytes()))
     }
 }
 
@@ -84,6 +88,7 @@ pub struct EnvelopeIndex {
     complete: BTreeSet<EnvelopeId>,
     /// Ids of the placeholders themselves.
     placeholders: BTreeSet<EnvelopeId>,
+    /// Cached root digest; cleared by every change.
     root: OnceLock<RootDigest>,
 }
 
@@ -94,6 +99,7 @@ pub fn placeholder_id(id: &EnvelopeId) -> EnvelopeId {
 
 #[derive(Debug, Clone, Default)]
 struct IndexGroup {
+    /// Buckets by their number: the sequence number divided by `BUCKET_SIZE`.
     buckets: BTreeMap<u32, IndexBucket>,
     digest: OnceLock<[u8; 32]>,
 }
@@ -119,7 +125,8 @@ impl EnvelopeIndex {
         true
     }
 
-    /// Adds a placeholder for an envelope without its content; `false` if either is here already.
+    /// Adds a placeholder for an envelope without its payload; `false` if the envelope or its placeholder is here
+    /// already.
     pub fn insert_placeholder(&mut self, entry: IndexEntry) -> bool {
         let placeholder = placeholder_id(&entry.id);
         if self.contains(&entry.id) || !self.placeholders.insert(placeholder) {
@@ -140,7 +147,8 @@ impl EnvelopeIndex {
         bucket
     }
 
-    /// Returns whether the envelope is here with its content.
+    /// Returns whether the envelope is here and isn't a placeholder: it has its payload, or that was destroyed on
+    /// purpose.
     pub fn contains(&self, id: &EnvelopeId) -> bool {
         self.complete.contains(id)
     }
@@ -156,7 +164,7 @@ impl EnvelopeIndex {
         u64::try_from(self.placeholders.len()).unwrap_or(u64::MAX)
     }
 
-    /// Returns how many envelopes there are, with or without their content.
+    /// Returns the number of envelopes, including placeholders.
     pub fn count(&self) -> u64 {
         let complete = u64::try_from(self.complete.len()).unwrap_or(u64::MAX);
         complete.saturating_add(self.missing_payloads())
@@ -185,14 +193,14 @@ impl EnvelopeIndex {
     pub fn group_summaries(&self) -> impl Iterator<Item = GroupSummary> {
         self.groups.iter().map(|(prefix, group)| GroupSummary {
             prefix: *prefix,
-            digest: Digest(first_bytes(group.digest())),
+            digest: Digest(truncate_bytes(group.digest())),
         })
     }
 
     /// Returns the buckets of a group with their digests, in order.
     pub fn buckets(&self, prefix: DevicePrefix) -> impl Iterator<Item = (u32, Digest)> {
         let buckets = self.groups.get(&prefix).into_iter().flat_map(|it| &it.buckets);
-        buckets.map(|(n, it)| (*n, Digest(first_bytes(it.digest()))))
+        buckets.map(|(n, it)| (*n, Digest(truncate_bytes(it.digest()))))
     }
 
     /// Returns the ids in a bucket, ordered by sequence number, each with whether it belongs to the control history.

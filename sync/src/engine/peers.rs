@@ -1,8 +1,10 @@
-//! Choice of peers to dial: six at random, and those nearby, with growing intervals between attempts. A one-off
-//! exchange (`muster sync`) dials all known devices instead.
+//! Decides which devices to dial and which connections to keep.
 //!
-//! A device is identified by its iroh endpoint key. The caller numbers its links, reports their state, and passes only
-//! members' devices. Access is controlled elsewhere.
+//! Normally up to six random devices are dialled, plus up to ten on the local network (*nearby*). After each failure
+//! the wait before the next attempt doubles. A one-off exchange (`muster sync`) dials all known devices instead.
+//!
+//! A device is identified by its iroh endpoint key. A *link* is an open connection. The caller numbers the links,
+//! reports their state, and passes only members' devices: this module doesn't control access.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -22,7 +24,8 @@ const MIN_WAIT: Duration = Duration::from_secs(1);
 const MAX_WAIT: Duration = Duration::from_mins(1);
 /// Age from which a link counts as stable. If a stable link breaks, the backoff starts at `MIN_WAIT` again.
 const STABLE_AFTER: Duration = Duration::from_secs(30);
-/// Longest interval between two links of devices that dialled each other at the same time.
+/// If an incoming and an outgoing link to one device open within this time, both sides are assumed to have dialled
+/// simultaneously.
 const SIMULTANEOUS: Duration = Duration::from_secs(10);
 
 /// A device, by its endpoint key.
@@ -69,7 +72,8 @@ pub enum PeerAction {
     /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
     /// [`PeerInput::DialFailed`].
     Dial(EndpointKey),
-    /// Close this link with this reason. Needs no answer. A new link is accepted unless this action is returned for it.
+    /// Close this link with this reason. Needs no reply. A link reported by [`PeerInput::Connected`] is accepted unless
+    /// this action is returned for it.
     Disconnect(PeerLinkId, DisconnectReason),
 }
 
@@ -131,7 +135,8 @@ impl PeerTable {
                 let dials_all = self.dial_order.is_some();
                 if let Some(peer) = self.known.get_mut(&endpoint) {
                     peer.is_nearby = true;
-                    // It may have failed to answer at a former address.
+                    // Earlier attempts may have failed only because they used an outdated address, so it is dialled
+                    // again.
                     if dials_all && let PeerState::Waiting { until } = &mut peer.state {
                         peer.failed_attempts = 0;
                         *until = now;
@@ -139,13 +144,13 @@ impl PeerTable {
                 }
             }
             PeerInput::DialNow(endpoint) => self.dial_requested(now, endpoint, &mut out),
-            PeerInput::NetworkChanged => self.end_waits(now),
+            PeerInput::NetworkChanged => self.reset_backoffs(now),
             PeerInput::Connected { endpoint, link, by } => {
                 out.extend(self.add_link(now, endpoint, link, by));
             }
             PeerInput::DialFailed(endpoint) => {
                 if self.known.get(&endpoint).is_some_and(KnownPeer::is_dialling) {
-                    self.extend_wait(now, endpoint);
+                    self.back_off(now, endpoint);
                     if let Some(peer) = self.known.get_mut(&endpoint) {
                         peer.is_nearby = false;
                     }
@@ -173,7 +178,7 @@ impl PeerTable {
     /// [`Self::stop_dialling_all`].
     pub fn begin_dialling_all(&mut self, now: Duration, order: &[EndpointKey]) -> Vec<PeerAction> {
         self.dial_order = Some(order.iter().copied().zip(0..).collect());
-        self.end_waits(now);
+        self.reset_backoffs(now);
         let mut out = Vec::new();
         self.dial_due(now, &mut out);
         out
@@ -184,8 +189,8 @@ impl PeerTable {
         self.dial_order = None;
     }
 
-    /// Returns whether this device may still answer: no attempt to dial it has failed yet, and the current one is
-    /// shorter than `time_limit`.
+    /// Returns whether it is worth waiting for a connection to `endpoint`: it isn't connected, no attempt has failed,
+    /// and it is either not dialled yet or has been dialled for less than `time_limit`.
     pub fn may_answer(&self, now: Duration, endpoint: &EndpointKey, time_limit: Duration) -> bool {
         let peer = self.known.get(endpoint).filter(|it| it.failed_attempts == 0);
         peer.is_some_and(|it| match it.state {
@@ -195,9 +200,9 @@ impl PeerTable {
         })
     }
 
-    /// Returns whether any known device may still answer, as in [`Self::may_answer`].
+    /// Returns whether [`Self::may_answer`] holds for any known device.
     pub fn any_may_answer(&self, now: Duration, time_limit: Duration) -> bool {
-        // Devices beyond the limit of connections aren't waited for.
+        // At the limit of connections no further device will be dialled, so there is nothing to wait for.
         let has_room = self.count_links(DialledBy::Us) < MAX_DIALLING_ALL;
         has_room && self.known.keys().any(|it| self.may_answer(now, it, time_limit))
     }
@@ -224,8 +229,8 @@ impl PeerTable {
         }
     }
 
-    /// Dials a device that the user asked for, regardless of limits. An attempt that is running uses a former address, so
-    /// its result doesn't matter any more.
+    /// Dials a device that the user asked for, regardless of limits, unless it is connected. A running attempt is
+    /// replaced, because it doesn't use the address that the user just gave.
     fn dial_requested(&mut self, now: Duration, endpoint: EndpointKey, out: &mut Vec<PeerAction>) {
         self.note_sighting(now, endpoint);
         if let Some(peer) = self.known.get_mut(&endpoint)
@@ -241,7 +246,7 @@ impl PeerTable {
     }
 
     /// Allows dialling all waiting devices again, without regard to earlier attempts.
-    fn end_waits(&mut self, now: Duration) {
+    fn reset_backoffs(&mut self, now: Duration) {
         for peer in self.known.values_mut() {
             peer.failed_attempts = 0;
             if let PeerState::Waiting { until } = &mut peer.state {
@@ -250,6 +255,7 @@ impl PeerTable {
         }
     }
 
+    /// Records a new link. Returns the action that closes it if it is refused, or that closes the link it replaces.
     fn add_link(
         &mut self,
         now: Duration,
@@ -279,23 +285,24 @@ impl PeerTable {
         out
     }
 
-    fn remove_link(&mut self, now: Duration, endpoint: EndpointKey, lost: PeerLinkId) {
+    fn remove_link(&mut self, now: Duration, endpoint: EndpointKey, closed_link: PeerLinkId) {
         let Some(KnownPeer {
             state: PeerState::Linked { link, since, .. }, failed_attempts, ..
         }) = self.known.get_mut(&endpoint)
         else {
             return;
         };
-        if *link == lost {
+        if *link == closed_link {
             if now.saturating_sub(*since) >= STABLE_AFTER {
                 *failed_attempts = 0;
             }
-            self.extend_wait(now, endpoint);
+            self.back_off(now, endpoint);
         }
     }
 
-    /// Doubles the wait, give or take a quarter.
-    fn extend_wait(&mut self, now: Duration, endpoint: EndpointKey) {
+    /// Counts a failure and schedules the next attempt: exponential backoff from `MIN_WAIT` to `MAX_WAIT`, with 25 %
+    /// jitter.
+    fn back_off(&mut self, now: Duration, endpoint: EndpointKey) {
         let Some(peer) = self.known.get_mut(&endpoint) else { return };
         let wait = MIN_WAIT * 2_u32.saturating_pow(peer.failed_attempts.min(6));
         let wait = wait.min(MAX_WAIT);
@@ -310,22 +317,25 @@ impl PeerTable {
         let Self { known, rng, dial_order, .. } = self;
         let (mut general_slots, mut nearby_slots) =
             if dial_order.is_some() { (MAX_DIALLING_ALL, 0) } else { (MAX_OUTGOING, MAX_NEARBY) };
+        // Uses up one slot and returns whether one was free. A nearby device takes a general slot once the nearby ones
+        // are gone.
         let mut take_slot = |peer: &KnownPeer| {
-            let room = if peer.is_nearby && nearby_slots > 0 {
+            let slots = if peer.is_nearby && nearby_slots > 0 {
                 &mut nearby_slots
             } else {
                 &mut general_slots
             };
-            let is_free = *room > 0;
-            *room = room.saturating_sub(1);
+            let is_free = *slots > 0;
+            *slots = slots.saturating_sub(1);
             is_free
         };
+        // Running attempts and open outgoing links occupy their slots first.
         for peer in known.values().filter(|it| it.is_outgoing()) {
             take_slot(peer);
         }
         let is_due =
             |it: &KnownPeer| matches!(it.state, PeerState::Waiting { until } if until <= now);
-        let rank = |(endpoint, peer): (&EndpointKey, &KnownPeer)| match dial_order {
+        let sort_key = |(endpoint, peer): (&EndpointKey, &KnownPeer)| match dial_order {
             // A device that did not answer comes after those that were not dialled yet.
             Some(order) => {
                 let position = order.get(endpoint).copied().unwrap_or(u64::MAX);
@@ -333,7 +343,7 @@ impl PeerTable {
             }
             None => (0, rng.next_number(), *endpoint),
         };
-        let mut due: Vec<_> = known.iter().filter(|(_, it)| is_due(it)).map(rank).collect();
+        let mut due: Vec<_> = known.iter().filter(|(_, it)| is_due(it)).map(sort_key).collect();
         due.sort_unstable();
         for (.., endpoint) in due {
             if let Some(peer) = known.get_mut(&endpoint)

@@ -6,20 +6,21 @@
 //! ```text
 //! Hello ⇄ Hello                       equal roots: the round is over
 //! Summary ⇄ Summary                   one digest per group
-//! Buckets ⇄ Buckets, Have ⇄ Have      only where summaries, then buckets, differ
+//! Buckets ⇄ Buckets                   one digest per bucket, for the groups that differ
+//! Have ⇄ Have                         the *offers*: all ids in the buckets that differ
 //! Want → Data* , Ack                  control history first, at most 1 MiB unacknowledged
 //! Done ⇄ Done                         the round is over
 //! Push → Ack, at any time             what has been written or received since Hello
 //! ```
 //!
-//! Both sides run the same protocol. Either may begin a round, and one begins by itself 30 to 60 seconds after the
-//! last. A lost connection loses no progress, because the state is the set of stored envelopes. The session neither
-//! decrypts nor verifies envelopes: it passes records to the caller ([`SessionAction::StoreRecords`]) and receives the
-//! result ([`SessionInput::RecordsStored`]).
+//! One pass from `Hello` to `Done` is a *round*. Both sides run the same protocol. Either may begin a round, and one
+//! begins automatically 30 to 60 seconds after the last. A lost connection loses no progress, because the only lasting
+//! state is the set of stored envelopes. The session neither decrypts nor verifies envelopes: it passes records to the
+//! caller ([`SessionAction::StoreRecords`]) and receives the result ([`SessionInput::RecordsStored`]).
 //!
-//! The caller reads and writes the connection in two tasks. With a single task, two sides with much to send would wait
-//! for each other. Data to be sent is limited by [`WINDOW`], except lists of ids and short messages. A full queue
-//! therefore means that the peer doesn't read, and is a reason to disconnect it.
+//! The caller must read and write the connection concurrently. Otherwise two sides with much to send would block each
+//! other. The session sends at most about [`WINDOW`] unacknowledged record bytes, plus lists of ids and short messages.
+//! If the caller's send queue fills up anyway, the peer isn't reading and should be disconnected.
 
 mod record_requests;
 mod record_sender;
@@ -51,7 +52,8 @@ pub const MAX_INVALID: usize = 16;
 const TIMEOUT: Duration = Duration::from_mins(1);
 const MIN_ROUND_INTERVAL: Duration = Duration::from_secs(30);
 const MAX_ROUND_INTERVAL: Duration = Duration::from_mins(1);
-/// Most groups in a summary. The peer offers all envelopes of groups that aren't listed, whether they are here or not.
+/// Most groups in a summary. Exceeding it only costs traffic: the peer treats unlisted groups as missing here, and
+/// offers all their ids.
 const MAX_GROUPS: usize = 8192;
 
 /// Input of a session.
@@ -111,9 +113,9 @@ pub enum SessionAction {
 /// Progress of the peer compared with this replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerProgress {
-    /// `true` if it has the same envelopes.
+    /// `true` if both replicas have exactly the same envelopes.
     pub has_everything: bool,
-    /// Number of this device's envelopes that it lacks.
+    /// Number of envelopes written by this device that the peer lacks.
     pub lacks: u32,
 }
 
@@ -145,18 +147,19 @@ pub struct SyncSession {
     peer_group: Option<DevicePrefix>,
     /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
-    /// Number of this device's envelopes that the peer has, as far as known.
-    known_by_peer: Option<u32>,
+    /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
+    own_count_at_peer: Option<u32>,
     /// Progress that was last reported to the caller.
-    reported: Option<PeerProgress>,
+    reported_progress: Option<PeerProgress>,
     round: SyncRound,
     sender: RecordSender,
     requests: RecordRequests,
     rng: SeededRng,
     hello_limit: RateLimiter,
     gossip_limit: RateLimiter,
+    /// Start of the current timeout: the time of the peer's last message, or of the start of a round.
     last_message: Duration,
-    closed: bool,
+    is_closed: bool,
 }
 
 impl SyncSession {
@@ -168,8 +171,8 @@ impl SyncSession {
             own_group: DevicePrefix::of_device(device),
             peer_group: None,
             peer_state: None,
-            known_by_peer: None,
-            reported: None,
+            own_count_at_peer: None,
+            reported_progress: None,
             round: SyncRound::Idle {
                 next: now + rng.duration_between(MIN_ROUND_INTERVAL, MAX_ROUND_INTERVAL),
             },
@@ -179,7 +182,7 @@ impl SyncSession {
             hello_limit: RateLimiter::new(16, Duration::from_secs(2), now),
             gossip_limit: RateLimiter::new(32, Duration::from_millis(250), now),
             last_message: now,
-            closed: false,
+            is_closed: false,
         }
     }
 
@@ -191,14 +194,14 @@ impl SyncSession {
         input: SessionInput,
     ) -> Vec<SessionAction> {
         let mut out = Vec::new();
-        if self.closed {
+        if self.is_closed {
             return out;
         }
         let result = self.process_input(index, now, input, &mut out);
         match result {
             Ok(()) => self.advance(index, now, &mut out),
             Err(reason) => {
-                self.closed = true;
+                self.is_closed = true;
                 out.push(SessionAction::Close(reason));
             }
         }
@@ -218,9 +221,9 @@ impl SyncSession {
     /// Returns the progress of the peer, as far as it is known.
     pub fn peer_progress(&self, index: &EnvelopeIndex) -> Option<PeerProgress> {
         let has_everything = self.peer_state?.root == index.root_digest();
-        let mine = index.count_in(self.own_group);
-        let known_by_peer = if has_everything { mine } else { self.known_by_peer? };
-        Some(PeerProgress { has_everything, lacks: mine.saturating_sub(known_by_peer) })
+        let own_count = index.count_in(self.own_group);
+        let own_count_at_peer = if has_everything { own_count } else { self.own_count_at_peer? };
+        Some(PeerProgress { has_everything, lacks: own_count.saturating_sub(own_count_at_peer) })
     }
 
     fn process_input(
@@ -243,7 +246,8 @@ impl SyncSession {
                 out.extend(messages.into_iter().map(SessionAction::Send));
             }
             SessionInput::RecordsStored { ids, bytes, invalid } => {
-                self.sender.forget_known(&ids);
+                // The peer sent these envelopes, so they needn't be pushed to it.
+                self.sender.skip_pushing(&ids);
                 self.requests.records_stored(&ids, bytes, invalid)?;
                 out.push(SessionAction::Send(SyncMessage::Ack {
                     bytes,
@@ -251,7 +255,8 @@ impl SyncSession {
                 }));
             }
             SessionInput::NewEnvelopes(ids) => {
-                // Before the first hello, the coming round finds them.
+                // Nothing is queued before the first round has begun, because that round will find these envelopes
+                // anyway.
                 if self.peer_state.is_some() || !self.is_between_rounds() {
                     self.sender.add_new(&ids);
                 }
@@ -305,13 +310,13 @@ impl SyncSession {
             }
             SyncMessage::Data { records, part } => {
                 self.requests.adapt_batch_size(index, &mut self.rng);
-                self.requests.accept_answer(&records, part)?;
-                accept_records(records, out);
+                self.requests.accept_reply(&records, part)?;
+                request_storing(records, out);
             }
             SyncMessage::Push { records, state } => {
-                self.requests.accept_pushed(&records)?;
+                self.requests.count_unstored(&records)?;
                 self.set_peer_state(state);
-                accept_records(records, out);
+                request_storing(records, out);
             }
             SyncMessage::Ack { bytes, state } => {
                 self.sender.accept_acknowledgement(bytes)?;
@@ -366,13 +371,15 @@ impl SyncSession {
         Ok(())
     }
 
+    /// Begins a round when one is due. During a round, fails if the peer has been silent for too long, unless the delay
+    /// may be due to this side reading or storing records.
     fn tick(
         &mut self,
         index: &EnvelopeIndex,
         now: Duration,
         out: &mut Vec<SessionAction>,
     ) -> Result<(), ProtocolViolation> {
-        let busy = self.requests.is_storing() || self.sender.is_fetching();
+        let is_waiting_for_disk = self.requests.is_storing() || self.sender.is_reading();
         let waited = now.saturating_sub(self.last_message);
         if let SyncRound::Idle { next } = self.round
             && self.peer_state.is_some()
@@ -381,7 +388,7 @@ impl SyncSession {
                 self.last_message = now;
                 self.begin_round(index, out);
             }
-        } else if waited > TIMEOUT && !busy {
+        } else if waited > TIMEOUT && !is_waiting_for_disk {
             return Err(ProtocolViolation::Silent);
         }
         Ok(())
@@ -399,8 +406,9 @@ impl SyncSession {
         if self.round.is_over() {
             self.finish_round(index, now, out);
         }
-        let knows_offers = self.is_between_rounds() || offer_part == MessagePart::Last;
-        if let Some(ids) = self.sender.next_read(knows_offers.then_some(&self.requests)) {
+        // New envelopes aren't pushed while the peer is still listing its offers: the list may show that it has them.
+        let has_all_offers = self.is_between_rounds() || offer_part == MessagePart::Last;
+        if let Some(ids) = self.sender.next_read(has_all_offers.then_some(&self.requests)) {
             out.push(SessionAction::ReadRecords { ids, budget: READ_BYTES });
         }
         self.report_progress(index, out);
@@ -415,29 +423,32 @@ impl SyncSession {
         out.push(SessionAction::Synced { equal });
     }
 
-    /// Remembers the state that the peer reported.
+    /// Remembers the state that the peer reported. `by_receiver` counts the envelopes that this device wrote.
     fn set_peer_state(&mut self, state: ReplicaState) {
         self.peer_state = Some(state);
-        self.known_by_peer = state.by_receiver.or(self.known_by_peer);
+        self.own_count_at_peer = state.by_receiver.or(self.own_count_at_peer);
     }
 
     /// Reports the progress of the peer if it changed.
     fn report_progress(&mut self, index: &EnvelopeIndex, out: &mut Vec<SessionAction>) {
         let Some(progress) = self.peer_progress(index) else { return };
-        self.known_by_peer = Some(index.count_in(self.own_group).saturating_sub(progress.lacks));
-        if self.reported != Some(progress) {
-            self.reported = Some(progress);
+        self.own_count_at_peer =
+            Some(index.count_in(self.own_group).saturating_sub(progress.lacks));
+        if self.reported_progress != Some(progress) {
+            self.reported_progress = Some(progress);
             out.push(SessionAction::PeerProgressed(progress));
         }
     }
 
+    /// Returns the state to report to the peer: the root digest, and how many envelopes written by the peer are here.
     fn replica_state(&self, index: &EnvelopeIndex) -> ReplicaState {
         let by_receiver = self.peer_group.map(|it| index.count_in(it));
         ReplicaState { root: index.root_digest(), by_receiver }
     }
 }
 
-fn accept_records(records: Vec<Vec<u8>>, out: &mut Vec<SessionAction>) {
+/// Asks the caller to store `records`, if there are any.
+fn request_storing(records: Vec<Vec<u8>>, out: &mut Vec<SessionAction>) {
     if !records.is_empty() {
         out.push(SessionAction::StoreRecords(records));
     }

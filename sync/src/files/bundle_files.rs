@@ -10,7 +10,7 @@ const MAX_BYTES: u64 = 256 << 20;
 #[derive(Debug, Default)]
 pub struct PackedFiles {
     pub files: Vec<Vec<u8>>,
-    /// Number of files that didn't fit.
+    /// Number of files that didn't fit or could not be read.
     pub left_out: usize,
 }
 

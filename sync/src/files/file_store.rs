@@ -1,9 +1,11 @@
 //! Storage of sealed files, complete or partial. Each is a file of its own, in a folder beside the log.
 //!
-//! They are not in the log's database. There, a file of 25 MiB would be written twice, block all other writers
-//! meanwhile, and be part of every backup. Damaged files are fetched again, which must never affect the log.
+//! They are kept out of the log's database for two reasons. There, a file of 25 MiB would be written twice, block all
+//! other writers meanwhile, and be part of every backup. And damage to a file, which can be fetched again, must never
+//! affect the log.
 //!
-//! On disk: `MUSTERFILE | ver:1 | len:u64 | hash:32 per piece, none for a single one | ciphertext`.
+//! Format: `MUSTERFILE | version:u8 | ciphertext length:u64 | piece hashes | ciphertext`. There is one 32-byte hash for
+//! each piece of 64 KiB. A file of a single piece has none, because its id is that hash.
 //!
 //! **Invariant:** a file gets its final name only when it is complete and synced. Every piece is verified against the
 //! piece hashes whenever it is read.
@@ -81,10 +83,10 @@ pub struct FileStore {
     folder: PathBuf,
 }
 
-/// Names of the files in a folder.
+/// Ids of the files in a [`FileStore`].
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct StoredFiles {
-    /// Complete files according to their names, with their size on disk.
+    /// Files that have their final name, with their size on disk. Their content isn't verified.
     pub complete: BTreeMap<FileId, u64>,
     pub damaged: BTreeSet<FileId>,
 }
@@ -249,9 +251,11 @@ impl FileStore {
 
 /// Returns the offset of piece `n`.
 fn piece_offset(piece_hashes: &PieceHashes, n: u32) -> u64 {
-    let hashes = piece_hashes.hashes().len().saturating_mul(32).saturating_add(HEADER_LENGTH);
-    let before = u64::from(n).saturating_mul(u64::try_from(PIECE_LENGTH).unwrap_or(u64::MAX));
-    before.saturating_add(u64::try_from(hashes).unwrap_or(u64::MAX))
+    let header_length =
+        piece_hashes.hashes().len().saturating_mul(32).saturating_add(HEADER_LENGTH);
+    let earlier_pieces =
+        u64::from(n).saturating_mul(u64::try_from(PIECE_LENGTH).unwrap_or(u64::MAX));
+    earlier_pieces.saturating_add(u64::try_from(header_length).unwrap_or(u64::MAX))
 }
 
 /// A file that ends too early is damaged. Other errors come from the disk.

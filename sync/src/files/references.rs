@@ -23,14 +23,15 @@ type LaneAnswers = Arc<BTreeMap<NodeId, AnswerState>>;
 /// All files that answers refer to. Only changed lanes are searched again.
 #[derive(Debug, Default)]
 pub(super) struct FileReferences {
+    /// Result of the last search in each lane.
     lanes: BTreeMap<(ReviewId, MemberId), LaneFiles>,
     references: BTreeMap<FileId, FileReference>,
 }
 
 #[derive(Debug)]
 struct LaneFiles {
-    /// The lane's current answers, and the answers that count for the result. They differ after a late answer, for
-    /// example.
+    /// The answers that were searched: the lane's current ones, and those that count for the result (a late answer
+    /// makes them differ). The lane is unchanged while both pointers are the same.
     answers: [LaneAnswers; 2],
     files: Vec<FileRef>,
 }

@@ -1,4 +1,5 @@
-//! Encryption of attached files in pieces of 64 KiB. Each is sealed with its number, and the last one is marked.
+//! Encryption of attached files in pieces of 64 KiB. Each nonce holds the piece's number and whether it is the last, so
+//! that pieces can't be reordered or cut off unnoticed.
 //!
 //! The plaintext begins with its length and is padded with zeros to a multiple of 4 KiB, so that the ciphertext hides
 //! the exact length. A key encrypts one file only.

@@ -1,4 +1,12 @@
 //! The task that owns every workspace. It receives commands, network events and ticks.
+//!
+//! Reading a log takes time, so a workspace is in one of four states:
+//!
+//! - *cached*: shown from the snapshot that the last run saved. Its log is read when a command or the network needs it,
+//!   or when another process changes the log.
+//! - *loading*: it has no usable snapshot, and can't be shown until its log is read.
+//! - *open*: its log is read.
+//! - *failed to open*: it is damaged, or locked with a passphrase.
 
 mod bundles;
 mod commands;
@@ -30,7 +38,7 @@ use crate::identity::{Identity, IdentityError};
 
 /// Interval between ticks.
 const TICK: Duration = Duration::from_millis(200);
-/// Most messages handled before their records are stored.
+/// Most messages handled in one pass of the loop. The records that they bring are then stored together.
 const MAX_BATCH: usize = 512;
 
 /// State of the actor.
@@ -39,12 +47,13 @@ pub(super) struct NodeActor {
     context: NodeContext,
     open_workspaces: BTreeMap<WorkspaceId, OpenWorkspace>,
     /// Cached snapshots of the workspaces whose logs aren't read yet.
-    cached: BTreeMap<WorkspaceId, CachedWorkspace>,
-    unopened: Vec<UnopenedWorkspace>,
+    cached_workspaces: BTreeMap<WorkspaceId, CachedWorkspace>,
+    failed_to_open: Vec<UnopenedWorkspace>,
     /// Number of workspaces that can't be shown before their logs are read.
-    unread: usize,
+    loading_count: usize,
     state_sender: watch::Sender<Arc<NodeState>>,
-    received: mpsc::Receiver<NodeMessage>,
+    /// Messages from the network tasks and the join tasks.
+    message_receiver: mpsc::Receiver<NodeMessage>,
     /// Background tasks that send join requests and close their endpoints.
     tasks: JoinSet<()>,
     last_tick: Timestamp,
@@ -57,22 +66,24 @@ impl NodeActor {
         state_sender: watch::Sender<Arc<NodeState>>,
         events: broadcast::Sender<NodeEvent>,
     ) -> Result<Self, CommandError> {
-        let (messages, received) = mpsc::channel(1024);
+        let (messages, message_receiver) = mpsc::channel(1024);
         let mut actor = Self {
             context: NodeContext { options, started: Instant::now(), messages, events },
             open_workspaces: BTreeMap::new(),
-            cached: BTreeMap::new(),
-            unopened: Vec::new(),
-            unread: 0,
+            cached_workspaces: BTreeMap::new(),
+            failed_to_open: Vec::new(),
+            loading_count: 0,
             state_sender,
-            received,
+            message_receiver,
             tasks: JoinSet::new(),
             last_tick: clock::now(),
         };
         for dir in actor.workspace_dirs()? {
             match CachedWorkspace::read_file(&dir, actor.context.options.mode) {
-                Some(cached) => drop(actor.cached.insert(cached.synced.workspace.id, cached)),
-                None => actor.unread = actor.unread.saturating_add(1),
+                Some(cached) => {
+                    drop(actor.cached_workspaces.insert(cached.synced.workspace.id, cached))
+                }
+                None => actor.loading_count = actor.loading_count.saturating_add(1),
             }
         }
         actor.publish_state();
@@ -87,17 +98,19 @@ impl NodeActor {
 
     /// Reads the logs of the workspaces that are shown from cached snapshots. If the data directory can't be listed,
     /// the snapshots stay, and a later call tries again.
-    fn read_cached_workspaces(&mut self) {
-        if self.cached.is_empty() {
+    fn open_cached_workspaces(&mut self) {
+        if self.cached_workspaces.is_empty() {
             return;
         }
-        let cached = std::mem::take(&mut self.cached);
-        if let Err(err) = self.open_workspaces(&cached) {
+        // Taken out first, because `load_workspaces` skips the workspaces in this field.
+        let cached = std::mem::take(&mut self.cached_workspaces);
+        if let Err(err) = self.load_workspaces(&cached) {
             tracing::warn!(%err, "workspaces can't be opened");
-            self.cached = cached;
+            self.cached_workspaces = cached;
             return;
         }
         for (id, CachedWorkspace { dir, synced, .. }) in cached {
+            // The file would go stale, and could outlive data that is destroyed later. `stop` writes a new one.
             snapshot_cache::remove_file(&dir);
             if let Some(open) = self.open_workspaces.get_mut(&id) {
                 open.reuse_snapshot(&synced.workspace);
@@ -106,20 +119,24 @@ impl NodeActor {
         self.publish_state();
     }
 
-    /// Opens workspaces that are on the disk and not shown yet, and forgets those that are gone. Closed reviews are taken from
-    /// the `cached` snapshots.
-    fn open_workspaces(
+    /// Reads the log of every workspace on disk that is neither open nor in `self.cached_workspaces`, and forgets open
+    /// workspaces whose log was deleted.
+    ///
+    /// If a workspace has an entry in `reusable_snapshots`, its closed reviews are taken from there, which is faster
+    /// than decrypting them again.
+    fn load_workspaces(
         &mut self,
-        cached: &BTreeMap<WorkspaceId, CachedWorkspace>,
+        reusable_snapshots: &BTreeMap<WorkspaceId, CachedWorkspace>,
     ) -> Result<(), CommandError> {
         let dirs = self.workspace_dirs()?;
-        self.unopened.clear();
+        self.failed_to_open.clear();
         for dir in dirs {
-            let is_cached = self.cached.values().any(|it| it.dir == dir);
+            let is_cached = self.cached_workspaces.values().any(|it| it.dir == dir);
             if is_cached || self.open_workspaces.values().any(|it| it.dir == dir) {
                 continue;
             }
-            let saved = cached.get(&dir.workspace()).and_then(CachedWorkspace::saved_reviews);
+            let saved =
+                reusable_snapshots.get(&dir.workspace()).and_then(CachedWorkspace::saved_reviews);
             let opened = Identity::load(&dir.key_path()).map_err(CommandError::from);
             let opened = opened.and_then(|it| opening::open_workspace(&dir, it, saved));
             match opened.and_then(|it| OpenWorkspace::new(dir.clone(), it, self.context.clone())) {
@@ -127,31 +144,33 @@ impl NodeActor {
                 Err(err) => {
                     let is_locked = matches!(err, CommandError::Identity(IdentityError::Locked));
                     if is_locked {
+                        // The key is protected by a passphrase, so an unprotected copy is a leftover and must go.
                         dir.remove_plain_key();
                     }
                     let locked = is_locked.then(|| dir.workspace());
                     let (path, sentence) = (dir.folder().to_owned(), err.to_string());
-                    self.unopened.push(UnopenedWorkspace { path, sentence, locked });
+                    self.failed_to_open.push(UnopenedWorkspace { path, sentence, locked });
                 }
             }
         }
         self.open_workspaces.retain(|_, open| open.dir.log_path().exists());
+        // Likewise, an interrupted join may have left an unprotected copy of an open workspace's key.
         self.remove_joining_keys();
         Ok(())
     }
 
     /// Runs until it is told to stop.
     pub(super) async fn run(mut self, mut requests: mpsc::Receiver<CommandRequest>) {
-        if self.unread > 0 {
-            if let Err(err) = self.open_workspaces(&BTreeMap::new()) {
+        if self.loading_count > 0 {
+            if let Err(err) = self.load_workspaces(&BTreeMap::new()) {
                 // `NodeCommand::Refresh` tries again.
                 tracing::warn!(%err, "workspaces can't be opened");
             }
-            self.unread = 0;
+            self.loading_count = 0;
             self.publish_state();
         }
         if self.context.options.network {
-            self.read_cached_workspaces();
+            self.open_cached_workspaces();
             self.start_networks().await;
         }
         let mut ticker = tokio::time::interval(TICK);
@@ -159,8 +178,8 @@ impl NodeActor {
         let mut ticks = 0_u64;
         loop {
             self.publish_state();
-            let next_reply =
-                self.open_workspaces.values_mut().filter_map(OpenWorkspace::answer_pending).min();
+            let next_reply_in =
+                self.open_workspaces.values_mut().filter_map(OpenWorkspace::send_due_replies).min();
             tokio::select! {
                 request = requests.recv() => match request {
                     None => return self.stop().await,
@@ -172,10 +191,10 @@ impl NodeActor {
                         self.execute_command(command, reply_sender).await;
                     }
                 },
-                Some(message) = self.received.recv() => {
+                Some(message) = self.message_receiver.recv() => {
                     self.handle_message(message);
                     for _ in 1..MAX_BATCH {
-                        let Ok(next) = self.received.try_recv() else { break };
+                        let Ok(next) = self.message_receiver.try_recv() else { break };
                         self.handle_message(next);
                     }
                 }
@@ -188,7 +207,8 @@ impl NodeActor {
                     ticks = ticks.wrapping_add(1);
                     self.on_tick(ticks).await;
                 }
-                () = tokio::time::sleep(next_reply.unwrap_or(TICK)), if next_reply.is_some() => {}
+                // Only wakes the loop, so that it sends the next reply on time.
+                () = tokio::time::sleep(next_reply_in.unwrap_or(TICK)), if next_reply_in.is_some() => {}
             }
         }
     }
@@ -206,8 +226,8 @@ impl NodeActor {
 
     /// Does the periodic work.
     async fn on_tick(&mut self, ticks: u64) {
-        if !self.cached.values().all(CachedWorkspace::is_current) {
-            self.read_cached_workspaces();
+        if !self.cached_workspaces.values().all(CachedWorkspace::is_current) {
+            self.open_cached_workspaces();
         }
         let now = clock::now();
         let was_suspended = clock::was_suspended(self.last_tick, now);
@@ -224,10 +244,14 @@ impl NodeActor {
     /// Processes changes of the workspaces, and publishes the state if it differs from the former one.
     fn publish_state(&mut self) {
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
-        let cached = self.cached.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
+        let cached = self.cached_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, it.synced_workspace()));
         let workspaces = cached.chain(current).collect();
-        let state = NodeState { workspaces, unopened: self.unopened.clone(), reading: self.unread };
+        let state = NodeState {
+            workspaces,
+            unopened: self.failed_to_open.clone(),
+            loading_count: self.loading_count,
+        };
         if !state.is_same(&self.state_sender.borrow()) {
             self.state_sender.send_replace(Arc::new(state));
         }
@@ -248,7 +272,7 @@ impl NodeActor {
         for (_, mut open) in std::mem::take(&mut self.open_workspaces) {
             open.stop_network().await;
             let (dir, snapshot) = (open.dir.clone(), open.prepare_snapshot());
-            // Closing the log changes its file.
+            // Closed before the snapshot is written: that records the state of the log's file, which closing changes.
             drop(open);
             if let Some(Err(err)) = snapshot.map(|it| it.write_file(&dir)) {
                 tracing::debug!(%err, "no snapshot is stored for the next start");

@@ -137,14 +137,14 @@ pub enum NodeCommand {
     Join { ticket: Ticket, name: String, device: String, mode: NetworkMode },
     /// Writes or answers a file that asks to join. Nothing goes over the network.
     JoinByFile(JoinByFile),
-    /// Makes a ticket for a further device of another member, who lost theirs. Only owners can do so, and an owner has
-    /// to confirm when it is presented.
+    /// Makes a ticket for a replacement device of another member, who lost theirs. Only owners can make one, and the
+    /// device isn't admitted automatically: an owner has to approve it.
     InviteBack { workspace: WorkspaceId, member: MemberId, valid_ms: u64 },
     /// Makes the user an owner, with the recovery code.
     Recover {
         workspace: WorkspaceId,
         code: RecoverySecret,
-        /// Host for a device that isn't in the workspace yet; `None` for one that is.
+        /// Needed if this device isn't in the workspace yet; `None` if it is.
         recovery_host: Option<RecoveryHost>,
     },
     /// Replaces the recovery code with a new one.
@@ -197,15 +197,15 @@ pub enum NodeCommand {
     },
     /// Creates a need file, which lists the envelopes that are here.
     CreateNeedFile { workspace: WorkspaceId },
-    /// Imports a bundle, or previews the import. The cover names the workspace.
+    /// Imports a bundle, or previews the import. The bundle's unencrypted header names the workspace.
     ImportBundle { bytes: Vec<u8>, passphrase: Option<Passphrase>, mode: BundleImportMode },
     /// Opens a workspace whose key file is under a passphrase.
     Unlock { workspace: WorkspaceId, passphrase: Passphrase },
     /// Protects the key file of a workspace with a passphrase, or removes the protection.
     Protect { workspace: WorkspaceId, passphrase: Option<Passphrase> },
-    /// Signs a file that leaves the workspace, so that its author can be verified.
+    /// Signs an exported file with this device's key, so that outsiders can verify its author.
     Sign { workspace: WorkspaceId, bytes: Vec<u8> },
-    /// Returns the keys for answers of guests and cards of other sites that are encrypted for this device.
+    /// Returns an [`AnswerOpener`], which decrypts guests' replies and site cards that were encrypted for this device.
     AnswerOpener { workspace: WorkspaceId },
     /// Stores text that the user has typed and not saved yet, in place of the former text.
     SaveDraft {
@@ -223,7 +223,7 @@ pub enum NodeCommand {
     Stop,
 }
 
-/// Host that admits a device with the recovery code.
+/// Parameters for recovering on a new device, which has to join through a member's device (the *host*).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecoveryHost {
     /// Address of a member's device.
@@ -242,11 +242,11 @@ pub enum JoinByFile {
     Answer { bytes: Vec<u8>, decision: JoinDecision },
 }
 
-/// Decision on a join request whose ticket alone isn't enough.
+/// The user's decision on a request file. It only matters if the ticket doesn't admit the device automatically.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum JoinDecision {
-    /// None yet: the device is admitted if the ticket alone allows it. Otherwise the request waits for a member who
-    /// compares the verification words.
+    /// The user hasn't decided. The device is admitted if its ticket allows automatic admission. Otherwise the request
+    /// waits until a member has compared the verification words.
     AsTicketAllows,
     /// The verification words were compared, and the device is admitted.
     Admit,
@@ -349,7 +349,7 @@ pub enum CommandReply {
     },
     /// A file that was opened.
     File {
-        /// Its name, as claimed.
+        /// The name given by the member who attached it.
         name: String,
         bytes: Vec<u8>,
     },
@@ -375,6 +375,7 @@ pub enum CommandReply {
         workspace: WorkspaceId,
         opener: AnswerOpener,
     },
+    /// The command succeeded and returns nothing.
     Done,
 }
 
@@ -419,7 +420,7 @@ pub struct SyncSummary {
     pub reached: Vec<DeviceId>,
     /// Devices whose connection broke during the exchange, and that were not reached again.
     pub interrupted: Vec<DeviceId>,
-    /// Whether nothing was left to exchange.
+    /// `true` if the exchange finished, `false` if the time limit ended it.
     pub idle: bool,
 }
 
@@ -430,7 +431,7 @@ pub struct VerifyReport {
     pub envelopes: usize,
     /// Number of these that this device can't decrypt.
     pub sealed: usize,
-    /// Lanes and boards rebuilt.
+    /// Number of lanes and boards that were rebuilt from the log.
     pub views: usize,
     /// Sign-offs whose result was computed again and matches.
     #[serde(skip_serializing_if = "is_zero")]

@@ -1,7 +1,8 @@
 //! Log of exchanges with other devices: peer, time, transport, number of envelopes and outcome. Entries are kept for
 //! thirty days, on this device only.
 //!
-//! Nothing depends on this log, so it can be deleted without loss of data.
+//! An *exchange* is one bundle, or one burst of activity with a peer: it ends after a minute without envelopes, or with
+//! the connection. The log is only shown to the user (`muster log`), so deleting it loses no data.
 
 use muster_model::{ids::DeviceId, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -57,17 +58,20 @@ pub enum ExchangeOutcome {
     /// Both devices had the same envelopes in the end. Exported and imported bundles always have this outcome.
     Equal,
     /// The connection ended before both devices had the same envelopes.
-    Partly,
+    #[serde(rename = "partly")]
+    Incomplete,
     /// The other device refused to continue, for this reason.
-    TurnedAway(DisconnectReason),
+    #[serde(rename = "turned-away")]
+    RefusedByPeer(DisconnectReason),
     /// This device refused to continue, for this reason.
-    CutOff(DisconnectReason),
+    #[serde(rename = "cut-off")]
+    RefusedHere(DisconnectReason),
 }
 
 /// Side that closed a connection, with the reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum ConnectionEnd {
-    /// The peer closed it, or it broke.
+    /// The peer closed it with this reason. `None` if it broke, or the peer gave no reason.
     Theirs(Option<DisconnectReason>),
     /// This device closed it.
     Ours(DisconnectReason),
@@ -80,8 +84,8 @@ impl ConnectionEnd {
         matches!(reason, DisconnectReason::Silent | DisconnectReason::Slow)
     }
 
-    /// Returns whether an unfinished exchange was cut short. Nothing is missing if the peer had everything: it may just
-    /// have quit without giving a reason.
+    /// Returns whether the connection failed while the two replicas were known to differ. If they were equal, the peer
+    /// probably just quit without giving a reason, and nothing is lost.
     pub(super) fn interrupts_exchange(&self, peer: Option<PeerProgress>) -> bool {
         self.is_failure() && peer.is_some_and(|it| !it.has_everything)
     }
@@ -90,10 +94,10 @@ impl ConnectionEnd {
     fn rejection(&self) -> Option<ExchangeOutcome> {
         match self {
             Self::Theirs(Some(reason)) if !reason.is_ordinary() => {
-                Some(ExchangeOutcome::TurnedAway(reason.clone()))
+                Some(ExchangeOutcome::RefusedByPeer(reason.clone()))
             }
             Self::Ours(reason) if !reason.is_ordinary() => {
-                Some(ExchangeOutcome::CutOff(reason.clone()))
+                Some(ExchangeOutcome::RefusedHere(reason.clone()))
             }
             Self::Theirs(_) | Self::Ours(_) => None,
         }
@@ -103,7 +107,7 @@ impl ConnectionEnd {
 impl ExchangeRecord {
     /// Begins the record of an exchange. Device and transport are known when it is logged.
     pub(super) fn new(begun: Timestamp) -> Self {
-        let (device, transport, outcome) = (None, Transport::Direct, ExchangeOutcome::Partly);
+        let (device, transport, outcome) = (None, Transport::Direct, ExchangeOutcome::Incomplete);
         Self { begun, ended: begun, device, transport, sent: 0, received: 0, outcome }
     }
 
@@ -123,10 +127,11 @@ impl ExchangeRecord {
         !self.is_empty() && now.0.saturating_sub(self.ended.0) >= IDLE_MS
     }
 
-    /// Returns whether this record continues `last`: the peers dialled each other at the same time, or connected again.
+    /// Returns whether this record should be merged into `last`, the same peer's previous one: it began within a
+    /// minute, over the same transport, and neither side refused. That happens after a reconnect.
     fn continues(&self, last: &Self) -> bool {
         let is_ordinary =
-            |it: &Self| matches!(it.outcome, ExchangeOutcome::Equal | ExchangeOutcome::Partly);
+            |it: &Self| matches!(it.outcome, ExchangeOutcome::Equal | ExchangeOutcome::Incomplete);
         self.device.is_some()
             && self.transport == last.transport
             && is_ordinary(self)
@@ -135,7 +140,8 @@ impl ExchangeRecord {
     }
 }
 
-/// Returns the entry for the current exchange of a connection that ended, if there is anything to log.
+/// Returns the log entry for the `current` exchange of a connection that ended. `None` if there is nothing to tell: no
+/// refusal, no envelopes, and no confirmation that both sides are in sync.
 pub(super) fn finish_exchange(
     current: Option<ExchangeRecord>,
     now: Timestamp,
@@ -148,12 +154,13 @@ pub(super) fn finish_exchange(
     current.filter(|it| !it.is_empty() || it.outcome == ExchangeOutcome::Equal)
 }
 
-/// Adds an exchange to `log`, which begins with the latest one.
+/// Adds an exchange to the front of `log`, which is sorted newest first. It is merged with the same peer's previous
+/// entry if it continues that, and dropped if it only repeats a recent refusal.
 pub(super) fn add_exchange(log: &mut Vec<ExchangeRecord>, mut exchange: ExchangeRecord) {
     if let Some(index) = log.iter().position(|it| it.device == exchange.device)
         && let Some(last) = log.get(index)
     {
-        let is_repeated_rejection = matches!(last.outcome, ExchangeOutcome::TurnedAway(_))
+        let is_repeated_rejection = matches!(last.outcome, ExchangeOutcome::RefusedByPeer(_))
             && last.outcome == exchange.outcome
             && exchange.is_empty()
             && exchange.ended.0.saturating_sub(last.ended.0) < REJECTION_INTERVAL_MS;

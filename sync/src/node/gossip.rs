@@ -3,7 +3,7 @@
 use super::command::DeviceAddress;
 use crate::wire::MAX_GOSSIP;
 
-/// Limit of addresses in all messages of a round, beside the sender's own.
+/// Most addresses of other devices that one call of [`write_gossip`] passes on.
 const MAX_ADDRESSES: usize = 24;
 /// Limit of addresses in one message.
 const ADDRESSES_PER_MESSAGE: usize = 2;

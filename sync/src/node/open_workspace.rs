@@ -1,4 +1,8 @@
 //! One open workspace: its replica, attached files and connections, and what other devices are known to have.
+//!
+//! An *endpoint* (`[u8; 32]`) is a device's network key. A *link* is an open connection. *Local values* are stored
+//! beside the log and never leave this device. Methods that change something only set `has_changed`;
+//! [`OpenWorkspace::process_changes`] then updates the snapshot and the published state.
 
 mod addresses;
 mod attachments;
@@ -50,11 +54,13 @@ use crate::{
 };
 
 // Names of local values.
+/// The [`NetworkSettings`].
 const SETTINGS: &str = "network";
 /// Endpoints of devices that reported the removal of this one.
 const REMOVED_BY: &str = "removed-by";
 /// Addresses of other devices.
 const ADDRESSES: &str = "addresses";
+/// The [`LastSeen`] of each device.
 const LAST_SEEN: &str = "seen";
 /// Last address of this device.
 const OWN_ADDRESS: &str = "address";
@@ -68,18 +74,19 @@ const TICKS_PER_SAVE: u64 = 50;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct NetworkSettings {
     mode: NetworkMode,
-    /// Time of the choice, so that choosing the same mode again is noticed too. `None` before the first one.
+    /// Time at which the user last chose a mode; `None` if they never did. Other processes compare it to detect a new
+    /// choice, even of the same mode.
     chosen: Option<Timestamp>,
     /// The user's own relay, whether it is in use or not.
     pub(super) relay: Option<Relay>,
 }
 
 impl NetworkSettings {
-    /// Returns the mode of a process that was started with the mode `option`. If the user switched the network off, it
-    /// stays off.
-    fn mode_for_run(&self, option: Option<NetworkMode>) -> NetworkMode {
+    /// Returns the mode for this process: `mode_override` from the command line, or else the stored mode. If the user
+    /// explicitly switched the network off, no override switches it on.
+    fn mode_for_run(&self, mode_override: Option<NetworkMode>) -> NetworkMode {
         let is_switched_off = self.chosen.is_some() && self.mode == NetworkMode::Off;
-        if is_switched_off { NetworkMode::Off } else { option.unwrap_or(self.mode) }
+        if is_switched_off { NetworkMode::Off } else { mode_override.unwrap_or(self.mode) }
     }
 }
 
@@ -87,9 +94,10 @@ impl NetworkSettings {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct LastSeen {
     at: Timestamp,
-    /// Number of envelopes on this device at that time, if the peer had all of them; otherwise 0.
+    /// Total number of envelopes here at that time, if the peer had all of them; otherwise 0. The peer is up to date
+    /// while this equals the current total.
     complete_count: u64,
-    /// Number of this device's envelopes that the peer had.
+    /// Number of envelopes written by this device that the peer had.
     own_envelopes: u64,
 }
 
@@ -105,25 +113,29 @@ pub(super) struct OpenWorkspace {
     pub(super) settings: NetworkSettings,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
+    /// Id that was given to the latest link.
     last_link: LinkId,
     join_limiter: JoinRateLimiter,
     /// Records that aren't stored yet.
-    received: ReceivedRecords,
+    unstored_records: ReceivedRecords,
     /// Whether something may have changed that isn't processed yet.
     has_changed: bool,
     pub(super) pending_replies: PendingReplies,
-    /// Devices that the user asked to reach. Others aren't waited for.
+    /// Endpoints that the user asked to reach by address. If there are any, `muster sync` waits only for these to
+    /// connect.
     requested_devices: BTreeSet<[u8; 32]>,
+    /// The current snapshot.
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.
     snapshot_revision: Option<u64>,
     addresses: BTreeMap<[u8; 32], DeviceAddress>,
     last_seen: BTreeMap<DeviceId, LastSeen>,
-    /// Reasons for unusual disconnections, by endpoint.
+    /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
     exchanges: Arc<Vec<ExchangeRecord>>,
     /// State to publish.
     synced: Arc<SyncedWorkspace>,
+    /// Reason why the workspace can't be written, if so.
     read_only: Option<String>,
     repair_notice: Option<String>,
     network_problem: Option<String>,
@@ -158,7 +170,7 @@ impl OpenWorkspace {
             links: BTreeMap::new(),
             last_link: 0,
             join_limiter: JoinRateLimiter::default(),
-            received: ReceivedRecords::new(),
+            unstored_records: ReceivedRecords::new(),
             has_changed: false,
             pending_replies: PendingReplies::default(),
             requested_devices: BTreeSet::new(),
@@ -190,7 +202,8 @@ impl OpenWorkspace {
         Arc::clone(&self.synced)
     }
 
-    /// Shows `snapshot` again if nothing in it changed, so that its readers need not compute anything again.
+    /// Replaces the current snapshot by the cached `snapshot` if they are equal. The window compares snapshots by
+    /// pointer, so this keeps the results that it has already computed.
     pub(super) fn reuse_snapshot(&mut self, snapshot: &Arc<Workspace>) {
         if self.workspace == *snapshot {
             self.workspace = Arc::clone(snapshot);
@@ -260,20 +273,21 @@ impl OpenWorkspace {
         NetworkPolicy { mode: self.mode, relay: self.settings.relay.clone() }
     }
 
-    /// Remembers the progress of the device at `endpoint`.
+    /// Records in `last_seen` how many of the envelopes here the device at `endpoint` has.
     fn note_progress(&mut self, endpoint: &[u8; 32], progress: PeerProgress) {
         let Some(device) = self.member_device(endpoint) else { return };
         let own_envelopes = self.replica.own_envelopes().saturating_sub(u64::from(progress.lacks));
         let complete_count = if progress.has_everything { self.replica.index().count() } else { 0 };
         let seen = LastSeen { at: clock::now(), complete_count, own_envelopes };
-        // An unchanged state isn't published again.
+        // A new time alone isn't recorded, because that would publish a new state each time.
         let is_same = |it: &LastSeen| LastSeen { at: seen.at, ..*it } == seen;
         if !self.last_seen.get(&device).is_some_and(is_same) {
             self.last_seen.insert(device, seen);
         }
     }
 
-    /// Updates the progress of all connected devices. A device may have become known only through its own envelopes.
+    /// Records the progress of all connected devices again. `note_progress` skips a peer that isn't known as a member's
+    /// device, and envelopes that just arrived may have made it known.
     fn refresh_progress(&mut self) {
         let index = self.replica.index();
         let links = self.links.values();
@@ -370,6 +384,7 @@ impl OpenWorkspace {
         }
     }
 
+    /// Builds the state to publish: the snapshot, with the status of the network, the peers and the files.
     fn current_state(&self) -> SyncedWorkspace {
         let online: BTreeMap<[u8; 32], &PeerLink> =
             self.links.values().map(|it| (it.endpoint, it)).collect();
@@ -394,6 +409,8 @@ impl OpenWorkspace {
                 peers.insert(card.device, peer);
             }
         }
+        // Envelopes that no other device has: as many as the most up-to-date peer lacks, or all if none was ever
+        // reached.
         let reached = peers.values().filter(|it| it.last_seen.is_some());
         let only_here = reached.map(|it| it.lacks).min().unwrap_or_else(|| to_usize(own_envelopes));
         let address = self.network.as_ref().map(|it| it.net.address());
@@ -414,7 +431,8 @@ impl OpenWorkspace {
         SyncedWorkspace { workspace: Arc::clone(&self.workspace), sync }
     }
 
-    /// Returns the snapshot for the next start; `None` if it could not be used then.
+    /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was
+    /// repaired, is read-only, protected or unreadable, or another process changed it.
     pub(super) fn prepare_snapshot(&mut self) -> Option<PendingSnapshot> {
         if self.read_only.is_some() || self.repair_notice.is_some() || self.is_protected() {
             return None;
@@ -427,13 +445,14 @@ impl OpenWorkspace {
         self.update_snapshot();
         let lanes = self.replica.complete_lanes()?;
         let mut synced = self.current_state();
+        // The override and the network problem of this run don't apply to the next.
         synced.sync.mode = self.settings.mode;
         synced.sync.network_problem = None;
         Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), lanes, last_row })
     }
 
-    /// Returns whether the keys are protected by a passphrase. Then no snapshot is cached, because nothing may be shown
-    /// before the passphrase is entered.
+    /// Returns whether the key file can't be loaded without a passphrase. Then no snapshot is cached, because nothing
+    /// may be shown before the passphrase is entered.
     fn is_protected(&self) -> bool {
         Identity::load(&self.dir.key_path()).is_err()
     }

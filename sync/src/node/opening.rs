@@ -20,7 +20,8 @@ pub(super) struct OpenedReplica {
     pub(super) read_only: Option<String>,
 }
 
-/// Opens the workspace in `dir` with the keys in `identity`. Closed reviews are taken from `saved`, if the log is unchanged.
+/// Opens the workspace in `dir` with the keys in `identity`. `saved` holds closed reviews from the last run's snapshot,
+/// which then needn't be decrypted again.
 pub(super) fn open_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
@@ -41,6 +42,7 @@ struct OpenedStore {
     read_only: Option<String>,
 }
 
+/// Opens the log. A damaged one is repaired, and one that can't be written is opened read-only.
 fn open_store(dir: &WorkspaceDir) -> Result<OpenedStore, CommandError> {
     match SqliteStore::open_existing(&dir.log_path()) {
         Ok(store) => Ok(OpenedStore { store, repair_notice: None, read_only: None }),
@@ -66,7 +68,8 @@ fn open_read_only(dir: &WorkspaceDir, reason: String) -> Result<OpenedStore, Com
     Ok(OpenedStore { store, repair_notice: None, read_only: Some(reason) })
 }
 
-/// Recovers the readable records of a damaged log. The damaged file is moved aside, never deleted.
+/// Replaces a damaged log by one with its readable records, and returns a notice for the user. The damaged file is
+/// moved aside, never deleted.
 fn repair_log(dir: &WorkspaceDir) -> Result<String, CommandError> {
     if !dir.log_path().exists() {
         drop(SqliteStore::open(&dir.log_path())?);
@@ -106,8 +109,9 @@ pub(super) fn create_workspace(
     identity.save(&new.key_path())?;
     let log = SqliteStore::open(&new.log_path())?;
     log.with_local_key(identity.local_key()).append_envelopes(first)?;
+    // Checked again, because another process may have created the workspace meanwhile. A folder without a log and a key
+    // is a leftover of a removed workspace, and would block the rename.
     if !dir.exists() {
-        // Something may be left of a workspace that was removed.
         dir.delete_folder().map_err(unusable)?;
     }
     fs::rename(new.folder(), dir.folder()).map_err(unusable)?;

@@ -1,4 +1,8 @@
 //! Replies that wait until nothing is left to exchange, or until this device is admitted.
+//!
+//! The protocol has no final message, so the end of `muster sync` is inferred: no further device is expected, every
+//! connection is idle, and nothing has happened for a short while. `IdleWait::is_complete` has the exact rule. All
+//! times are measured from the start of the node.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -28,20 +32,23 @@ pub(super) fn send_reply(reply_sender: ReplySender, reply: CommandResult) {
 /// Pending replies in one workspace.
 #[derive(Debug, Default)]
 pub(super) struct PendingReplies {
-    idle: Vec<IdleWait>,
-    admission: Vec<AdmissionWait>,
-    /// Envelopes that were transferred while no reply was pending, and the time of the last one. A connection can
-    /// finish before the wait begins.
+    idle_waits: Vec<IdleWait>,
+    admission_waits: Vec<AdmissionWait>,
+    /// Time and counts of the latest transfers while no `IdleWait` existed.
+    ///
+    /// Connections start syncing as soon as the network is up, possibly just before the sync command arrives. The
+    /// command's summary should include those transfers.
     recent_transfer: Option<(Duration, SyncSummary)>,
 }
 
+/// A sync command that waits until nothing is left to exchange.
 #[derive(Debug)]
 struct IdleWait {
     reply_sender: ReplySender,
     begun: Duration,
     deadline: Duration,
     /// Shortest time to search for other devices, if none is reached.
-    search: Duration,
+    min_search_time: Duration,
     last_activity: Duration,
     summary: SyncSummary,
     reached: BTreeSet<DeviceId>,
@@ -51,6 +58,7 @@ struct IdleWait {
     round_finished: bool,
 }
 
+/// A join command that waits until the workspace has arrived.
 #[derive(Debug)]
 struct AdmissionWait {
     reply_sender: ReplySender,
@@ -62,14 +70,13 @@ struct AdmissionWait {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct SyncProgress {
     pub(super) now: Duration,
-    /// Whether nothing is left to exchange with those connected.
+    /// Whether nothing is left to exchange with the connected devices.
     pub(super) idle: bool,
-    /// Whether a device was dialled so recently that it may still answer, or is about to be dialled. Decides the end of
-    /// the search once a device was reached.
-    pub(super) expecting: bool,
-    /// Whether any dial is still pending, however long it has taken. Decides the end of the search while no device was
-    /// reached.
-    pub(super) searching: bool,
+    /// Whether a further device is likely to connect soon. Once one device was reached, only such devices are waited
+    /// for.
+    pub(super) expects_connection: bool,
+    /// Whether any dial is still pending, however long it has taken. While no device was reached, these are waited for.
+    pub(super) has_pending_dials: bool,
     /// Whether this device was admitted and can show something.
     pub(super) is_admitted: bool,
     pub(super) workspace: WorkspaceId,
@@ -77,6 +84,7 @@ pub(super) struct SyncProgress {
     pub(super) round_trip: Duration,
 }
 
+/// Returns how long nothing must happen before an exchange counts as finished.
 fn idle_period(round_trip: Duration) -> Duration {
     IDLE_TIME.saturating_add(round_trip.saturating_mul(IDLE_ROUND_TRIPS)).min(MAX_SILENCE)
 }
@@ -88,14 +96,14 @@ impl PendingReplies {
         reply_sender: ReplySender,
         now: Duration,
         time_limit: Duration,
-        search: Duration,
+        min_search_time: Duration,
     ) {
         let summary = self.take_recent_transfer(now);
-        self.idle.push(IdleWait {
+        self.idle_waits.push(IdleWait {
             reply_sender,
             begun: now,
             deadline: now.saturating_add(time_limit),
-            search,
+            min_search_time,
             last_activity: now,
             summary,
             reached: BTreeSet::new(),
@@ -113,7 +121,7 @@ impl PendingReplies {
         max_silence: Duration,
     ) {
         let deadline = now.saturating_add(max_silence);
-        self.admission.push(AdmissionWait { reply_sender, max_silence, deadline });
+        self.admission_waits.push(AdmissionWait { reply_sender, max_silence, deadline });
     }
 
     /// Returns the numbers of envelopes that were transferred just before `now`, and resets them.
@@ -126,25 +134,25 @@ impl PendingReplies {
 
     /// Notes that envelopes were received or sent.
     pub(super) fn note_transfer(&mut self, now: Duration, received: usize, sent: usize) {
-        if self.idle.is_empty() {
+        if self.idle_waits.is_empty() {
             let mut counts = self.take_recent_transfer(now);
             counts.received = counts.received.saturating_add(received);
             counts.sent = counts.sent.saturating_add(sent);
             self.recent_transfer = Some((now, counts));
         }
-        for wait in &mut self.idle {
+        for wait in &mut self.idle_waits {
             wait.summary.received = wait.summary.received.saturating_add(received);
             wait.summary.sent = wait.summary.sent.saturating_add(sent);
             wait.last_activity = now;
         }
-        for wait in &mut self.admission {
+        for wait in &mut self.admission_waits {
             wait.deadline = now.saturating_add(wait.max_silence);
         }
     }
 
     /// Notes that a device was reached.
     pub(super) fn note_device(&mut self, now: Duration, device: DeviceId) {
-        for wait in &mut self.idle {
+        for wait in &mut self.idle_waits {
             // `|` instead of `||`: both sets must be updated.
             if wait.reached.insert(device) | wait.interrupted.remove(&device) {
                 wait.last_activity = now;
@@ -154,36 +162,39 @@ impl PendingReplies {
 
     /// Notes that the connection to a device broke during an exchange. Replies wait until it is reached again.
     pub(super) fn note_interruption(&mut self, device: DeviceId) {
-        for wait in &mut self.idle {
+        for wait in &mut self.idle_waits {
             wait.interrupted.insert(device);
         }
     }
 
     /// Notes that a round finished, or that a peer rejected this device.
     pub(super) fn note_round_end(&mut self, now: Duration) {
-        for wait in &mut self.idle {
-            wait.last_activity = if wait.round_finished { wait.last_activity } else { now };
+        for wait in &mut self.idle_waits {
+            // Only the first round counts as activity. Periodic later rounds must not prolong the wait.
+            if !wait.round_finished {
+                wait.last_activity = now;
+            }
             wait.round_finished = true;
         }
     }
 
     /// Returns whether a reply is pending.
     pub(super) fn is_waiting(&self) -> bool {
-        !self.idle.is_empty() || !self.admission.is_empty()
+        !self.idle_waits.is_empty() || !self.admission_waits.is_empty()
     }
 
-    /// Returns the time until the exchange counts as idle for a pending reply, if nothing happens and it isn't idle
-    /// already.
+    /// Returns the time until the next waiting sync command has been without activity for [`idle_period`]; `None` if
+    /// there is no such moment in the future.
     pub(super) fn time_until_idle(&self, now: Duration, round_trip: Duration) -> Option<Duration> {
         let quiet = idle_period(round_trip);
-        let due = self.idle.iter().map(|it| it.last_activity.saturating_add(quiet));
+        let due = self.idle_waits.iter().map(|it| it.last_activity.saturating_add(quiet));
         due.filter_map(|it| it.checked_sub(now)).filter(|it| !it.is_zero()).min()
     }
 
     /// Sends the replies that are due.
-    pub(super) fn answer_due(&mut self, progress: SyncProgress) {
+    pub(super) fn send_due(&mut self, progress: SyncProgress) {
         let SyncProgress { now, workspace, .. } = progress;
-        for wait in std::mem::take(&mut self.idle) {
+        for wait in std::mem::take(&mut self.idle_waits) {
             let idle = wait.is_complete(&progress);
             if idle || now >= wait.deadline {
                 let reached = wait.reached.into_iter().collect();
@@ -191,16 +202,16 @@ impl PendingReplies {
                 let summary = SyncSummary { reached, interrupted, idle, ..wait.summary };
                 send_reply(wait.reply_sender, Ok(CommandReply::Synced(summary)));
             } else {
-                self.idle.push(wait);
+                self.idle_waits.push(wait);
             }
         }
-        for wait in std::mem::take(&mut self.admission) {
+        for wait in std::mem::take(&mut self.admission_waits) {
             if progress.is_admitted && progress.idle {
                 send_reply(wait.reply_sender, Ok(CommandReply::Joined { workspace }));
             } else if now >= wait.deadline {
                 send_reply(wait.reply_sender, Err(EditRefusal::JoinIncomplete.into()));
             } else {
-                self.admission.push(wait);
+                self.admission_waits.push(wait);
             }
         }
     }
@@ -211,15 +222,16 @@ impl IdleWait {
     fn is_complete(&self, progress: &SyncProgress) -> bool {
         let silence = progress.now.saturating_sub(self.last_activity);
         let search_done = if self.reached.is_empty() {
-            progress.now.saturating_sub(self.begun) >= self.search && !progress.searching
+            progress.now.saturating_sub(self.begun) >= self.min_search_time
+                && !progress.has_pending_dials
         } else {
-            !progress.expecting
+            !progress.expects_connection
         };
-        // A device on a slow connection that was reached, but hasn't finished a round, is waited for longer.
-        let round_finished =
+        // If a device was reached but no round has finished yet, the connection may be slow: wait up to `MAX_SILENCE`.
+        let round_wait_done =
             self.round_finished || self.reached.is_empty() || silence >= MAX_SILENCE;
         let is_quiet = silence >= idle_period(progress.round_trip);
-        progress.idle && is_quiet && search_done && round_finished && self.interrupted.is_empty()
+        progress.idle && is_quiet && search_done && round_wait_done && self.interrupted.is_empty()
     }
 }
 

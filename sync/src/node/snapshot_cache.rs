@@ -3,10 +3,11 @@
 //!
 //! ```text
 //! file    = "muster shown " | format:1 | sealed content
-//! content = LogState | last row | lanes | snapshot | SyncState as JSON     in postcard, sealed with the local key
+//! content = LogState | last row | complete lanes | snapshot | SyncState as JSON     in postcard, sealed with the local key
 //! ```
 //!
-//! Closed reviews are taken from it even after the log was read, because nothing in their lanes changes any more.
+//! The cache also speeds up reading the log. The lanes of closed reviews never change, so those that were fully applied
+//! (*complete lanes*) aren't decrypted again: their reviews are taken from the cached snapshot.
 //!
 //! **Invariant:** a cached snapshot is used only while the executable and the log are unchanged since it was written.
 //! It is for display: nothing is written or sent on its basis. Deleting the file only slows the next start.
@@ -36,17 +37,17 @@ use crate::{
     store::{SqliteStore, folder},
 };
 
-/// Beginning of the file, with its format.
-const TITLE: &[u8] = b"muster shown \x01";
+/// First bytes of the file, ending in the format version.
+const MAGIC: &[u8] = b"muster shown \x01";
 /// Name under which the content is sealed.
-const NAME: &str = "shown";
+const SEAL_NAME: &str = "shown";
 /// Length of the `SQLite` file header, which contains a change counter.
 const LOG_HEADER: u64 = 100;
 
 /// Length of a file and its modification time in nanoseconds; `None` if it can't be read.
 type FileStamp = Option<(u64, u128)>;
 
-/// State of program, log and attached files, found out without reading the log.
+/// Cheap fingerprint of the executable, the log and the attached files. If it changes, the cached snapshot is stale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct LogState {
     /// Another version of the program may compute other results.
@@ -54,6 +55,7 @@ struct LogState {
     log: FileStamp,
     /// The write-ahead log.
     write_ahead_log: FileStamp,
+    /// The first [`LOG_HEADER`] bytes of the log.
     header: Vec<u8>,
     /// Attached files.
     files: StoredFiles,
@@ -87,6 +89,7 @@ impl PendingSnapshot {
     pub(super) fn write_file(&self, dir: &WorkspaceDir) -> io::Result<()> {
         let state = LogState::read_state(dir)?;
         let last_row = SqliteStore::last_row(&dir.log_path()).map_err(io::Error::other)?;
+        // The state is read twice, to detect a write while the last row was read.
         if last_row != self.last_row || LogState::read_state(dir)? != state {
             return Err(io::Error::other("another process wrote to the log"));
         }
@@ -97,8 +100,8 @@ impl PendingSnapshot {
         let content =
             postcard::to_stdvec(&CacheContent { state, last_row, lanes, workspace, sync });
         let content = content.map_err(io::Error::other)?;
-        let sealed = local_values::seal_value(&self.key, NAME, &content)?;
-        folder::write_quickly(&dir.snapshot_path(), &[TITLE, &sealed].concat())
+        let sealed = local_values::seal_value(&self.key, SEAL_NAME, &content)?;
+        folder::write_quickly(&dir.snapshot_path(), &[MAGIC, &sealed].concat())
     }
 }
 
@@ -133,10 +136,10 @@ impl CachedWorkspace {
         dir: &WorkspaceDir,
         mode: Option<NetworkMode>,
     ) -> Option<Self> {
-        let content = key.open_local_value(NAME, bytes.strip_prefix(TITLE)?)?;
+        let content = key.open_local_value(SEAL_NAME, bytes.strip_prefix(MAGIC)?)?;
         let content: CacheContent = postcard::from_bytes(&content).ok()?;
         let CacheContent { state, last_row, lanes, workspace, sync } = content;
-        // After a power cut, a log with new records may have its old length and time.
+        // The last row is compared too: after a power cut, a log with new records may have its old length and time.
         if state != LogState::read_state(dir).ok()?
             || last_row != SqliteStore::last_row(&dir.log_path()).ok()?
         {
@@ -144,6 +147,7 @@ impl CachedWorkspace {
         }
         let workspace = Arc::new(Workspace::from_bytes(&workspace)?);
         let mut sync: SyncState = serde_json::from_slice(&sync).ok()?;
+        // The same rule as in `NetworkSettings::mode_for_run`: an explicit "off" can't be overridden.
         if !sync.is_mode_chosen || sync.mode != NetworkMode::Off {
             sync.mode = mode.unwrap_or(sync.mode);
         }
@@ -168,7 +172,7 @@ impl CachedWorkspace {
     }
 }
 
-/// Removes the file, so that it doesn't contain data that is destroyed later.
+/// Deletes the cached snapshot. It holds decrypted answers under the local key, and must not outlive their destruction.
 pub(super) fn remove_file(dir: &WorkspaceDir) {
     if let Err(err) = folder::remove_if_exists(&dir.snapshot_path()) {
         tracing::info!(%err, "the snapshot of the last run can't be removed");
@@ -183,10 +187,10 @@ impl LogState {
         let mut write_ahead_log = log.clone().into_os_string();
         write_ahead_log.push("-wal");
         Ok(Self {
-            program: std::env::current_exe().ok().and_then(|it| file_state(&it)),
-            log: file_state(&log),
+            program: std::env::current_exe().ok().and_then(|it| file_stamp(&it)),
+            log: file_stamp(&log),
             // An empty one means the same as none.
-            write_ahead_log: file_state(Path::new(&write_ahead_log))
+            write_ahead_log: file_stamp(Path::new(&write_ahead_log))
                 .filter(|(length, _)| *length > 0),
             header,
             files: FileStore::new(dir.files_path()).list_files().map_err(io::Error::other)?,
@@ -194,7 +198,7 @@ impl LogState {
     }
 }
 
-fn file_state(path: &Path) -> FileStamp {
+fn file_stamp(path: &Path) -> FileStamp {
     let data = fs::metadata(path).ok()?;
     let changed = data.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
     Some((data.len(), changed.as_nanos()))

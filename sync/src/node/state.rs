@@ -18,23 +18,23 @@ use crate::{files::FileStatus, wire::DisconnectReason};
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct NodeState {
     pub workspaces: BTreeMap<WorkspaceId, Arc<SyncedWorkspace>>,
-    /// Workspaces that are damaged, or locked with a passphrase.
+    /// Workspaces that failed to open: they are damaged, or locked with a passphrase.
     pub unopened: Vec<UnopenedWorkspace>,
-    /// Number of workspaces whose logs are being read.
-    pub reading: usize,
+    /// Number of workspaces that can't be shown yet, because their logs are still being read.
+    pub loading_count: usize,
 }
 
 impl NodeState {
-    /// Returns whether nothing changed since `before`. Workspaces are compared by pointer.
-    pub(super) fn is_same(&self, before: &Self) -> bool {
-        self.workspaces.keys().eq(before.workspaces.keys())
+    /// Returns whether nothing changed since `previous`. Workspaces are compared by pointer.
+    pub(super) fn is_same(&self, previous: &Self) -> bool {
+        self.workspaces.keys().eq(previous.workspaces.keys())
             && self
                 .workspaces
                 .values()
-                .zip(before.workspaces.values())
+                .zip(previous.workspaces.values())
                 .all(|(a, b)| Arc::ptr_eq(a, b))
-            && self.unopened == before.unopened
-            && self.reading == before.reading
+            && self.unopened == previous.unopened
+            && self.loading_count == previous.loading_count
     }
 }
 
@@ -42,8 +42,9 @@ impl NodeState {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnopenedWorkspace {
     pub path: PathBuf,
+    /// Error message for the user.
     pub sentence: String,
-    /// The workspace, if it only needs its passphrase.
+    /// Id of the workspace if it is merely locked with a passphrase; `None` if it is damaged.
     pub locked: Option<WorkspaceId>,
 }
 
@@ -62,10 +63,10 @@ impl SyncedWorkspace {
         peers.find(|(_, it)| it.last_disconnect == removed).map(|(device, _)| *device)
     }
 
-    /// Returns whether nothing changed since `before`. Snapshots are compared by pointer: a deep comparison would compute
+    /// Returns whether nothing changed since `previous`. Snapshots are compared by pointer: a deep comparison would compute
     /// values that aren't needed.
-    pub(super) fn is_same(&self, before: &Self) -> bool {
-        Arc::ptr_eq(&self.workspace, &before.workspace) && self.sync == before.sync
+    pub(super) fn is_same(&self, previous: &Self) -> bool {
+        Arc::ptr_eq(&self.workspace, &previous.workspace) && self.sync == previous.sync
     }
 }
 
@@ -79,7 +80,7 @@ pub struct SyncState {
     pub relay: Option<Relay>,
     /// Address of this device while it is online.
     pub address: Option<DeviceAddress>,
-    /// Other members' devices.
+    /// All devices of members except this one and guests' stand-in devices.
     pub peers: BTreeMap<DeviceId, PeerDevice>,
     /// Files that answers refer to.
     pub files: Arc<BTreeMap<FileId, FileAvailability>>,
@@ -104,7 +105,7 @@ pub struct FileAvailability {
     pub online_holders: Vec<DeviceId>,
 }
 
-/// Another member's device.
+/// Sync status of another device in the workspace, which may also be one of the user's own.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct PeerDevice {
     pub member: MemberId,
@@ -114,11 +115,12 @@ pub struct PeerDevice {
     pub last_seen: Option<Timestamp>,
     /// Whether it has all that this device has.
     pub has_everything: bool,
-    /// Number of this device's envelopes that it lacks, as far as known.
+    /// Number of envelopes written by this device that the peer lacks, as far as known.
     pub lacks: usize,
     /// Transport while it is connected.
     pub transport: Option<Transport>,
-    /// Reason for its last unusual disconnection.
+    /// Reason that the peer gave when it last refused or closed a connection, unless that was routine (leaving, or
+    /// replacing a duplicate link). Cleared by the next finished sync round.
     pub last_disconnect: Option<DisconnectReason>,
 }
 

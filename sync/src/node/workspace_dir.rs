@@ -57,8 +57,10 @@ impl WorkspaceDir {
         folder::make_private(&self.folder)
     }
 
-    /// Moves frameworks that were imported before there was any workspace into this one, if it is the first, so that they
-    /// are deleted with it and don't appear in another.
+    /// Moves the data directory's `frameworks` folder into this workspace, if this is the only workspace.
+    ///
+    /// That folder holds frameworks that the user imported before any workspace existed. After the move they are
+    /// deleted with the workspace, and don't appear in later ones.
     pub(super) fn take_over_imported_frameworks(&self) -> io::Result<()> {
         // This folder is `workspaces/ID` in the data directory.
         let Some(data_dir) = self.folder.ancestors().nth(2) else { return Ok(()) };

@@ -43,6 +43,8 @@ impl Replica {
         self.write_review_edits(review, &edits, now)
     }
 
+    /// Writes agreed answers or comments of `review` to its assessment's board. Agreed answers need a facilitator, and
+    /// a review that isn't closed.
     pub(super) fn write_review_edits(
         &mut self,
         review: ReviewId,
@@ -65,7 +67,7 @@ impl Replica {
         self.write_board(assessment, edits, now)
     }
 
-    /// Writes settings in one change: of a review, or of the whole assessment.
+    /// Writes settings in one edit: of a review, or of the whole assessment.
     pub(super) fn write_settings(
         &mut self,
         assessment: AssessmentId,
@@ -99,7 +101,9 @@ impl Replica {
         self.write_board(assessment, &edits, now)
     }
 
-    /// Writes entries of the plan of actions in one change.
+    /// Writes entries of the action plan in one edit. An entry sets one field of one action.
+    ///
+    /// Members below facilitator may only set the status of actions that are assigned to them.
     pub(super) fn write_plan(
         &mut self,
         assessment: AssessmentId,
@@ -108,7 +112,7 @@ impl Replica {
     ) -> WriteResult {
         let control = self.control();
         if self.my_role() < Some(Role::Facilitator) {
-            let edits = self.status_reports(assessment, entries);
+            let edits = self.as_status_updates(assessment, entries);
             return match edits {
                 Some(edits) => self.write_board(assessment, &edits, now),
                 None => refuse_edit(EditRefusal::OnlyFacilitatorsPlan),
@@ -116,7 +120,7 @@ impl Replica {
         }
         let board = self.state.views.board(assessment);
         let framework = self.assessment_framework(assessment)?;
-        // An entry must belong to an existing action, or to a new one that gets its title in this change.
+        // An entry must belong to an existing action, or to a new one that gets its title in this edit.
         let mut titled_actions: BTreeSet<ActionId> = board.map(Board::actions).unwrap_or_default();
         titled_actions.extend(entries.iter().filter(|(_, entry)| entry.is_title()).map(|it| it.0));
         for (action, entry) in entries {
@@ -143,9 +147,9 @@ impl Replica {
         self.write_board(assessment, &edits, now)
     }
 
-    /// Returns `entries` as status reports, which members without the right to plan may write; `None` if one of them is more
-    /// than the status of an action that is assigned to this member.
-    fn status_reports(
+    /// Converts `entries` to the only plan edits that members below facilitator may write. `None` unless every entry
+    /// sets the status of an action assigned to this member, and none drops the action.
+    fn as_status_updates(
         &self,
         assessment: AssessmentId,
         entries: &[(ActionId, ActionEntry)],
@@ -153,14 +157,14 @@ impl Replica {
         let control = self.control();
         let me = self.me();
         let board = self.state.views.board(assessment)?;
-        let plan = board.plan(&|device| control.owner_of_device(device));
-        let report = |(action, entry): &(ActionId, ActionEntry)| {
+        let plan = board.plan(&|device| control.member_id_of(device));
+        let to_status_update = |(action, entry): &(ActionId, ActionEntry)| {
             let (action, is_mine) = (*action, plan.actions.get(action)?.is_assigned_to(me));
             let ActionEntry::Status(status) = *entry else { return None };
             let is_allowed = is_mine && !matches!(status, ActionState::Dropped(_));
             is_allowed.then_some(BoardEdit::ReportStatus { action, status })
         };
-        entries.iter().map(report).collect()
+        entries.iter().map(to_status_update).collect()
     }
 
     pub(super) fn comment_action(

@@ -76,7 +76,7 @@ impl Replica {
     fn pack_removal_notice(&mut self) -> Result<Vec<u8>, StoreError> {
         let former = self.control().former.values().filter(|it| it.card.recorder.is_none());
         let (recipients, removals): (Vec<String>, BTreeSet<EnvelopeId>) =
-            former.map(|it| (it.card.recipient.clone(), it.by)).unzip();
+            former.map(|it| (it.card.recipient.clone(), it.removal_op)).unzip();
         let removals: Vec<EnvelopeId> = removals.into_iter().collect();
         let (records, _looked_up) = self.read_records(&removals, usize::MAX)?;
         let removed = recipients.iter().map(String::as_str).collect();
@@ -186,10 +186,12 @@ impl Replica {
         })
     }
 
+    /// Returns the number of envelopes here, without those whose payload is still missing.
     fn count_complete(&self) -> u64 {
         self.state.index.count().saturating_sub(self.state.index.missing_payloads())
     }
 
+    /// Returns the number of envelopes that can't be read yet: their key or their predecessor is missing.
     fn count_unread(&self) -> usize {
         self.sealed_count().saturating_add(self.state.device_logs.waiting_count())
     }

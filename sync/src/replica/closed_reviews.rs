@@ -1,8 +1,9 @@
 //! Closed reviews, restored from the saved snapshot of an earlier run. Their lanes are read from the log only when
 //! their content is needed.
 //!
-//! A lane is *complete* here if all its envelopes were applied when the snapshot was saved. Only such lanes are skipped
-//! at the next start.
+//! A lane is *complete* if all its envelopes had been applied when the snapshot was saved. At the next start such a
+//! lane is *deferred*: its envelopes aren't decrypted, and only their rows in the log are noted for reading them on
+//! demand.
 
 use std::{
     mem,
@@ -25,7 +26,7 @@ use crate::{
     store::{EnvelopeStore, StoreError, StoredRecord},
 };
 
-/// Reads some rows of a log that is open for writing elsewhere.
+/// Function that reads the given rows of the log, through a database connection of its own.
 pub type ReadRows = Box<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
 
 /// Saved snapshot of an earlier run, with access to the log that it was built from.
@@ -40,10 +41,13 @@ pub struct SavedReviews {
 }
 
 impl DerivedState {
-    /// Returns the rows noted for the envelope's lane, if that lane is skipped at the start and the envelope has a
-    /// payload. The caller then notes its row instead of decrypting it.
-    pub(super) fn unread_rows(&mut self, envelope: &VerifiedEnvelope) -> Option<&mut Vec<u64>> {
-        let rows = self.unread_lanes.get_mut(&envelope.header().stream);
+    /// Returns the list of rows of the envelope's lane, if that lane is deferred and the envelope has a payload. The
+    /// caller adds the envelope's row to it, instead of decrypting the envelope.
+    pub(super) fn deferred_lane_rows(
+        &mut self,
+        envelope: &VerifiedEnvelope,
+    ) -> Option<&mut Vec<u64>> {
+        let rows = self.deferred_lanes.get_mut(&envelope.header().stream);
         rows.filter(|_| envelope.header().kind.may_be_bare() && !envelope.is_bare())
     }
 }
@@ -59,22 +63,24 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, saved)
     }
 
-    /// Returns the lanes of closed reviews that needn't be read at the next start, as of the last snapshot; `None` if that
-    /// snapshot may be wrong, because the log could not be read.
+    /// Returns the complete lanes of closed reviews, which the next start can defer. `None` if a deferred lane could
+    /// not be read in this run, so that the current snapshot may lack answers.
     pub fn complete_lanes(&self) -> Option<CompleteLanes> {
-        if self.state.has_lost_answers.load(Ordering::Relaxed) {
+        if self.state.has_deferred_read_failed.load(Ordering::Relaxed) {
             return None;
         }
         let mut lanes = self.state.views.complete_lanes();
-        // Keeps only lanes in which every envelope became an applied change: none is waiting or undecryptable.
-        let envelopes = &self.state.erasures.complete;
+        // The erasure index lists each lane's envelopes. If there are more of them than applied changes, some are still
+        // waiting or can't be decrypted, and the lane isn't complete.
+        let envelopes = &self.state.erasures.with_payload;
         lanes.retain(|id, it| envelopes.get(id).is_some_and(|all| all.len() == it.changes));
         Some(lanes)
     }
 
-    /// Takes the closed reviews of `saved`, unless the log has changed since.
+    /// Takes the closed reviews from `saved`, and sets up reading their lanes on demand. If the log has changed since
+    /// `saved` was written, reads the whole log again instead, without deferring.
     pub(super) fn restore_reviews(&mut self, saved: SavedReviews) -> Result<(), StoreError> {
-        let rows = mem::take(&mut self.state.unread_lanes);
+        let rows = mem::take(&mut self.state.deferred_lanes);
         if rows.is_empty() {
             return Ok(());
         }
@@ -83,8 +89,8 @@ impl Replica {
             return self.refresh();
         }
         let (workspace, local_key) = (self.workspace, self.identity.local_key());
-        let has_lost_answers = Arc::clone(&self.state.has_lost_answers);
-        // The skipped lanes were readable when they were saved, so the current keys suffice.
+        let has_deferred_read_failed = Arc::clone(&self.state.has_deferred_read_failed);
+        // The deferred lanes were readable when they were saved, so the current keys suffice.
         let keyring = self.state.keys.keyring.clone();
         let open = move |it: &StoredRecord| {
             let envelope = it.verify(workspace, &local_key).ok()?;
@@ -100,7 +106,7 @@ impl Replica {
             changes.retain(|it| it.stream == lane);
             if changes.len() < rows.len() {
                 tracing::warn!("answers of a closed review can't be read");
-                has_lost_answers.store(true, Ordering::Relaxed);
+                has_deferred_read_failed.store(true, Ordering::Relaxed);
             }
             changes
         });

@@ -32,7 +32,7 @@ impl LogHead {
 pub(super) struct LogWriter<'a> {
     pub(super) crypto: &'a dyn CryptoProvider,
     pub(super) identity: &'a Identity,
-    /// The workspace, unless the next envelope begins it.
+    /// `None` only for the first envelope of a workspace, from which the workspace's id is derived.
     pub(super) workspace: Option<WorkspaceId>,
     pub(super) head: LogHead,
 }
@@ -77,7 +77,7 @@ impl DeviceLogs {
             if self.accepted.contains_key(&id) {
                 continue;
             }
-            if self.follows_known(&envelope) {
+            if self.has_accepted_predecessor(&envelope) {
                 self.accept_envelope(&envelope);
                 to_visit.extend(self.waiting.remove(&id).unwrap_or_default().into_values());
                 out.push(envelope);
@@ -88,7 +88,8 @@ impl DeviceLogs {
         out
     }
 
-    fn follows_known(&self, envelope: &VerifiedEnvelope) -> bool {
+    /// Returns whether `envelope` is the first of its author's log, or directly follows an accepted one of that author.
+    fn has_accepted_predecessor(&self, envelope: &VerifiedEnvelope) -> bool {
         let header = envelope.header();
         if header.prev == NO_PREV {
             return header.seq == 1;

@@ -4,9 +4,12 @@
 //! by a *bare* one without content. It still proves its place in its author's log, so that later envelopes can be read
 //! and replicas can compare what they have.
 //!
-//! **Invariant:** a bare envelope counts as here only while the history says that its content was destroyed. Otherwise
-//! it *awaits its content*: this device keeps requesting the complete envelope. A peer can't hide an answer by passing
-//! it on without its content.
+//! Removal from disk has two steps: *erasing* replaces the records, and *wiping* rewrites the database file, so that no
+//! remains of the old records are left in it.
+//!
+//! **Invariant:** a bare envelope counts as received only while the history says that its content was destroyed.
+//! Otherwise it *awaits its content*: this device keeps requesting the complete envelope. So a peer can't hide an
+//! answer by passing it on without its content.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,29 +27,30 @@ const WIPE_PENDING: &str = "destroyed-untidy";
 /// Name of a local value that is `[1]` while files may be left that only destroyed content referred to.
 const FILES_PENDING: &str = "destroyed-files";
 
-/// Envelopes that must lose their content, or have lost it.
+/// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
     /// Streams whose content is destroyed.
-    streams: BTreeSet<StreamId>,
-    /// Envelopes that have content which can be destroyed.
-    pub(super) complete: BTreeMap<StreamId, BTreeSet<EnvelopeId>>,
+    destroyed_streams: BTreeSet<StreamId>,
+    /// Envelopes of all lanes and boards that are stored with their content, by stream.
+    pub(super) with_payload: BTreeMap<StreamId, BTreeSet<EnvelopeId>>,
     /// Envelopes that are here without their content.
     bare: BTreeMap<EnvelopeId, (StreamId, IndexEntry)>,
-    /// Set if the state has to be rebuilt.
-    is_stale: bool,
+    /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or a
+    /// destruction lost its effect.
+    needs_rebuild: bool,
 }
 
 impl ErasureIndex {
     /// Returns whether the content of `envelope` is destroyed.
     pub(super) fn is_erased(&self, envelope: &envelope::VerifiedEnvelope) -> bool {
         let header = envelope.header();
-        header.kind.may_be_bare() && self.streams.contains(&header.stream)
+        header.kind.may_be_bare() && self.destroyed_streams.contains(&header.stream)
     }
 
     /// Returns whether the envelope lacks content that wasn't destroyed.
     pub(super) fn awaits_content(&self, id: &EnvelopeId) -> bool {
-        self.bare.get(id).is_some_and(|(stream, _)| !self.streams.contains(stream))
+        self.bare.get(id).is_some_and(|(stream, _)| !self.destroyed_streams.contains(stream))
     }
 
     /// Returns the envelopes that lack content which wasn't destroyed.
@@ -60,9 +64,9 @@ impl ErasureIndex {
         if !header.kind.may_be_bare() {
             return;
         }
-        self.complete.entry(header.stream).or_default().insert(envelope.id());
+        self.with_payload.entry(header.stream).or_default().insert(envelope.id());
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
-        self.is_stale |= self.bare.remove(&envelope.id()).is_some();
+        self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
     }
 
     /// Adds an envelope without its content. Returns whether it was new.
@@ -76,32 +80,34 @@ impl Replica {
     /// complete.
     pub(super) fn update_erasures(&mut self) {
         let DerivedState { index, erasures, views, .. } = &mut self.state;
-        let streams = views.control().destroyed_streams();
-        if streams == erasures.streams {
+        let destroyed_streams = views.control().destroyed_streams();
+        if destroyed_streams == erasures.destroyed_streams {
             return;
         }
-        erasures.is_stale |= !erasures.streams.is_subset(&streams);
-        erasures.streams = streams;
+        // A stream is no longer destroyed if the operation that destroyed it became void. Its bare envelopes then await
+        // their content again.
+        erasures.needs_rebuild |= !erasures.destroyed_streams.is_subset(&destroyed_streams);
+        erasures.destroyed_streams = destroyed_streams;
         for (stream, entry) in erasures.bare.values() {
-            if erasures.streams.contains(stream) && index.insert(*entry) {
+            if erasures.destroyed_streams.contains(stream) && index.insert(*entry) {
                 self.new_envelopes.push(entry.id);
             }
         }
     }
 
-    /// Erases content that is to be destroyed. On return it is gone from the log's records. If it can't be wiped from
-    /// the log's file now, the next start does.
+    /// Replaces the envelopes of destroyed streams by bare ones, and wipes the log's file. If wiping isn't possible
+    /// now, the next start does it. Also performs a pending rebuild of the state.
     pub(super) fn erase_destroyed(&mut self) -> Result<(), StoreError> {
-        if std::mem::take(&mut self.state.erasures.is_stale) {
+        if std::mem::take(&mut self.state.erasures.needs_rebuild) {
             self.rebuild_state()?;
         }
-        let ErasureIndex { streams, complete, .. } = &self.state.erasures;
-        let destroyed = streams.iter().filter_map(|it| complete.get(it));
+        let ErasureIndex { destroyed_streams, with_payload, .. } = &self.state.erasures;
+        let destroyed = destroyed_streams.iter().filter_map(|it| with_payload.get(it));
         let ids: Vec<EnvelopeId> = destroyed.flatten().copied().collect();
         if ids.is_empty() {
             return Ok(());
         }
-        // If this fails, the ids stay in `complete`, and the next call tries again.
+        // If this fails, the ids stay in `with_payload`, and the next call tries again.
         self.erase_payloads(&ids)?;
         self.rebuild_state()?;
         self.wipe_erased()
@@ -131,8 +137,8 @@ impl Replica {
         }
     }
 
-    /// Wipes destroyed content from the log's file, which is written again as a whole. While another process reads the
-    /// log, that has to wait until the next start.
+    /// Rewrites the log's file if it may still hold remains of erased content. That fails while another process reads
+    /// the log, and is then left to the next start.
     pub(super) fn wipe_erased(&mut self) -> Result<(), StoreError> {
         if self.store.read_local_value(WIPE_PENDING)?.is_none_or(|it| it != [1]) {
             return Ok(());
@@ -151,12 +157,12 @@ impl Replica {
         self.state.erasures.missing_payloads()
     }
 
-    /// Returns whether files may be left that only destroyed content referred to.
+    /// Returns whether content was erased whose attached files haven't been deleted yet.
     pub fn has_unreferenced_files(&mut self) -> Result<bool, StoreError> {
         Ok(self.store.read_local_value(FILES_PENDING)?.is_some_and(|it| it == [1]))
     }
 
-    /// Notes that no such files are left.
+    /// Notes that the attached files of erased content have been deleted.
     pub fn note_files_deleted(&mut self) -> Result<(), StoreError> {
         self.store.set_local_value(FILES_PENDING, &[0])
     }

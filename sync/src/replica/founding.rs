@@ -1,4 +1,7 @@
 //! Creation of a workspace: its first envelopes, before there is a replica.
+//!
+//! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the first control key,
+//! encrypted for the founder's device; and the operation that names this key as the current one.
 
 use muster_model::{
     control::op::{ControlBody, ControlOp},

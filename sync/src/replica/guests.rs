@@ -33,7 +33,7 @@ const ADMISSION_MS: u64 = 60_000;
 
 /// Request to admit a stand-in device.
 struct GuestAdmission {
-    /// The guest, if it is a further device of theirs.
+    /// The guest, if they are or were a member already; `None` for a new guest.
     member: Option<MemberId>,
     name: String,
     /// Dimensions that a new guest answers in open reviews.
@@ -41,20 +41,20 @@ struct GuestAdmission {
 }
 
 impl Replica {
-    /// Finds this device's stand-in devices. They are numbered in the order of admission, so the search ends at the
-    /// first number that was never admitted.
-    pub(super) fn find_guests(&mut self) {
+    /// Completes the list of this device's stand-ins. The keys of stand-in number n are derived from this device's seed
+    /// and n, so numbers are tried in order until one was never admitted.
+    pub(super) fn find_stand_ins(&mut self) {
         loop {
-            let next = self.identity.for_guest(self.state.guests.len());
-            if self.control().owner_of_device(&next.device_id()).is_none() {
+            let next = self.identity.for_guest(self.state.stand_ins.len());
+            if self.control().member_id_of(&next.device_id()).is_none() {
                 return;
             }
-            self.state.guests.push(next);
+            self.state.stand_ins.push(next);
         }
     }
 
-    /// Runs `work` with the identity of a guest in place of this device's own. `work` must not begin or end a
-    /// transaction.
+    /// Runs `work` with the identity of a stand-in device in place of this device's own, so that the guest is the
+    /// author of everything it writes. `work` must not begin or end a transaction.
     fn run_as<T>(&mut self, guest: &Identity, work: impl FnOnce(&mut Self) -> T) -> T {
         let own = std::mem::replace(&mut self.identity, guest.clone());
         let result = work(self);
@@ -95,13 +95,14 @@ impl Replica {
         if !dimensions.is_empty() && open_reviews.iter().any(|it| it.1 == Secrecy::Strict) {
             return refuse_edit(EditRefusal::StrictHasNoGuests);
         }
-        let removed =
+        // No current member has this name, so every match is a removed guest.
+        let former_guests =
             control.members.values().filter(|it| it.guest && is_same_name(&it.name, &name));
-        let member = removed.max_by_key(|it| it.seniority).map(|it| it.id);
+        let member = former_guests.max_by_key(|it| it.seniority).map(|it| it.id);
         let mut ids = Vec::new();
         let admission = GuestAdmission { member, name, dimensions: dimensions.to_owned() };
         self.admit_guest(admission, now, &mut ids)?;
-        // An invitation assigns dimensions to new members only.
+        // The invitation assigns dimensions only to a new member, so a returning guest is assigned explicitly.
         if let Some(member) = member.filter(|_| !dimensions.is_empty()) {
             for (review, _) in open_reviews {
                 let (add, remove) = (dimensions.to_owned(), Vec::new());
@@ -111,7 +112,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Admits a device of a guest, as any joiner is admitted: with a single-use invitation.
+    /// Admits a new stand-in device and returns its identity. This device plays both sides of a normal join: it writes
+    /// a single-use invitation and redeems it. Adds the written envelopes to `ids`.
     fn admit_guest(
         &mut self,
         admission: GuestAdmission,
@@ -139,7 +141,7 @@ impl Replica {
         };
         ids.push(self.write_op(invite, now)?);
         let (recorder, guest) =
-            (self.identity.device_id(), self.identity.for_guest(self.state.guests.len()));
+            (self.identity.device_id(), self.identity.for_guest(self.state.stand_ins.len()));
         let device_name = self.control().device_card(&recorder).map(|it| it.name.clone());
         let card = DeviceCard {
             recorder: Some(recorder),
@@ -150,8 +152,9 @@ impl Replica {
         Ok(guest)
     }
 
-    /// Returns the identity with which this device writes for `member`; admits it if there is none yet.
-    fn guest_identity(
+    /// Returns this device's stand-in for the guest `member`. If there is none yet, admits one and adds the written
+    /// envelopes to `ids`.
+    fn stand_in_for(
         &mut self,
         member: MemberId,
         now: Timestamp,
@@ -172,7 +175,7 @@ impl Replica {
             return refuse_edit(EditRefusal::NotAGuest { name });
         }
         let is_theirs = |it: &&Identity| control.devices.get(&it.device_id()) == Some(&member);
-        if let Some(known) = self.state.guests.iter().find(is_theirs) {
+        if let Some(known) = self.state.stand_ins.iter().find(is_theirs) {
             return Ok(known.clone());
         }
         let admission = GuestAdmission { member: Some(member), name, dimensions: Vec::new() };
@@ -203,7 +206,7 @@ impl Replica {
             self.refuse_guest(member)?;
         }
         let mut ids = Vec::new();
-        let guest = self.guest_identity(member, now, &mut ids)?;
+        let guest = self.stand_in_for(member, now, &mut ids)?;
         ids.extend(self.run_as(&guest, work)?);
         Ok(ids)
     }
@@ -217,13 +220,13 @@ impl Replica {
             return self.write_removal(member, now);
         }
         let mut ids = Vec::new();
-        let guest = self.guest_identity(member, now, &mut ids)?;
+        let guest = self.stand_in_for(member, now, &mut ids)?;
         ids.extend(self.run_as(&guest, |it| it.write_removal(member, now))?);
         Ok(ids)
     }
 
     /// Revokes the stand-in devices of `recorders`. The guests stay, and others can record for them.
-    pub(super) fn revoke_guests_of(
+    pub(super) fn revoke_stand_ins_of(
         &mut self,
         recorders: &[DeviceId],
         now: Timestamp,
@@ -236,7 +239,7 @@ impl Replica {
         for device in guest_devices {
             let op = ControlOp::Revoke { cutoff: self.log_cutoff(device) };
             // Only owners may revoke others' devices, so a stand-in of this device revokes itself.
-            let own = self.state.guests.iter().find(|it| it.device_id() == device).cloned();
+            let own = self.state.stand_ins.iter().find(|it| it.device_id() == device).cloned();
             ids.push(match own {
                 Some(guest) => self.run_as(&guest, |it| it.write_op(op, now))?,
                 None => self.write_op(op, now)?,
@@ -245,34 +248,37 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Revokes stand-in devices that were left behind, because the member who removed or demoted their recorder didn't
-    /// know of them. Returns whether anything was written.
-    pub(super) fn revoke_orphaned_guests(&mut self, now: Timestamp) -> Result<bool, WriteError> {
+    /// Revokes stand-in devices whose recorder was removed or is no longer a facilitator. Only owners do so. Returns
+    /// whether anything was written.
+    ///
+    /// Normally they are revoked together with the recorder. One is left over if the member who removed or demoted the
+    /// recorder hadn't received its admission yet.
+    pub(super) fn revoke_orphaned_stand_ins(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let control = self.control();
         if self.my_role() != Some(Role::Owner) {
             return Ok(false);
         }
         let recorders = control.device_cards().filter_map(|(_, card)| card.recorder);
-        let former: Vec<DeviceId> =
+        let former_recorders: Vec<DeviceId> =
             recorders.filter(|it| control.role_of(it) < Some(Role::Facilitator)).collect();
-        if former.is_empty() {
+        if former_recorders.is_empty() {
             return Ok(false);
         }
-        self.in_transaction(|it| it.revoke_guests_of(&former, now))?;
+        self.in_transaction(|it| it.revoke_stand_ins_of(&former_recorders, now))?;
         Ok(true)
     }
 
     /// Writes the pending key announcements and submissions of stand-in devices, and revokes the stand-ins of guests
     /// who have since joined with a real device. Returns whether anything was written.
-    pub(super) fn write_due_for_guests(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        self.find_guests();
+    pub(super) fn write_due_for_stand_ins(&mut self, now: Timestamp) -> Result<bool, WriteError> {
+        self.find_stand_ins();
         let mut wrote = false;
-        for guest in self.state.guests.clone() {
+        for guest in self.state.stand_ins.clone() {
             for op in self.run_as(&guest, |it| it.due_announcements()) {
                 self.in_transaction(|it| it.run_as(&guest, |it| it.write_op(op, now)))?;
                 wrote = true;
             }
-            let member = self.control().member_of(&guest.device_id());
+            let member = self.control().current_member_of(&guest.device_id());
             if member.is_some_and(|it| !it.guest) {
                 let device = guest.device_id();
                 self.in_transaction(|it| it.run_as(&guest, |it| it.revoke_device(device, now)))?;

@@ -13,18 +13,20 @@ impl Replica {
     ///
     /// Returns the envelope in each record, or the reason for its refusal, in the same order.
     pub fn accept_records(&mut self, records: &[Vec<u8>]) -> Result<Vec<IngestResult>, StoreError> {
-        let mut accepted = Vec::with_capacity(records.len());
-        let mut envelopes = Vec::new();
+        let mut results = Vec::with_capacity(records.len());
+        let mut to_store = Vec::new();
         // Complete envelopes that replace bare ones, which were stored without their payload.
-        let mut completed = Vec::new();
+        let mut replacements = Vec::new();
+        // A scratch copy: the real quota is updated when the envelopes are applied.
         let mut quota = self.state.quota.for_batch(|it| self.is_known(it));
         let (crypto, workspace) = (&*self.crypto, self.workspace);
         let verified =
             map_records(records, |it| SealedEnvelope::parse(it)?.verify_with(crypto, workspace));
         for envelope in verified {
-            accepted.push(envelope.and_then(|envelope| {
+            results.push(envelope.and_then(|envelope| {
                 let (id, author) = (envelope.id(), envelope.header().author);
                 let is_mine = author == self.identity.device_id();
+                // Envelopes that this device wrote or already has are never refused for the quota.
                 if !is_mine && !self.state.index.contains(&id) {
                     let known_author = Some(author).filter(|it| self.is_known(it));
                     if !quota.count_record(known_author, envelope.record().len()) {
@@ -33,9 +35,10 @@ impl Replica {
                 }
                 let erasures = &self.state.erasures;
                 if erasures.awaits_content(&id) && !envelope.is_bare() {
-                    completed.push(envelope.clone());
+                    replacements.push(envelope.clone());
                 }
-                envelopes.push(if erasures.is_erased(&envelope) {
+                // Content that is already destroyed never reaches the disk.
+                to_store.push(if erasures.is_erased(&envelope) {
                     envelope.without_payload()
                 } else {
                     envelope
@@ -43,16 +46,16 @@ impl Replica {
                 Ok(id)
             }));
         }
-        self.store.append_envelopes(&envelopes)?;
-        if !completed.is_empty() {
-            self.store.replace_envelopes(&completed)?;
+        self.store.append_envelopes(&to_store)?;
+        if !replacements.is_empty() {
+            self.store.replace_envelopes(&replacements)?;
         }
-        for envelope in envelopes {
+        for envelope in to_store {
             self.apply_envelope(envelope);
         }
         self.process_pending();
-        self.drop_revoked_keys()?;
+        self.drop_ungranted_keys()?;
         self.erase_destroyed()?;
-        Ok(accepted)
+        Ok(results)
     }
 }

@@ -3,7 +3,7 @@
 use muster_model::{
     control::{
         JoinClaim,
-        fold::RecoveryCode,
+        fold::RecoveryCodeStatus,
         op::{ControlOp, DeviceCard},
     },
     ids::{DeviceId, EnvelopeId, InviteId, WorkspaceId},
@@ -26,7 +26,8 @@ use crate::{
     ticket::{self, ProofPurpose, Ticket},
 };
 
-/// Stands for an empty name in the signed request. No new member can have it.
+/// Placeholder for the name in a request that gives none, such as a preview or a request for a member's further device.
+/// It is refused as the name of a new member.
 const NO_NAME: &str = "?";
 
 /// Request of a device that has a ticket or the recovery code.
@@ -144,18 +145,19 @@ impl Replica {
             return refuse_edit("the device that was asked is not a member itself yet");
         }
         match control.recovery_code(request.invite.as_bytes()) {
-            Some(RecoveryCode::Present) => return self.admit_with_code(request, now),
-            Some(RecoveryCode::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
+            Some(RecoveryCodeStatus::Current) => return self.admit_with_code(request, now),
+            Some(RecoveryCodeStatus::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
             None => {}
         }
         let Some(invite) = control.invites.get(&request.invite).cloned() else {
             return refuse_edit("the device that was asked does not know this invitation");
         };
-        // A further device adds no new member.
+        // Only a new member needs a name. An invitation with `member` set is for a further device of that member.
         if invite.member.is_none() && !request.is_preview {
             request.check_name()?;
         }
         self.check_ticket(request)?;
+        // A repeated request of an admitted device succeeds, even though it has used up the invitation.
         if control.devices.contains_key(&request.card.device) {
             let genesis = self.genesis_record()?;
             return Ok(JoinAnswer::Admitted { genesis });
@@ -169,6 +171,7 @@ impl Replica {
             self.in_transaction(|it| it.admit_device(request, now))?;
             return Ok(JoinAnswer::Admitted { genesis });
         }
+        // The request is written to the control history once, so that it can be approved on any device.
         if !self.control().requests.contains_key(&request.card.device) {
             let JoinRequest { invite, card, name, proof, .. } = request.clone();
             self.commit_op(ControlOp::Request { invite, card, name, proof }, now)?;
@@ -246,6 +249,7 @@ impl Replica {
         }
     }
 
+    /// Returns the record of the workspace's first envelope, whose id is the workspace's id.
     fn genesis_record(&mut self) -> Result<Vec<u8>, WriteError> {
         let id = EnvelopeId::from_bytes(*self.workspace.as_bytes());
         let record = self.store.read_record(id)?;
@@ -254,7 +258,7 @@ impl Replica {
         })
     }
 
-    /// Admits a device that an owner had to decide on.
+    /// Admits a device whose request was waiting for approval.
     pub(super) fn admit_waiting(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
         let Some(pending) = self.control().requests.get(&device).cloned() else {
             return refuse_edit(EditRefusal::NotWaiting);
@@ -273,8 +277,8 @@ impl Replica {
     /// Writes the admission, and every key of the control history for the new device.
     pub(super) fn admit_device(&mut self, request: &JoinRequest, now: Timestamp) -> WriteResult {
         let JoinRequest { invite, card, name, proof, .. } = request.clone();
-        // Checked here, because the history accepts admissions by members who didn't know that the invitation was
-        // revoked, expired or used up.
+        // The fold can't be relied on to refuse this: it accepts admissions by members who may not have known that the
+        // invitation was revoked, expired or used up.
         self.control().invites.get(&invite).map_or(Ok(()), |it| check_usable(it, now))?;
         let admitted = self.write_op(ControlOp::Admit { invite, card, name, proof }, now)?;
         let keys = self.send_keys(&request.card)?;

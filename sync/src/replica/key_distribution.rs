@@ -1,14 +1,18 @@
 //! Distribution of keys: which keys this device has, which devices were sent them, and which it still has to send.
 //!
 //! A *control key* seals the control history and the boards. It is replaced whenever a member or device is removed
-//! ([`removal`](super::removal)). Envelopes of the keys stream carry a copy for each device, and *links*: older keys that are
-//! encrypted with newer ones.
+//! ([`removal`](super::removal)). Control keys travel in envelopes of the *keys stream*, as copies and as links. A
+//! *copy* (or *wrap*) is a key encrypted for one device. A *link* is an older key encrypted with a newer one, so that
+//! the current key is enough to read the whole history.
 //!
-//! A *lane key* seals one member's answers in one review. Operations of the control history *announce* it: before the
-//! reveal with a copy for each reader, and afterwards *published* for all members.
+//! A *lane key* seals one member's answers in one review. It travels in operations of the control history, which
+//! *announce* it. Before the reveal of a blind or strict review, an announcement holds a copy for each device that may
+//! read the lane. Otherwise it *publishes* the key: the operation holds the key itself, for all members.
 //!
-//! A *copy* (or *wrap*) is a key encrypted for one device. The history *grants* a lane key to this device if a valid
-//! operation publishes it or has a copy for it. A device whose copy of a control key can't be decrypted writes a
+//! An operation is *void* if the fold rejects it, for example because its author had been removed. The history *grants*
+//! a lane key to this device if an operation that isn't void publishes it or has a copy for this device.
+//!
+//! Only the receiver can tell whether a copy is valid. A device that can't decrypt its copy of a control key writes a
 //! *complaint*, so that another member sends the key again.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,16 +46,16 @@ pub(super) struct KeyDistribution {
     /// Devices that complained that no copy of a key opens.
     complaints: BTreeSet<(KeyId, DeviceId)>,
     /// Senders of copies that don't open on this device, by key.
-    broken: BTreeMap<KeyId, BTreeSet<DeviceId>>,
+    broken_copies: BTreeMap<KeyId, BTreeSet<DeviceId>>,
     /// Links, by the newer key.
     pub(super) links: BTreeMap<KeyId, Vec<KeyRotationLink>>,
     /// Control keys under which each lane key was published. A device that had one of them knows the lane key.
-    published: BTreeMap<KeyId, BTreeSet<KeyId>>,
-    /// Lane keys by the device that announced them, valid or not.
-    announced: BTreeMap<(DeviceId, ReviewId, MemberId), BTreeSet<KeyId>>,
-    /// Lane keys that this device sealed to others, with the receivers.
-    sealed_to: BTreeSet<(KeyId, DeviceId)>,
-    /// Lane keys that are here because the control history grants them.
+    published_under: BTreeMap<KeyId, BTreeSet<KeyId>>,
+    /// Lane keys by the announcing device, the review and the lane's member. Includes void announcements.
+    announcements: BTreeMap<(DeviceId, ReviewId, MemberId), BTreeSet<KeyId>>,
+    /// Copies of lane keys that this device has written, as key and receiving device.
+    own_copies: BTreeSet<(KeyId, DeviceId)>,
+    /// Lane keys that are here because the control history grants them. They must be dropped if a grant becomes void.
     granted: BTreeSet<KeyId>,
     /// Numbers of operations, links and keys when `collect_keys` last found nothing new. While they are the same, it
     /// needn't search again.
@@ -61,7 +65,8 @@ pub(super) struct KeyDistribution {
 }
 
 impl KeyDistribution {
-    /// Begins with the key that every device derives from the workspace's id.
+    /// Begins with the key of the keys stream. Every device derives it from the workspace's id, so that a new device
+    /// can reach the copies meant for it.
     pub(super) fn new(workspace: WorkspaceId) -> Self {
         let mut keys = Self::default();
         keys.keyring.insert(keys_stream_key(workspace));
@@ -71,14 +76,17 @@ impl KeyDistribution {
     /// Notes the lane keys that an operation publishes under the control key `control_key`.
     pub(super) fn add_published(&mut self, op: &ControlOp, control_key: KeyId) {
         for key in published_keys(op) {
-            self.published.entry(ContentKey::from_bytes(key).id()).or_default().insert(control_key);
+            self.published_under
+                .entry(ContentKey::from_bytes(key).id())
+                .or_default()
+                .insert(control_key);
         }
     }
 
-    /// Returns whether the lane key `key` was published under a control key other than `current`, so that a removed
-    /// member may know it.
-    pub(super) fn is_known_to_others(&self, key: &KeyId, current: KeyId) -> bool {
-        self.published.get(key).is_some_and(|all| all.iter().any(|it| *it != current))
+    /// Returns whether the lane key `key` was published under a control key other than `current`. Control keys change
+    /// on removals, so a removed member may then know it.
+    pub(super) fn was_published_under_other_key(&self, key: &KeyId, current: KeyId) -> bool {
+        self.published_under.get(key).is_some_and(|all| all.iter().any(|it| *it != current))
     }
 
     /// Notes a lane key that `author` announced.
@@ -93,11 +101,11 @@ impl KeyDistribution {
         op: &ControlOp,
     ) {
         let ControlOp::LaneKey { review, member, key, open, wraps } = op else { return };
-        self.announced.entry((author, *review, *member)).or_default().insert(*key);
+        self.announcements.entry((author, *review, *member)).or_default().insert(*key);
         if author != identity.device_id() {
             return;
         }
-        self.sealed_to.extend(wraps.iter().map(|it| (*key, it.device)));
+        self.own_copies.extend(wraps.iter().map(|it| (*key, it.device)));
         if self.keyring.contains(key) {
             return;
         }
@@ -109,7 +117,8 @@ impl KeyDistribution {
         }
     }
 
-    /// Adds the keys that `author` sent to this device, and notes those that it sent to others.
+    /// Processes an envelope of the keys stream: stores its links, notes its copies and complaints, and decrypts the
+    /// copies for this device.
     pub(super) fn add_payload(
         &mut self,
         crypto: &dyn CryptoProvider,
@@ -122,7 +131,7 @@ impl KeyDistribution {
         }
         for (id, wrap) in payload.wraps {
             if wrap.sealed.is_empty() {
-                // An empty copy is a complaint. Only the receiver itself can have one.
+                // An empty copy encodes a complaint. A device can only complain for itself.
                 if wrap.device == author {
                     self.complaints.insert((id, author));
                 }
@@ -132,13 +141,14 @@ impl KeyDistribution {
             if wrap.device == identity.device_id() && !self.keyring.contains(&id) {
                 match unwrap_checked(crypto, identity, id, &wrap.sealed) {
                     Some(key) => drop(self.keyring.insert(key)),
-                    None => drop(self.broken.entry(id).or_default().insert(author)),
+                    None => drop(self.broken_copies.entry(id).or_default().insert(author)),
                 }
             }
         }
     }
 
-    /// Adds the lane keys that the control history grants to this device, and older keys that follow from those here.
+    /// Adds the lane keys that the control history grants to this device, and the older control keys that links lead
+    /// to. Repeats until nothing new is found, because one key can unlock the next link.
     pub(super) fn collect_keys(
         &mut self,
         crypto: &dyn CryptoProvider,
@@ -163,6 +173,7 @@ impl KeyDistribution {
         }
     }
 
+    /// Returns the lane keys that the history grants to this device and that aren't in the key ring yet.
     fn new_grants(
         &self,
         crypto: &dyn CryptoProvider,
@@ -171,7 +182,7 @@ impl KeyDistribution {
     ) -> Vec<ContentKey> {
         let mut found = Vec::new();
         for lane in control.reviews.values().flat_map(|it| it.lanes.values()) {
-            found.extend(lane.open.iter().map(|it| ContentKey::from_bytes(*it)));
+            found.extend(lane.published_keys.iter().map(|it| ContentKey::from_bytes(*it)));
             for key in lane.keys.iter().filter(|it| !self.keyring.contains(it)) {
                 let mut copies = lane.wraps_for(*key, identity.device_id());
                 found.extend(copies.find_map(|it| unwrap_checked(crypto, identity, *key, it)));
@@ -181,6 +192,7 @@ impl KeyDistribution {
         found
     }
 
+    /// Returns the keys that aren't in the key ring yet, and that a link from a key in the ring decrypts.
     fn new_linked_keys(&self) -> Vec<ContentKey> {
         let mut found = Vec::new();
         for (newer, links) in &self.links {
@@ -199,7 +211,7 @@ impl KeyDistribution {
         }
         let mut lost = self.granted.clone();
         for lane in views.control().reviews.values().flat_map(|it| it.lanes.values()) {
-            for open in &lane.open {
+            for open in &lane.published_keys {
                 lost.remove(&ContentKey::from_bytes(*open).id());
             }
             lost.retain(|key| !lane.wraps.contains_key(&(*key, device)));
@@ -226,8 +238,8 @@ impl KeyDistribution {
         out
     }
 
-    /// Returns whether the device `me` should send `key` to `device`: no device did, or the copies that others sent don't
-    /// open.
+    /// Returns whether this device, `me`, should send the control key `key` to `device`: either no copy was sent yet,
+    /// or `device` complained and `me` hasn't sent one.
     pub(super) fn should_send(&self, key: KeyId, device: DeviceId, me: DeviceId) -> bool {
         self.senders
             .get(&(key, device))
@@ -235,22 +247,26 @@ impl KeyDistribution {
     }
 
     /// Returns the keys of which this device was sent only copies that don't open, with their senders.
-    pub(super) fn unopened_keys(&self) -> impl Iterator<Item = (KeyId, &BTreeSet<DeviceId>)> {
-        let broken = self.broken.iter().map(|(key, by)| (*key, by));
+    pub(super) fn keys_with_broken_copies(
+        &self,
+    ) -> impl Iterator<Item = (KeyId, &BTreeSet<DeviceId>)> {
+        let broken = self.broken_copies.iter().map(|(key, by)| (*key, by));
         broken.filter(move |(key, _)| !self.keyring.contains(key))
     }
 
-    /// Returns the next key that this device, `me`, should complain about. A sender of many broken copies must not make it
-    /// write without end.
+    /// Returns the next key that this device, `me`, should complain about. Complaints are limited per sender, so that
+    /// an attacker can't make this device write endlessly by sending broken copies.
     fn next_complaint(&self, me: DeviceId) -> Option<KeyId> {
         let has_complained = |key: &KeyId| self.complaints.contains(&(*key, me));
-        let is_below_limit = |by: &DeviceId| {
-            let done =
-                self.broken.iter().filter(|(key, all)| all.contains(by) && has_complained(key));
-            done.count() < MAX_COMPLAINTS
+        let is_below_limit = |sender: &DeviceId| {
+            let complained = self
+                .broken_copies
+                .iter()
+                .filter(|(key, senders)| senders.contains(sender) && has_complained(key));
+            complained.count() < MAX_COMPLAINTS
         };
         let next = self
-            .unopened_keys()
+            .keys_with_broken_copies()
             .find(|(key, by)| !has_complained(key) && by.iter().any(is_below_limit));
         next.map(|(key, _)| key)
     }
@@ -263,20 +279,22 @@ impl KeyDistribution {
         member: MemberId,
         key: &KeyId,
     ) -> bool {
-        self.announced.get(&(device, review, member)).is_some_and(|it| it.contains(key))
+        self.announcements.get(&(device, review, member)).is_some_and(|it| it.contains(key))
     }
 }
 
 impl Replica {
-    /// Writes the *due* operations: those that a device writes by itself, because other members need them.
+    /// Writes the *due* operations: those that a device writes automatically, because other members need them. Returns
+    /// whether anything was written.
     ///
-    /// These are keys of this device's lanes for members who may read them by now, control keys, and confirmations for
-    /// the logs of removed devices. Returns whether anything was written.
+    /// These are confirmations for the logs of removed devices, revocations of leftover stand-in devices, announcements
+    /// of lane keys, renewed submissions, complaints and control keys.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        // First, because keys are sent only to members whose admission counts.
+        // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
+        // members.
         let mut wrote = self.confirm_received_history(now)?;
-        wrote |= self.revoke_orphaned_guests(now)?;
-        wrote |= self.write_due_for_guests(now)?;
+        wrote |= self.revoke_orphaned_stand_ins(now)?;
+        wrote |= self.write_due_for_stand_ins(now)?;
         for op in self.due_announcements() {
             self.commit_op(op, now)?;
             wrote = true;
@@ -307,9 +325,10 @@ impl Replica {
             let Some(lane) = review.lanes.get(&me) else { continue };
             if review.secrecy != Secrecy::Open && review.reveal.is_none() {
                 let keys = lane.keys.iter().filter_map(|it| self.state.keys.keyring.get(it));
-                out.extend(keys.filter_map(|it| self.announce_to_new_readers(review, me, it)));
+                out.extend(keys.filter_map(|it| self.share_own_lane_key(review, me, it)));
             } else if review.secrecy != Secrecy::Open {
-                // The reveal could not publish them: the review is strict, or its author didn't have them.
+                // The review is revealed, but some keys may be unpublished: the reveal of a strict review publishes
+                // none, and that of a blind one only those that its author had.
                 let publish =
                     |key: &ContentKey| ControlOp::PublishKey { review: *id, key: *key.as_bytes() };
                 out.extend(self.unpublished_keys(lane).map(publish));
@@ -321,16 +340,18 @@ impl Replica {
         out
     }
 
-    /// Returns the keys of a lane that are here and that not every member has.
+    /// Returns the keys of `lane` that this device has and that aren't published yet.
     fn unpublished_keys(&self, lane: &LaneRecord) -> impl Iterator<Item = &ContentKey> {
         let published: BTreeSet<KeyId> =
-            lane.open.iter().map(|it| ContentKey::from_bytes(*it).id()).collect();
+            lane.published_keys.iter().map(|it| ContentKey::from_bytes(*it).id()).collect();
         let keys = lane.keys.iter().filter(move |it| !published.contains(it));
         keys.filter_map(move |it| self.state.keys.keyring.get(it))
     }
 
-    /// Announces keys again that this device announced while its member was not allowed to answer. Those announcements
-    /// were void. Once the member may answer, the answers count, and others need the keys.
+    /// Returns new announcements for keys whose announcement by this device is void.
+    ///
+    /// For example, Ben answers offline while he is demoted to observer, so his announcement is void. When he becomes a
+    /// respondent again, his answers count, and the others need the key.
     fn announcements_to_repeat(&self, me: MemberId) -> Vec<ControlOp> {
         let control = self.control();
         let device = self.identity.device_id();
@@ -338,17 +359,17 @@ impl Replica {
         if control.role_of(&device) < Some(Role::Respondent) {
             return out;
         }
-        let announced = self.state.keys.announced.iter();
-        let own = announced.filter(|((by, _, member), _)| *by == device && *member == me);
+        let announcements = self.state.keys.announcements.iter();
+        let own = announcements.filter(|((by, _, member), _)| *by == device && *member == me);
         for ((_, id, _), keys) in own {
             let Some(review) = control.reviews.get(id) else { continue };
             if review.state == ReviewState::Closed {
                 continue;
             }
             let valid = control.lane_keys(*id, me);
-            let lost = keys.iter().filter(|it| !valid.contains(it));
-            let lost = lost.filter_map(|it| self.state.keys.keyring.get(it));
-            out.extend(lost.map(|it| self.announce_key(review, me, it)));
+            let void_keys = keys.iter().filter(|it| !valid.contains(it));
+            let void_keys = void_keys.filter_map(|it| self.state.keys.keyring.get(it));
+            out.extend(void_keys.map(|it| self.announce_key(review, me, it)));
         }
         out
     }
@@ -370,18 +391,20 @@ impl Replica {
                 if review.reveal.is_some() {
                     out.extend(keys.map(|it| self.announce_key(review, *member, it)));
                 } else {
-                    out.extend(
-                        keys.filter_map(|it| self.announce_to_late_readers(review, *member, it)),
-                    );
+                    out.extend(keys.filter_map(|it| self.pass_on_lane_key(review, *member, it)));
                 }
             }
         }
         out
     }
 
-    /// Announces a key of another `member`'s lane to those who may read it and don't have it. The member's own devices get a
-    /// copy even if a third device sent one, because that copy may not open.
-    fn announce_to_late_readers(
+    /// Returns the operation that sends a key of another `member`'s lane to the devices that may read the lane and lack
+    /// the key; `None` if there are none.
+    ///
+    /// Any member can write a copy, so a copy may be invalid. A facilitator's device counts as served by any copy. The
+    /// devices of `member` must not be locked out of their own lane, so they count as served only by a copy from
+    /// `member` or from this device.
+    fn pass_on_lane_key(
         &self,
         record: &ReviewRecord,
         member: MemberId,
@@ -392,20 +415,23 @@ impl Replica {
         let mut lacking = lane_readers(control, member, record.secrecy);
         lacking.retain(|it| {
             let copy = (id, it.device);
-            let is_own = control.owner_of_device(&it.device) == Some(member);
-            let has_copy = if is_own {
-                lane.sealed_by_owner.contains(&copy)
+            let is_lane_members_device = control.member_id_of(&it.device) == Some(member);
+            let has_copy = if is_lane_members_device {
+                lane.wrapped_by_lane_member.contains(&copy)
             } else {
                 lane.wraps.contains_key(&copy)
             };
-            !has_copy && !self.state.keys.sealed_to.contains(&copy)
+            !has_copy && !self.state.keys.own_copies.contains(&copy)
         });
         self.seal_lane_key(record, member, key, lacking)
     }
 
-    /// Announces keys of `me`'s lane that only other devices of this member announced. An answer builds on their edits.
-    /// If one of them is revoked, its announcements are void, and no other member could read the answer.
-    pub(super) fn announcements_of_other_devices(
+    /// Returns announcements for the keys of `me`'s lane that only other devices of this member have announced.
+    ///
+    /// A new answer depends on the earlier edits of the lane. Suppose Ben answered on his phone and continues on his
+    /// laptop. If the phone is revoked, its announcements may become void, and the others could read neither its edits
+    /// nor the laptop's. So the laptop announces the phone's keys too before it writes.
+    pub(super) fn announcements_to_take_over(
         &self,
         review: ReviewId,
         me: MemberId,
@@ -420,10 +446,11 @@ impl Replica {
         known.map(|key| self.announce_key(record, me, key)).collect()
     }
 
-    /// Returns the operation that announces a key of `member`'s lane to all devices that may read it now.
+    /// Returns the operation that announces a key of `member`'s lane: with a copy for each reader while the lane is
+    /// secret, and otherwise by publishing it.
     fn announce_key(&self, record: &ReviewRecord, member: MemberId, key: &ContentKey) -> ControlOp {
-        let sealed = record.secrecy != Secrecy::Open && record.reveal.is_none();
-        let (open, wraps) = if sealed {
+        let is_secret = record.secrecy != Secrecy::Open && record.reveal.is_none();
+        let (open, wraps) = if is_secret {
             let to = lane_readers(self.control(), member, record.secrecy);
             (None, wrap_key_for_devices(&*self.crypto, key, to))
         } else {
@@ -432,8 +459,9 @@ impl Replica {
         ControlOp::LaneKey { review: record.id, member, key: key.id(), open, wraps }
     }
 
-    /// Announces a key of `me`'s lane, before the reveal, to those who may read it and don't have it.
-    fn announce_to_new_readers(
+    /// Returns the operation that sends a key of `me`'s lane, before the reveal, to the readers to which this member
+    /// hasn't sent it yet, such as a new facilitator; `None` if there are none.
+    fn share_own_lane_key(
         &self,
         record: &ReviewRecord,
         me: MemberId,
@@ -441,10 +469,12 @@ impl Replica {
     ) -> Option<ControlOp> {
         let (lane, id) = (record.lanes.get(&me)?, key.id());
         let mut lacking = lane_readers(self.control(), me, record.secrecy);
-        lacking.retain(|it| !lane.sealed_by_owner.contains(&(id, it.device)));
+        lacking.retain(|it| !lane.wrapped_by_lane_member.contains(&(id, it.device)));
         if lacking.is_empty() {
             return None;
         }
+        // This device's first announcement of a key goes to all readers, so that it stays sufficient if the
+        // announcements of the member's other devices become void.
         if !self.state.keys.has_announced(self.identity.device_id(), record.id, me, &id) {
             return Some(self.announce_key(record, me, key));
         }
@@ -465,7 +495,8 @@ impl Replica {
     }
 }
 
-/// Returns the devices that may read `author`'s lane before the reveal.
+/// Returns the devices that may read `author`'s lane before the reveal: the author's own and, unless the review is
+/// strict, those of facilitators and owners.
 pub(super) fn lane_readers(
     control: &ControlState,
     author: MemberId,
@@ -478,7 +509,7 @@ pub(super) fn lane_readers(
     all.map(|(_, card)| card).collect()
 }
 
-/// Encrypts `key` for each device. A device with an invalid recipient gets no copy.
+/// Encrypts `key` for each device. A device whose public encryption key (`recipient`) is invalid gets no copy.
 pub(super) fn wrap_key_for_devices<'a>(
     crypto: &dyn CryptoProvider,
     key: &ContentKey,
@@ -504,7 +535,7 @@ pub(super) fn wrap_key_with_id<'a>(
     wrap_key_for_devices(crypto, key, cards).into_iter().map(|it| (id, it)).collect()
 }
 
-/// Opens a copy of the key `id` that was sealed to this device.
+/// Decrypts a copy that was made for this device; `None` if that fails or doesn't yield the key `id`.
 fn unwrap_checked(
     crypto: &dyn CryptoProvider,
     identity: &Identity,

@@ -15,7 +15,9 @@ use super::{
 use crate::refusal::EditRefusal;
 
 impl Replica {
-    /// Creates an assessment with the framework in `pack` that continues `from`, with its settings and plan.
+    /// Creates a new assessment with the title and scope of `from`, and copies the settings and plan that still apply.
+    ///
+    /// `pack` must be another version of the framework of `from`, which itself stays unchanged.
     pub(super) fn migrate_assessment(
         &mut self,
         from: AssessmentId,
@@ -40,6 +42,7 @@ impl Replica {
         let carried = carry_over(old_framework, &new_framework, &settings, plan);
 
         let mut ids = self.write_assessment(pack, title, scope, now)?;
+        // The last envelope is the operation that created the new assessment, and gives it its id.
         let Some(assessment) = ids.last().copied().map(AssessmentId::of_op) else { return Ok(ids) };
         if !carried.settings.is_empty() {
             let edit = Edit::Set { assessment, review: None, settings: carried.settings };

@@ -14,7 +14,7 @@ use super::{
 use crate::refusal::{EditRefusal, LONGEST_NAME, NamedItem};
 
 /// Reserved names: in commands they refer to the user, so no member can have them.
-const OWN_NAMES: [&str; 2] = ["me", "myself"];
+const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
 
 /// Returns `name` without spaces around it, or refuses it.
 pub(super) fn checked_name(name: &str, what: NamedItem) -> Result<String, WriteError> {
@@ -23,14 +23,15 @@ pub(super) fn checked_name(name: &str, what: NamedItem) -> Result<String, WriteE
     {
         return refuse_edit(EditRefusal::BadName { what, most: LONGEST_NAME });
     }
-    if what == NamedItem::Member && OWN_NAMES.contains(&name) {
+    if what == NamedItem::Member && RESERVED_NAMES.contains(&name) {
         return refuse_edit(EditRefusal::OwnName { name: name.to_owned() });
     }
     Ok(name.to_owned())
 }
 
 impl Replica {
-    /// Corrects a name. Versions of one assessment share title and scope, and are renamed together.
+    /// Renames the item `of`. A migration to a newer framework leaves several versions of one assessment, which share
+    /// title and scope, so these are renamed together.
     pub(super) fn correct_name(
         &mut self,
         of: RenameTarget,
@@ -54,7 +55,7 @@ impl Replica {
         if workspace.is_taken(of, &to) {
             return refuse_edit(EditRefusal::name_taken(what, &to));
         }
-        let all: Vec<RenameTarget> = match of {
+        let targets: Vec<RenameTarget> = match of {
             RenameTarget::Assessment(id) => {
                 workspace.versions_of(id).into_iter().map(RenameTarget::Assessment).collect()
             }
@@ -68,10 +69,11 @@ impl Replica {
                 vec![of]
             }
         };
-        if all.is_empty() {
+        if targets.is_empty() {
             return refuse_edit(EditRefusal::NoAssessment);
         }
-        all.into_iter()
+        targets
+            .into_iter()
             .map(|of| self.write_op(ControlOp::Rename { of, to: to.clone() }, now))
             .collect()
     }

@@ -7,8 +7,8 @@ use muster_model::{ids::DeviceId, time::Timestamp};
 use super::{Replica, join::check_usable};
 
 impl Replica {
-    /// Returns a secret that every member's device knows and no outsider: the first key of the control history. `None`
-    /// before this device is admitted.
+    /// Returns a secret that only current and former members know: the first control key. `None` before this device is
+    /// admitted.
     pub fn shared_secret(&self) -> Option<[u8; 32]> {
         let first = self.control().control_keys.first()?;
         self.state.keys.keyring.get(first).map(|it| *it.as_bytes())

@@ -12,7 +12,7 @@ const MAX_UNKNOWN: u64 = 32 * 1024 * 1024;
 /// Storage used by each device.
 #[derive(Debug)]
 pub(super) struct StorageQuota {
-    /// Record bytes by author; `None` stands for all unknown devices.
+    /// Record bytes by author. The key `None` occurs only in a copy from [`Self::for_batch`].
     pub(super) used: BTreeMap<Option<DeviceId>, u64>,
     pub(super) max_per_device: u64,
     pub(super) max_unknown: u64,
@@ -25,7 +25,8 @@ impl Default for StorageQuota {
 }
 
 impl StorageQuota {
-    /// Returns a copy for checking one batch of records. Devices that aren't known share one quota.
+    /// Returns a scratch copy for checking one batch of records. In it, the usage of all devices that aren't `is_known`
+    /// (never admitted) is summed up under `None`, because they share one quota.
     pub(super) fn for_batch(&self, is_known: impl Fn(&DeviceId) -> bool) -> Self {
         let mut batch = Self { used: BTreeMap::new(), ..*self };
         for (author, used) in &self.used {

@@ -4,14 +4,18 @@
 //! envelopes don't count, unless an owner, a facilitator or another device of the same member had received them before
 //! learning of the removal. Such a device writes one *confirmation* that says so.
 //!
-//! The thief of a device can therefore still add answers, reviews and members by syncing with one of these devices, but
-//! only until the revocation reaches it.
+//! For example, Ana removes Ben while his last answers have only reached the facilitator Cleo. When Cleo learns of the
+//! removal, her device confirms those answers, and they count. The price is that the thief of a device can still add
+//! answers, reviews and members by syncing with a device like Cleo's, until the revocation reaches that device.
+//!
+//! A removal also replaces the *control key*, which seals the control history and the boards, so that the removed
+//! devices can't read what follows. [`key_distribution`](super::key_distribution) explains copies and links of keys.
 
 use std::collections::BTreeSet;
 
 use muster_model::{
     control::{
-        fold::RecoveryCode,
+        fold::RecoveryCodeStatus,
         op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role},
     },
     ids::{DeviceId, EnvelopeId, KeyId, MemberId},
@@ -34,8 +38,8 @@ use crate::{
     ticket::{self, ProofPurpose},
 };
 
-/// History and logs that had arrived at the last call of `write_due_operations`. When a removal arrives, this is what
-/// the device can confirm.
+/// Extent of the control history and the device logs at the last call of `write_due_operations`. When a removal
+/// arrives, this is what the device had received before it knew, and so can confirm.
 #[derive(Default)]
 pub(super) struct ReceivedState {
     history: ReceivedHistory,
@@ -50,13 +54,15 @@ impl Replica {
         self.control().former.contains_key(&self.identity.device_id())
     }
 
-    /// Returns the network key of the device that removed this one, if `bundle` proves the removal: an owner, or another
-    /// device of the same member, signed it.
+    /// Returns the network key of the device that removed this one, if the removal notice in `bundle` proves the
+    /// removal: an owner, or another device of the same member, signed it.
     pub fn removal_proof(&self, bundle: &[u8]) -> Option<[u8; 32]> {
         let records = open_removal_notice(bundle, &self.identity);
         records.iter().find_map(|record| self.verify_own_removal(record))
     }
 
+    /// Returns the network key of the author of `record`, if that is an authorised removal or revocation of this
+    /// device.
     fn verify_own_removal(&self, record: &[u8]) -> Option<[u8; 32]> {
         let envelope = SealedEnvelope::parse(record).ok()?.verify(self.workspace).ok()?;
         let EnvelopeHeader { author, key, .. } = *envelope.header();
@@ -70,7 +76,7 @@ impl Replica {
             return None;
         };
         let me = self.identity.device_id();
-        let member = self.control().member_of(&author)?;
+        let member = self.control().current_member_of(&author)?;
         let may_remove =
             member.role == Role::Owner || member.devices.iter().any(|it| it.device == me);
         let is_proven = may_remove && devices_of(&cutoffs).contains(&me);
@@ -82,8 +88,8 @@ impl Replica {
         let device = self.identity.device_id();
         let control = self.control();
         match control.recovery_code(code.device_id().as_bytes()) {
-            Some(RecoveryCode::Present) => {}
-            Some(RecoveryCode::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
+            Some(RecoveryCodeStatus::Current) => {}
+            Some(RecoveryCodeStatus::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
             None => return refuse_edit(EditRefusal::OtherCode),
         }
         let Some(card) = control.device_card(&device).cloned() else {
@@ -121,12 +127,13 @@ impl Replica {
         }
         let mut cutoffs = self.log_cutoffs(member);
         let own_devices = devices_of(&cutoffs);
-        // The member's revoked devices get cutoffs too, so that what they wrote is judged by the earlier role.
+        // A cutoff in a role change marks where the old role ends. The member's revoked devices get one too, so that
+        // their envelopes are still judged by the old role.
         let former = self.control().former.iter().filter(|(_, it)| it.member == member);
         cutoffs.extend(former.map(|(device, _)| self.log_cutoff(*device)));
         let mut ids = vec![self.write_op(ControlOp::SetRole { member, role, cutoffs }, now)?];
         if role < Role::Facilitator {
-            ids.extend(self.revoke_guests_of(&own_devices, now)?);
+            ids.extend(self.revoke_stand_ins_of(&own_devices, now)?);
         }
         Ok(ids)
     }
@@ -134,7 +141,7 @@ impl Replica {
     pub(super) fn write_removal(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         self.check_not_last_owner(|owner, _| owner == member)?;
         let cutoffs = self.log_cutoffs(member);
-        let mut ids = self.revoke_guests_of(&devices_of(&cutoffs), now)?;
+        let mut ids = self.revoke_stand_ins_of(&devices_of(&cutoffs), now)?;
         ids.push(self.write_op(ControlOp::Remove { member, cutoffs }, now)?);
         ids.extend(self.renew_key(now)?);
         Ok(ids)
@@ -142,22 +149,22 @@ impl Replica {
 
     pub(super) fn revoke_device(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
         self.check_not_last_owner(|_, it| it == device)?;
-        let mut ids = self.revoke_guests_of(&[device], now)?;
+        let mut ids = self.revoke_stand_ins_of(&[device], now)?;
         let cutoff = self.log_cutoff(device);
         ids.push(self.write_op(ControlOp::Revoke { cutoff }, now)?);
         ids.extend(self.renew_key(now)?);
         Ok(ids)
     }
 
-    /// Refuses changes that leave no owner: only the recovery code would help then. `is_leaving` tells whether the
-    /// change takes the owner's rights from a member's device.
+    /// Refuses a change that would leave no device of an owner: only the recovery code would help then. `loses_rights`
+    /// tells whether the change affects the given device of the given member.
     fn check_not_last_owner(
         &self,
-        is_leaving: impl Fn(MemberId, DeviceId) -> bool,
+        loses_rights: impl Fn(MemberId, DeviceId) -> bool,
     ) -> Result<(), WriteError> {
         let cards = self.control().device_cards();
         let mut owners = cards.filter(|(it, _)| it.role == Role::Owner);
-        if owners.any(|(member, card)| !is_leaving(member.id, card.device)) {
+        if owners.any(|(member, card)| !loses_rights(member.id, card.device)) {
             Ok(())
         } else {
             refuse_edit(EditRefusal::LastOwner)
@@ -180,21 +187,24 @@ impl Replica {
         let key = self.current_key().ok();
         let logs = &self.state.device_logs;
         let history = self.state.views.received_history(|it| logs.branch_ends(it));
-        self.received = ReceivedState { history, key };
+        self.last_received = ReceivedState { history, key };
     }
 
-    /// Confirms what had arrived from members and devices before this one learned that they were removed or demoted, if
-    /// the remover knew less of it. Returns whether anything was written.
+    /// Writes a confirmation if a newly arrived operation cuts off envelopes that this device had received before.
+    /// Returns whether anything was written.
+    ///
+    /// Such an operation is a removal, demotion, reveal or closing whose author had seen less of a log than this
+    /// device. The confirmation gets the earlier heads as its parents, so it is concurrent with that operation.
     pub(super) fn confirm_received_history(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         let mut confirmed = BTreeSet::new();
         // A confirmation can make the admission of further devices valid again. Their logs then need confirming too.
         loop {
-            let mut logs = self.state.views.logs_to_confirm(&self.received.history);
+            let mut logs = self.state.views.logs_to_confirm(&self.last_received.history);
             logs.retain(|it| !confirmed.contains(&it.device));
-            let Some(key) = self.received.key.filter(|_| !logs.is_empty()) else { break };
+            let Some(key) = self.last_received.key.filter(|_| !logs.is_empty()) else { break };
             let devices = devices_of(&logs);
             let (parents, op) =
-                (self.received.history.parents.clone(), ControlOp::ConfirmLogs { logs });
+                (self.last_received.history.parents.clone(), ControlOp::ConfirmLogs { logs });
             let written = self.in_transaction(|it| it.write_op_after(parents, key, op, now));
             match written {
                 Ok(_) => confirmed.extend(devices),
@@ -214,7 +224,8 @@ impl Replica {
         control.needs_new_key && role >= Some(Role::Facilitator)
     }
 
-    /// Creates a new key if one is due.
+    /// Replaces the control key if `must_renew_key` says so. Writes a copy of the new key for each device, links to the
+    /// older keys, and the operation that makes it current.
     fn renew_key(&mut self, now: Timestamp) -> WriteResult {
         if !self.must_renew_key() {
             return Ok(Vec::new());
@@ -225,13 +236,14 @@ impl Replica {
         let id = self.state.keys.keyring.insert(key);
         let keys = self.write_keys(&KeysPayload { wraps, links })?;
         // The operation is encrypted with the new key, so only devices that have the key can read it.
-        let named = self.write_op_under(id, ControlOp::ChangeKey { key: id }, now)?;
-        Ok(vec![keys, named])
+        let change_op = self.write_op_under(id, ControlOp::ChangeKey { key: id }, now)?;
+        Ok(vec![keys, change_op])
     }
 
-    /// Returns older keys that can't be derived from `known` or from each other, the latest first.
-    fn unlinked_keys(&self, known: Option<KeyId>) -> Vec<ContentKey> {
-        let mut reached = known.map(|it| self.state.keys.linked_from(it)).unwrap_or_default();
+    /// Returns the control keys that a holder of `start_key` needs in addition to reach all others through links, the
+    /// latest first. Without `start_key`, the returned keys alone reach all others.
+    fn unlinked_keys(&self, start_key: Option<KeyId>) -> Vec<ContentKey> {
+        let mut reached = start_key.map(|it| self.state.keys.linked_from(it)).unwrap_or_default();
         let mut out = Vec::new();
         // Only keys that the history names: a newer key may arrive before the operation that names it, and must not be
         // encrypted under one that a former member knows.
@@ -269,29 +281,31 @@ impl Replica {
     /// Creates a new key if one is due, sends the current one to members' devices that lack it, and links older keys to
     /// it. Returns whether anything was written.
     pub(super) fn write_due_keys(&mut self, now: Timestamp) -> Result<bool, WriteError> {
-        let renews = self.must_renew_key();
-        if renews {
+        let has_renewed = self.must_renew_key();
+        if has_renewed {
             self.in_transaction(|it| it.renew_key(now))?;
         }
         let (control, me) = (self.control(), self.identity.device_id());
-        let Some(role) = control.role_of(&me) else { return Ok(renews) };
-        let Ok(current) = self.current_key() else { return Ok(renews) };
-        let Some(key) = self.state.keys.keyring.get(&current) else { return Ok(renews) };
-        // Keys that no link leads to: made concurrently with the current key, or introduced by a void operation.
-        let mut older = self.unlinked_keys(Some(current));
+        let Some(role) = control.role_of(&me) else { return Ok(has_renewed) };
+        let Ok(current) = self.current_key() else { return Ok(has_renewed) };
+        let Some(key) = self.state.keys.keyring.get(&current) else { return Ok(has_renewed) };
+        // Keys that no link from the current key leads to: made concurrently with it, or introduced by an operation
+        // that the fold rejected.
+        let mut unlinked = self.unlinked_keys(Some(current));
         let mut lacking: Vec<&DeviceCard> = control.cards_for_keys().collect();
         if role >= Role::Facilitator {
             lacking.retain(|it| self.state.keys.should_send(current, it.device, me));
         } else {
-            // Other roles only link keys that a void operation introduced. Valid envelopes may be sealed with such a
-            // key, so all members need it, and facilitators and owners may never have received it.
-            older.retain(|it| control.unauthorised_keys.contains(&it.id()));
+            // Respondents and observers send no copies, and only link keys that a rejected operation introduced. Valid
+            // envelopes may be sealed with such a key, so all members need it, and it is possible that no facilitator
+            // or owner has it.
+            unlinked.retain(|it| control.unauthorised_keys.contains(&it.id()));
             lacking.clear();
         }
         let wraps = wrap_key_with_id(&*self.crypto, key, lacking);
-        let links = link_keys(&*self.crypto, key, &older)?;
+        let links = link_keys(&*self.crypto, key, &unlinked)?;
         if wraps.is_empty() && links.is_empty() {
-            return Ok(renews);
+            return Ok(has_renewed);
         }
         let keys = KeysPayload { wraps, links };
         self.in_transaction(|it| it.write_keys(&keys))?;

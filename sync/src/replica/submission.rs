@@ -3,10 +3,10 @@
 //!
 //! **Invariant:** an answer that was submitted in time counts until its own member gives another one to that question.
 //!
-//! A member may lose a device (*old*) after a submission, and go on with another one (*new*), which answers some
-//! questions again. It can't read the earlier answers if only *old* has their key: in strict reviews, and in blind ones
-//! if no other member is a facilitator. Its submission then adds to the earlier one. The table holds for every role,
-//! and whether *new* came with the recovery code, as an invited member or as an own device.
+//! The hard case: Ben submits on device *old*, loses it, and answers some questions again on device *new*. In a strict
+//! review, or in a blind one without another facilitator, only *old* has the key of his earlier answers. *New* can't
+//! read them, so its submission adds to the earlier one instead of replacing it. The table shows which answers count.
+//! It holds for every role, and however *new* was admitted.
 //!
 //! | Device with the key of the earlier answers | What counts |
 //! |---|---|
@@ -25,7 +25,7 @@ use muster_model::{
     },
     ids::{EditId, KeyId, MemberId, ReviewId},
     time::Timestamp,
-    workspace::{ReviewState, SealedAnswers},
+    workspace::{OwnAnswersAccess, ReviewState},
 };
 
 use super::{
@@ -63,10 +63,12 @@ impl Replica {
         }
     }
 
-    /// Returns the submissions that this device has to renew automatically.
+    /// Returns the submissions that this device has to renew automatically. In an open review that `me` has submitted,
+    /// one is due in two cases:
     ///
-    /// One is due if the lane has answers that no submission covers (another device of `me` submitted concurrently), or
-    /// if all submitted answers that became unreadable were given again.
+    /// - The lane has edits that no submission covers, because two devices of `me` wrote concurrently.
+    /// - Submitted answers were lost with a device, and `me` has since answered every question again. The new
+    ///   submission then replaces the lost one.
     pub(super) fn due_submissions(&self, me: MemberId) -> Vec<Op> {
         let control = self.control();
         if control.members.get(&me).is_none_or(|it| it.role < Role::Respondent) {
@@ -90,25 +92,29 @@ impl Replica {
         has_new_answers || replaces_lost_answers
     }
 
-    /// Returns the submission of all that this device can read in the lane of `me`.
+    /// Returns the operation that submits the current heads of `me`'s lane, as far as this device can read it.
     fn submission(&self, review: ReviewId, me: MemberId) -> Op {
         let heads = self.state.views.lane_heads(review, me);
         Op::Submit { review, heads, keeps_earlier: self.keeps_earlier(review, me) }
     }
 
-    /// Returns whether answers from other devices of `me` stay submitted.
+    /// Returns whether the next submission must add to the earlier ones instead of replacing them, because this device
+    /// can't read all that they cover.
     fn keeps_earlier(&self, review: ReviewId, me: MemberId) -> bool {
         !self.missing_submissions(review, me).is_empty()
     }
 
-    /// Returns the edits that other devices of `me` submitted and that this device can't decrypt, or doesn't have yet.
+    /// Returns the heads that other devices of `me` submitted and that this device can't decrypt, or hasn't received
+    /// yet.
     ///
-    /// Edits that no device can read any more are included until every question is answered again.
+    /// Heads that no device can read any more are left out once `me` has answered every question again, because nothing
+    /// of them is needed then.
     pub(super) fn missing_submissions(&self, review: ReviewId, me: MemberId) -> Vec<EditId> {
         let views = &self.state.views;
         let lane_record = self.control().reviews.get(&review).and_then(|it| it.lanes.get(&me));
         let Some(lane_record) = lane_record else { return Vec::new() };
-        let mut submitted = lane_record.last_submission().map(|it| it.1).unwrap_or_default();
+        let mut submitted =
+            lane_record.last_submission().map(|(_, heads)| heads).unwrap_or_default();
         if !lane_record.unreadable.is_empty() && views.has_answered_all(review, me) {
             submitted.retain(|it| !lane_record.unreadable.contains(it));
         }
@@ -124,7 +130,8 @@ impl Replica {
         let mut found: BTreeMap<ReviewId, BTreeSet<MemberId>> = BTreeMap::new();
         for review in control.reviews.values().filter(|it| it.state == ReviewState::Open) {
             let lanes = review.lanes.iter();
-            let absent = lanes.filter(|(_, lane)| lane.has_absent_answers(&control.devices));
+            let absent =
+                lanes.filter(|(_, lane)| lane.has_answers_only_on_old_device(&control.devices));
             for (member, _) in absent {
                 found.entry(review.id).or_default().insert(*member);
             }
@@ -134,28 +141,29 @@ impl Replica {
 
     /// Returns the reviews in which this device can't decrypt answers of its own member, because another of their devices wrote
     /// them. Lost answers that were all given again are left out.
-    pub(super) fn sealed_own_answers(&self) -> BTreeMap<ReviewId, SealedAnswers> {
+    pub(super) fn sealed_own_answers(&self) -> BTreeMap<ReviewId, OwnAnswersAccess> {
         let control = self.control();
         let mut found = BTreeMap::new();
         let Some(me) = self.me() else { return found };
         for (id, review) in &control.reviews {
             let Some(lane) = review.lanes.get(&me) else { continue };
-            let is_shared = |key: KeyId| {
+            let was_sent_to_other_member = |key: KeyId| {
                 let mut others = control.device_cards().filter(|(member, _)| member.id != me);
-                others.any(|(_, card)| lane.sealed_by_owner.contains(&(key, card.device)))
+                others.any(|(_, card)| lane.wrapped_by_lane_member.contains(&(key, card.device)))
             };
             let status = |key: &KeyId| {
                 if lane.is_key_lost(*key, &control.devices) {
-                    SealedAnswers::Lost
-                } else if is_shared(*key) {
-                    SealedAnswers::ReadByOthers
+                    OwnAnswersAccess::Lost
+                } else if was_sent_to_other_member(*key) {
+                    OwnAnswersAccess::ReadByOthers
                 } else {
-                    SealedAnswers::OnOtherDevice
+                    OwnAnswersAccess::OnOtherDevice
                 }
             };
             let sealed = lane.keys.iter().filter(|it| self.state.sealed.contains_key(it));
+            // The variants are ordered from harmless to lost.
             let Some(worst) = sealed.map(status).max() else { continue };
-            if worst != SealedAnswers::Lost || !self.state.views.has_answered_all(*id, me) {
+            if worst != OwnAnswersAccess::Lost || !self.state.views.has_answered_all(*id, me) {
                 found.insert(*id, worst);
             }
         }

@@ -10,7 +10,8 @@ use super::{PAGE, Replica};
 use crate::{identity::SignedStatement, node::command::VerifyReport, store::StoreError};
 
 impl Replica {
-    /// Checks every signature, rebuilds the state and compares it with the current one.
+    /// Checks the signature of every envelope and sign-off. Also rebuilds the state from the log, and reports if the
+    /// result differs from the snapshot that was shown.
     pub fn verify(&mut self) -> Result<VerifyReport, StoreError> {
         let mut report = VerifyReport::default();
         self.verify_log(&mut report)?;
@@ -54,7 +55,8 @@ impl Replica {
         }
     }
 
-    /// Adds the status of every signature under a review to `report`. `rebuilt` is the state just built from the log.
+    /// Adds the status of every sign-off to `report`: whether the signed result can be computed again, and whether the
+    /// cryptographic signature is valid. `rebuilt` was just built from the log.
     fn verify_signatures(&self, rebuilt: &Workspace, report: &mut VerifyReport) {
         let name_of = |member: MemberId| {
             let member = rebuilt.members.get(&member);

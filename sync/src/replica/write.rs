@@ -1,4 +1,8 @@
 //! Edits as envelopes: each edit is checked first, then written in one transaction.
+//!
+//! An [`Edit`] is a change that the user asks for. It becomes *operations* of the control history (members, reviews,
+//! keys), changes to a lane or board, or both; each goes into an envelope of its own. `commit_*` methods run a
+//! transaction, and the `write_*` methods here must be called within one.
 
 use std::collections::BTreeSet;
 
@@ -173,11 +177,12 @@ impl Replica {
     fn check_edit(&self, edit: &Edit) -> Result<(), WriteError> {
         check_names(edit)?;
         let (control, device) = (self.control(), self.identity.device_id());
-        if control.member_of(&device).is_some() {
+        if control.current_member_of(&device).is_some() {
             return Ok(());
         }
-        let member = control.owner_of_device(&device).and_then(|it| control.members.get(&it));
+        let member = control.member_id_of(&device).and_then(|it| control.members.get(&it));
         match member {
+            // Not admitted yet: the individual write refuses that with its own reason.
             None => Ok(()),
             Some(it) if it.removed.is_some() => refuse_edit(EditRefusal::MemberRemoved),
             Some(_) => refuse_edit(EditRefusal::DeviceRevoked),
@@ -201,7 +206,8 @@ impl Replica {
         Ok(vec![self.write_op(op, now)?])
     }
 
-    /// Writes an operation to the control history and applies it. Operations without effect are refused.
+    /// Writes an operation to the control history, sealed with the current control key, and applies it. An operation
+    /// that the fold would reject is refused.
     pub(super) fn write_op(&mut self, op: Op, now: Timestamp) -> Result<EnvelopeId, WriteError> {
         let key = self.current_key()?;
         self.write_op_under(key, op, now)
@@ -230,7 +236,8 @@ impl Replica {
         let envelope =
             self.next_envelope(EnvelopeKind::Control, StreamId::CONTROL, key, &body.encode())?;
         let (id, author) = (envelope.id(), self.identity.device_id());
-        // An operation without effect is refused before anything is written, so that the state needn't be rebuilt.
+        // `check_effect` returns the reason if the fold would reject the operation. Refusing it before it is appended
+        // spares rebuilding the state.
         match self.state.views.check_effect(ControlEntry {
             id,
             author,
@@ -306,8 +313,8 @@ impl Replica {
         let key = self.lane_key(review, me, now, &mut ids)?;
         let empty = SharedDocument::new(DocumentKind::Lane);
         let lane = self.state.views.lane(review, me).unwrap_or(Lane(&empty));
-        // If another device of this member wrote answers that can't be read here, a new answer replaces the one that
-        // was submitted for its question.
+        // If another device of this member submitted answers that can't be read here, the edit is marked as replacing
+        // them. Otherwise an old and a new answer to one question would conflict.
         let payload = if self.sealed_own_answers().contains_key(&review) {
             lane.prepare_replacement(now, answers, &self.missing_submissions(review, me))
         } else {
@@ -319,7 +326,8 @@ impl Replica {
         Ok(ids)
     }
 
-    /// Returns the key for the lane of `me`. Creates and distributes one if there is none.
+    /// Returns the key with which to seal new answers of `me`, creating and announcing one if no existing key is safe.
+    /// Adds the written envelopes to `ids`. Fails if `me` can't answer in `review`.
     fn lane_key(
         &mut self,
         review: ReviewId,
@@ -339,25 +347,26 @@ impl Replica {
         }
         let secrecy = review_record.secrecy;
         let is_secret = secrecy != Secrecy::Open && review_record.reveal.is_none();
-        for op in self.announcements_of_other_devices(review, me) {
+        for op in self.announcements_to_take_over(review, me) {
             ids.push(self.write_op(op, now)?);
         }
         let control = self.control();
-        let current = self.current_key()?;
+        let control_key = self.current_key()?;
         let readers: Vec<&DeviceCard> = if is_secret {
             lane_readers(control, me, secrecy)
         } else {
             control.device_cards().map(|(_, card)| card).collect()
         };
-        // Reuses the latest key that only current readers know. A key that a former member or device may know can't
-        // seal new answers.
+        // Reuses the latest key that is here and that only current readers know. A key is unsafe if a device that is no
+        // longer a reader got a copy, or if it was published under an earlier control key, which a removed member
+        // knows.
         if let Some(lane) = control.reviews.get(&review).and_then(|it| it.lanes.get(&me)) {
             let devices: BTreeSet<DeviceId> = readers.iter().map(|it| it.device).collect();
             let is_usable = |key: &&KeyId| {
-                let mut sealed_to = lane.wraps.keys().filter(|(it, _)| it == *key);
+                let mut copies = lane.wraps.keys().filter(|(it, _)| it == *key);
                 self.state.keys.keyring.contains(key)
-                    && sealed_to.all(|it| devices.contains(&it.1))
-                    && !self.state.keys.is_known_to_others(key, current)
+                    && copies.all(|(_, device)| devices.contains(device))
+                    && !self.state.keys.was_published_under_other_key(key, control_key)
             };
             if let Some(key) = lane.keys.iter().rev().find(is_usable) {
                 return Ok(*key);
@@ -436,6 +445,10 @@ impl Replica {
         self.write_one(op, now)
     }
 
+    /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that this device has.
+    ///
+    /// In a strict review it publishes none: each respondent's device publishes its own keys when the reveal arrives. A
+    /// lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
         let Some(review_record) = control.reviews.get(&review) else {
@@ -449,16 +462,17 @@ impl Replica {
         for (member, heads) in pinned_heads.into_iter().filter(|(_, heads)| !heads.is_empty()) {
             let keys =
                 review_record.lanes.get(&member).map(|it| it.keys.as_slice()).unwrap_or_default();
-            let known = keys
+            let keys_to_publish = keys
                 .iter()
                 .filter_map(|it| self.state.keys.keyring.get(it))
                 .map(|it| *it.as_bytes());
-            let known: Vec<[u8; 32]> = if is_strict { Vec::new() } else { known.collect() };
-            if known.is_empty() {
+            let keys_to_publish: Vec<[u8; 32]> =
+                if is_strict { Vec::new() } else { keys_to_publish.collect() };
+            if keys_to_publish.is_empty() {
                 lanes.push(RevealedLane { member, key: None, heads });
                 continue;
             }
-            for key in known {
+            for key in keys_to_publish {
                 lanes.push(RevealedLane { member, key: Some(key), heads: heads.clone() });
             }
         }

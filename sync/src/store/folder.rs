@@ -18,8 +18,8 @@ pub(crate) fn make_private(path: &Path) -> io::Result<()> {
     missing.into_iter().rev().try_for_each(sync_folder)
 }
 
-/// Writes the file `path`, for the owner only, in place of the one that is there. After a power cut there is either the
-/// former content or the new one, and after the return the new one.
+/// Writes or replaces the file `path` atomically, readable by its owner only. A power cut during the call leaves the
+/// old or the new content; after the call, the new content is on disk.
 pub(crate) fn write_durably(path: &Path, content: &[u8]) -> io::Result<()> {
     replace_file(path, content, File::sync_all)?;
     sync_folder(path)

@@ -1,7 +1,8 @@
 //! The log of a workspace as one `SQLite` file.
 //!
-//! After a commit the bytes are on the disk, not in a queue (`synchronous=FULL`). The schema in `file.rs` is the
-//! format. Records are stored in the order of arrival. One whose content is destroyed is replaced by its bare record.
+//! After a commit the bytes are on the disk, not in a queue (`synchronous=FULL`). The tables are defined in
+//! `sqlite/file.rs`. Records are stored in the order of arrival, each with a second copy for repairs. When an
+//! assessment is destroyed, its records are replaced by ones without payload.
 
 use std::{
     fs::File,
@@ -30,8 +31,10 @@ pub use salvage::{SalvagedLog, salvage_log};
 #[derive(Debug)]
 pub struct SqliteStore {
     db: Connection,
+    /// Key for the marks of new records (see [`StoredRecord::mark`]); without it they get none.
     key: Option<LocalKey>,
-    last_version: i64,
+    /// `SQLite`'s `data_version` at the last check. It changes when another connection commits.
+    last_data_version: i64,
     /// Set by a failed append: the transaction can only be rolled back.
     has_failed: bool,
     /// Held while the log is open, so that the file isn't replaced meanwhile.
@@ -40,10 +43,11 @@ pub struct SqliteStore {
 }
 
 impl SqliteStore {
-    /// Opens the log at `path`, or begins one if there is no file.
+    /// Opens the log at `path`, or creates one if there is no file.
     ///
-    /// A damaged file is refused ([`StoreError::Damaged`]), even for one byte in one record: a damaged record can only
-    /// be fetched again once it is gone. [`salvage_log`] reads the other records.
+    /// Any damage, even to one byte of one record, fails with [`StoreError::Damaged`]. The damaged row has to go,
+    /// because its id would keep an intact copy from being appended. [`salvage_log`] reads the other records for a new
+    /// log.
     pub fn open(path: &Path) -> Result<Self, StoreError> {
         if !path.exists() {
             file::create_log(path)?;
@@ -64,14 +68,14 @@ impl SqliteStore {
             return Err(StoreError::Damaged { what: "its file is gone".to_owned() });
         }
         let lock_file = file::lock_shared(path)?;
-        let store = Self::check_format(file::open_log(path)?)?;
+        let store = Self::check_integrity(file::open_log(path)?)?;
         store.check_records()?;
         Ok(Self { lock_file, ..store })
     }
 
     /// Opens the log at `path` for reading only. It must be there. Damaged records are left in it; they don't verify.
     pub fn open_read_only(path: &Path) -> Result<Self, StoreError> {
-        Self::check_format(file::open_read_only(path)?)
+        Self::check_integrity(file::open_read_only(path)?)
     }
 
     /// Sets the key for marks: records appended from now on get a keyed hash, which spares later signature checks.
@@ -113,7 +117,8 @@ impl SqliteStore {
         Ok(records.collect::<Result<Vec<_>, _>>()?.concat())
     }
 
-    fn check_format(db: Connection) -> Result<Self, StoreError> {
+    /// Wraps `db` in a store, if `SQLite` finds its pages consistent.
+    fn check_integrity(db: Connection) -> Result<Self, StoreError> {
         let found: String = db.query_row("PRAGMA quick_check(1)", [], |row| row.get(0))?;
         if found != "ok" {
             tracing::info!(found, "the log is damaged");
@@ -137,6 +142,7 @@ impl SqliteStore {
                 return Err(StoreError::Damaged { what });
             }
         }
+        // Every record has exactly one copy, so a surplus copy means that a row was lost.
         if copies::count_copies(&self.db)? > count {
             return Err(StoreError::Damaged { what: "an envelope is missing".to_owned() });
         }
@@ -144,8 +150,8 @@ impl SqliteStore {
     }
 
     fn new(db: Connection) -> Result<Self, StoreError> {
-        let last_version = data_version(&db)?;
-        Ok(Self { db, key: None, last_version, has_failed: false, lock_file: None })
+        let last_data_version = data_version(&db)?;
+        Ok(Self { db, key: None, last_data_version, has_failed: false, lock_file: None })
     }
 
     /// Executes a short statement that is used often.
@@ -173,15 +179,15 @@ impl SqliteStore {
         envelopes.iter().map(insert_one).collect()
     }
 
-    /// Runs `work` in the current transaction, or in one of its own. `operation` is the error text if the transaction
+    /// Runs `work` in the current transaction, or in one of its own. `misuse_text` is the error text if the transaction
     /// has already failed.
     fn in_transaction<T>(
         &mut self,
-        operation: &'static str,
+        misuse_text: &'static str,
         work: impl FnOnce(&Self) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
         if self.has_failed {
-            return Err(StoreError::OutOfTurn(operation));
+            return Err(StoreError::OutOfTurn(misuse_text));
         }
         if self.is_writing() {
             let done = work(self);
@@ -285,7 +291,7 @@ impl EnvelopeStore for SqliteStore {
 
     fn has_changed(&mut self) -> Result<bool, StoreError> {
         let version = data_version(&self.db)?;
-        Ok(std::mem::replace(&mut self.last_version, version) != version)
+        Ok(std::mem::replace(&mut self.last_data_version, version) != version)
     }
 
     fn read_local_value(&mut self, key: &str) -> Result<Option<Vec<u8>>, StoreError> {

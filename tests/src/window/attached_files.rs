@@ -82,7 +82,7 @@ fn a_missing_file_shows_its_status_and_the_members_who_have_it() {
     for (status, text) in [
         (FileStatus::Missing, "not here yet;"),
         (FileStatus::Damaged, "damaged on this device;"),
-        (FileStatus::Coming(3, 12), "it is coming: 25 %"),
+        (FileStatus::Downloading(3, 12), "it is coming: 25 %"),
         (FileStatus::OverQuota, "not fetched:"),
     ] {
         let (window, _) = open_answer_page(status);

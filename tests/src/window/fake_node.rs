@@ -277,8 +277,8 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
         plans: BTreeMap::new(),
         reviews: BTreeMap::new(),
         removed_reviews: BTreeMap::new(),
-        sealed_own: BTreeMap::new(),
-        absent_answers: BTreeMap::new(),
+        own_sealed_answers: BTreeMap::new(),
+        answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
         events: vec![HistoryLine {
             op: EnvelopeId::from_bytes([9; 32]),

@@ -33,7 +33,7 @@ fn a_damaged_workspace_stays_listed_with_what_is_wrong() {
 
 #[test]
 fn the_only_workspace_is_opened_once_its_log_is_read() {
-    let reading = NodeState { reading: 1, ..NodeState::default() };
+    let reading = NodeState { loading_count: 1, ..NodeState::default() };
     let (mut window, fake_node) = open(reading);
     assert!(shows(&window, "Reading a workspace…"));
     assert_eq!(window.state().state().screen, Screen::Home, "Welcome is not shown while loading");
@@ -50,8 +50,10 @@ fn the_only_workspace_is_opened_once_its_log_is_read() {
 #[test]
 fn no_workspace_is_opened_automatically_while_another_is_loading() {
     let one = fake_node::workspace(1, "Northwind Hospitals", &["Mara Okafor"]);
-    let (window, _) =
-        open(NodeState { reading: 1, ..fake_node::node_state(vec![(one, NetworkMode::Off)]) });
+    let (window, _) = open(NodeState {
+        loading_count: 1,
+        ..fake_node::node_state(vec![(one, NetworkMode::Off)])
+    });
     let state = window.state().state();
     assert_eq!((state.screen, state.workspace), (Screen::Home, None));
     assert!(shows(&window, "Open Northwind Hospitals") && shows(&window, "Reading a workspace…"));
@@ -59,7 +61,7 @@ fn no_workspace_is_opened_automatically_while_another_is_loading() {
 
 #[test]
 fn a_damaged_sole_workspace_is_reported_after_loading() {
-    let (mut window, fake_node) = open(NodeState { reading: 1, ..NodeState::default() });
+    let (mut window, fake_node) = open(NodeState { loading_count: 1, ..NodeState::default() });
     let unopened = fake_node::several_workspaces().unopened;
     fake_node.set_node_state(NodeState { unopened, ..NodeState::default() });
     window.run();

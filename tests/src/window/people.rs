@@ -246,18 +246,18 @@ fn exchanges_are_listed_with_their_outcome_and_network_problems_are_shown() {
                 Some(jonas),
                 Transport::Relay,
                 0,
-                ExchangeOutcome::TurnedAway(DisconnectReason::Full),
+                ExchangeOutcome::RefusedByPeer(DisconnectReason::Full),
             ),
             exchange(None, Transport::Bundle, 9, ExchangeOutcome::Equal),
             exchange(
                 Some(jonas),
                 Transport::Direct,
                 0,
-                ExchangeOutcome::CutOff(DisconnectReason::Removed),
+                ExchangeOutcome::RefusedHere(DisconnectReason::Removed),
             ),
         ];
         let twenty_more = (40..60).map(|received| {
-            exchange(Some(jonas), Transport::Direct, received, ExchangeOutcome::Partly)
+            exchange(Some(jonas), Transport::Direct, received, ExchangeOutcome::Incomplete)
         });
         exchanges.extend(twenty_more);
         sync.exchanges = Arc::new(exchanges);

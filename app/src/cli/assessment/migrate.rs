@@ -110,7 +110,7 @@ impl MigrateCommand {
             "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
             "rows": answers.rows, "skipped_answers": answers.skipped_answers,
             "rules_changed": changed_rule_names(plan.before, &plan.after),
-            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.left_behind.len() },
+            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.dropped_settings.len() },
             "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
             "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
         }))
@@ -262,13 +262,13 @@ impl<'a> MigrationPlan<'a> {
             let actions = words::count(carried_over.actions, "open action", "open actions");
             out.line(format!("\n{targets} and {actions} go along"))?;
         }
-        for it in &carried_over.left_behind {
+        for it in &carried_over.dropped_settings {
             out.line(format!(
                 "  {} stays behind: there is no such place or level",
                 setting_name(self.before, it)
             ))?;
         }
-        match carried_over.without_place.len() {
+        match carried_over.actions_without_node.len() {
             0 => Ok(()),
             n => {
                 let n = words::count(n, "action goes", "actions go");

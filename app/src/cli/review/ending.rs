@@ -29,8 +29,9 @@ pub(super) async fn reveal_review(
     consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let context = session.review_for_step(|it| it.state == ReviewState::Open)?;
-    let (missing, undecided) =
+    // This is only a preference: the user may name a review in any state, and a closed one can still be revealed.
+    let context = session.selected_review_preferring(|it| it.state == ReviewState::Open)?;
+    let (missing, with_conflicts) =
         (missing_respondents(&context), respondents_with_conflicts(&context));
     if consent == UserConsent::Missing && context.review.state == ReviewState::Open {
         let remedy = match context.review.secrecy {
@@ -56,14 +57,14 @@ pub(super) async fn reveal_review(
     } else {
         out.line(format!("{title} is revealed: everybody sees everything from now on"))?;
     }
-    if !undecided.is_empty() {
-        let names = undecided.join(", ");
+    if !with_conflicts.is_empty() {
+        let names = with_conflicts.join(", ");
         out.note(format!(
             "Two answers to the same question: {names}. What counted before still counts."
         ))?;
     }
     out.json(json!({
-        "review": context.review.id, "state": "revealed", "missing": missing, "undecided": undecided,
+        "review": context.review.id, "state": "revealed", "missing": missing, "undecided": with_conflicts,
     }))
 }
 
@@ -73,22 +74,22 @@ pub(super) async fn close_review(
     consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let context = session.review_for_step(|it| it.state != ReviewState::Closed)?;
+    let context = session.selected_review_preferring(|it| it.state != ReviewState::Closed)?;
     let missing = missing_respondents(&context);
     let title = words::review(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         return Err(Failure::failed(format!("{title} is closed already"), ""));
     }
     // Without a reveal, members can't read each other's answers after the end either.
-    let is_sealed = context.review.revealed.is_none() && context.review.secrecy != Secrecy::Open;
+    let stays_sealed = context.review.revealed.is_none() && context.review.secrecy != Secrecy::Open;
     if consent == UserConsent::Missing {
         let mut unfinished: Vec<UnfinishedPart> = Vec::new();
-        if is_sealed || !missing.is_empty() {
+        if stays_sealed || !missing.is_empty() {
             let headline = match missing.as_slice() {
                 [] => format!("{title} was never revealed"),
                 missing => format!("Not submitted: {}", missing.join(", ")),
             };
-            let remedy = if is_sealed {
+            let remedy = if stays_sealed {
                 "Reveal it first with `muster review reveal`, so that everybody sees one result. Or use --yes: the answers \
                  stay sealed until somebody reveals the review, and nothing in it can be answered or agreed any more. \
                  That can't be undone"
@@ -103,7 +104,7 @@ pub(super) async fn close_review(
     }
     session.edit(context.workspace().id, Edit::CloseReview(context.review.id)).await?;
     out.line(format!("{title} is closed"))?;
-    if is_sealed {
+    if stays_sealed {
         out.line("It was not revealed: `muster review reveal` still lets everybody read what was submitted")?;
     }
     out.json(json!({ "review": context.review.id, "state": "closed", "missing": missing }))
@@ -122,9 +123,10 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
     let (workspace, review) = (context.workspace(), &context.review);
     let mut out: Vec<UnfinishedPart> = Vec::new();
     if review.state == ReviewState::Open {
-        let undecided = respondents_with_conflicts(context);
-        if !undecided.is_empty() {
-            let headline = format!("Two answers to the same question: {}", undecided.join(", "));
+        let with_conflicts = respondents_with_conflicts(context);
+        if !with_conflicts.is_empty() {
+            let headline =
+                format!("Two answers to the same question: {}", with_conflicts.join(", "));
             let remedy = "They were written in two places at once. Each member chooses with `muster conflicts`, for a \
                           guest a facilitator. Or use --yes: then the answer that counts now stays";
             out.push(UnfinishedPart { headline, remedy });
@@ -163,8 +165,8 @@ fn missing_respondents(context: &ReviewContext) -> Vec<String> {
     lanes.map(|it| words::member(context.workspace(), it.member)).collect()
 }
 
-/// Names the members with different answers to the same question, as far as they can be read here.
+/// Names the members whose own devices wrote conflicting answers, as far as this device can read them.
 fn respondents_with_conflicts(context: &ReviewContext) -> Vec<String> {
-    let members = context.review.undecided_members();
+    let members = context.review.members_with_conflicts();
     members.into_iter().map(|it| words::member(context.workspace(), it)).collect()
 }

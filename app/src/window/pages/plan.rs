@@ -254,7 +254,7 @@ fn draw_notes(ui: &mut Ui, page: &PlanPage, why_not: Option<&str>) {
         ui.add_space(theme::M);
     }
     for conflict in &page.conflicting_values {
-        feedback::warning_card(ui, tr!("plan-torn"), conflict);
+        feedback::warning_card(ui, tr!("plan-conflict"), conflict);
         ui.add_space(theme::S);
     }
 }

@@ -1,10 +1,10 @@
 //! Causal order of operations: tells whether one follows from another, without walking the graph of parents.
 //!
 //! The operations are laid out in chains. In each chain, every operation follows from the one before it. An operation
-//! stores how many operations of every other chain precede it. In `a ← b ← c`, with a fork `a ← d` and a merge `m` of `c`
-//! and `d`, the chains are `a b c m` and `d`; `m` stores that one operation of the second chain precedes it.
+//! stores how many operations of every other chain precede it. In `a ← b ← c`, with a fork `a ← d` and a merge `m` of
+//! `c` and `d`, the chains are `a b c m` and `d`; `m` stores that one operation of the second chain precedes it.
 //!
-//! As long as nothing is merged, an operation shares this map with its predecessor.
+//! An operation that merely continues a chain has the same counts as its parent, so both share one map.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -15,8 +15,7 @@ use crate::{control::op::ControlEntry, ids::EnvelopeId};
 #[derive(Debug, Default)]
 pub(crate) struct CausalIndex {
     nodes: BTreeMap<EnvelopeId, CausalPosition>,
-    /// Length of each chain.
-    chains: Vec<usize>,
+    chain_lengths: Vec<usize>,
 }
 
 #[derive(Debug, Clone)]
@@ -25,7 +24,7 @@ struct CausalPosition {
     /// Place in its chain, from 0.
     index: usize,
     /// Number of operations of each other chain that precede this one; chains without any are left out.
-    known: Arc<BTreeMap<usize, usize>>,
+    ancestor_counts: Arc<BTreeMap<usize, usize>>,
 }
 
 impl CausalIndex {
@@ -36,7 +35,7 @@ impl CausalIndex {
         while let Some(id) = ready.pop() {
             let Some(entry) = entries.get(&id) else { continue };
             past.add_operation(id, &entry.body.parents);
-            ready.extend(waiting.read_parent(id));
+            ready.extend(waiting.mark_as_read(id));
         }
         past
     }
@@ -45,18 +44,20 @@ impl CausalIndex {
     pub(crate) fn add_operation(&mut self, id: EnvelopeId, parents: &[EnvelopeId]) {
         let parents: Vec<CausalPosition> =
             parents.iter().filter_map(|it| self.nodes.get(it)).cloned().collect();
-        // It continues the chain of a parent that is the last there, or begins a new one.
-        let last = parents.iter().find(|it| self.chains.get(it.chain) == Some(&(it.index + 1)));
-        let (chain, index) = last.map_or((self.chains.len(), 0), |it| (it.chain, it.index + 1));
-        let known = match parents.as_slice() {
-            [only] if last.is_some() => Arc::clone(&only.known),
+        // The operation continues the chain of a parent that is the last of its chain. Otherwise it begins a new chain.
+        let chain_end =
+            parents.iter().find(|it| self.chain_lengths.get(it.chain) == Some(&(it.index + 1)));
+        let (chain, index) =
+            chain_end.map_or((self.chain_lengths.len(), 0), |it| (it.chain, it.index + 1));
+        let ancestor_counts = match parents.as_slice() {
+            [only] if chain_end.is_some() => Arc::clone(&only.ancestor_counts),
             _ => Arc::new(join_positions(&parents, chain)),
         };
-        match self.chains.get_mut(chain) {
+        match self.chain_lengths.get_mut(chain) {
             Some(length) => *length = index + 1,
-            None => self.chains.push(1),
+            None => self.chain_lengths.push(1),
         }
-        self.nodes.insert(id, CausalPosition { chain, index, known });
+        self.nodes.insert(id, CausalPosition { chain, index, ancestor_counts });
     }
 
     /// Returns whether `earlier` is `later` or one of its ancestors.
@@ -68,22 +69,23 @@ impl CausalIndex {
         if later.chain == earlier.chain {
             earlier.index <= later.index
         } else {
-            later.known.get(&earlier.chain).is_some_and(|it| earlier.index < *it)
+            later.ancestor_counts.get(&earlier.chain).is_some_and(|it| earlier.index < *it)
         }
     }
 }
 
-/// Returns how many operations of each chain are among `parents` or precede them, except for the chain `own`.
-fn join_positions(parents: &[CausalPosition], own: usize) -> BTreeMap<usize, usize> {
+/// Returns how many operations of each chain are among `parents` or precede them, except for `own_chain`.
+fn join_positions(parents: &[CausalPosition], own_chain: usize) -> BTreeMap<usize, usize> {
     let mut joined: BTreeMap<usize, usize> = BTreeMap::new();
     for parent in parents {
-        let known = parent.known.iter().map(|(chain, length)| (*chain, *length));
-        for (chain, length) in known.chain([(parent.chain, parent.index + 1)]) {
+        let ancestor_counts =
+            parent.ancestor_counts.iter().map(|(chain, length)| (*chain, *length));
+        for (chain, length) in ancestor_counts.chain([(parent.chain, parent.index + 1)]) {
             let longest = joined.entry(chain).or_default();
             *longest = length.max(*longest);
         }
     }
-    joined.remove(&own);
+    joined.remove(&own_chain);
     joined
 }
 
@@ -97,7 +99,7 @@ mod tests {
         EnvelopeId::from_bytes(*blake3::hash(&number.to_le_bytes()).as_bytes())
     }
 
-    /// Walks every parent.
+    /// Returns whether `earlier` is `later` or one of its ancestors, by walking over all parents.
     fn reaches(parents: &[Vec<usize>], later: usize, earlier: usize) -> bool {
         later == earlier || parents[later].iter().any(|it| reaches(parents, *it, earlier))
     }

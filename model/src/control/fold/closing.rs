@@ -1,10 +1,14 @@
 //! Decides which of several concurrent closings of a review takes effect, and which operations still count.
 //!
-//! An operation counts in a closed review if the author of the closing, or that of the reveal, had seen it. That is only
-//! known after the whole history was read once, so a history with operations concurrent with a closing is read again.
+//! An operation counts in a closed review if the author of the closing, or the author of a reveal that counts, had seen
+//! it. This is only known after the whole history was read once. If an operation turns out not to count, the history is
+//! read again.
 //!
-//! Two facilitators may reveal and close a review without knowing of each other. One closing takes effect. Answers that
-//! were in time for the other one's reveal count too, unless the result of that closing is signed already.
+//! Example: the facilitators Ana and Ben are offline, and each reveals and closes the review. Only one closing takes
+//! effect, say Ana's. Answers that had reached Ben before his reveal count too, unless Ana's result is signed already:
+//! a signed result must not change.
+//!
+//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
 
 use std::{
     cmp::Reverse,
@@ -30,7 +34,7 @@ pub struct ReviewClosing {
     pub at: Timestamp,
     /// The member who closed it.
     pub by: MemberId,
-    /// Heads of the board.
+    /// Heads of the board. Later decisions don't count in the review.
     pub board: Vec<EditId>,
     /// Role and team of each member, as the author of the closing knew them.
     pub people: BTreeMap<MemberId, (Role, Option<String>)>,
@@ -39,11 +43,11 @@ pub struct ReviewClosing {
 /// Operations about one review, in the order of the history.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ReviewOps {
-    /// Operations that took effect and may change the result.
+    /// Operations that took effect and may change the result, such as assignments, submissions and reveals.
     pub(super) effective: Vec<EnvelopeId>,
-    /// Closings whose authors had not seen an earlier one.
+    /// Candidates for the closing that takes effect: all whose authors had not seen the review closed.
     pub(super) closings: Vec<AuthoredOperation>,
-    /// Reveals by members who may reveal.
+    /// Reveals by facilitators and owners, including those that were rejected as a repetition.
     pub(super) reveals: Vec<AuthoredOperation>,
 }
 
@@ -55,7 +59,7 @@ pub(super) struct EffectiveClosing {
     additional_ops: Vec<EnvelopeId>,
 }
 
-/// Reviews with operations concurrent with the closing.
+/// The effective closing of each review in which some operations are concurrent with a closing.
 pub(super) type EffectiveClosings = BTreeMap<ReviewId, EffectiveClosing>;
 
 impl EffectiveClosing {
@@ -74,13 +78,15 @@ struct ClosedReview<'a> {
 }
 
 impl ClosedReview<'_> {
-    /// Returns how many members signed the result of a reveal or closing, besides its author.
+    /// Returns how many members signed the review after they had seen the reveal or closing `op`. The author of `op`
+    /// isn't counted.
     fn count_signers(&self, op: &AuthoredOperation) -> usize {
         let others = self.record.signed.iter().filter(|it| it.by != op.by);
         let others = others.filter(|it| self.past.includes(it.op, op.op)).map(|it| it.by);
         others.collect::<BTreeSet<MemberId>>().len()
     }
 
+    /// Returns whether the author of `closing` had seen a reveal.
     fn knows_reveal(&self, closing: EnvelopeId) -> bool {
         self.ops.reveals.iter().any(|it| self.past.includes(closing, it.op))
     }
@@ -91,7 +97,7 @@ impl ClosedReview<'_> {
     /// 1. More members besides its author signed it.
     /// 2. Its author had seen a reveal.
     /// 3. Its author signed it.
-    /// 4. It has the earlier time. This applies only to unsigned closings, because authors can claim any time.
+    /// 4. It has the earlier time. Authors can claim any time, so this isn't used if its author signed it.
     /// 5. It comes first in the order of the history, which prefers the more senior author.
     fn choose_closing(&self) -> Option<&AuthoredOperation> {
         let rank = |closing: &&AuthoredOperation| {
@@ -106,27 +112,33 @@ impl ClosedReview<'_> {
         self.ops.closings.iter().rev().max_by_key(rank)
     }
 
-    /// Returns reveals that count in the review although the author of `closing` didn't know them.
+    /// Returns the reveals that count in the review although their authors didn't know of `closing`.
+    ///
+    /// - The author of `closing` had seen no reveal: at most one reveal counts. In a blind or strict review it is the
+    ///   first one, so that the answers become readable. In a review without secrecy it is the first one whose result
+    ///   has more signatures than the closing's.
+    /// - The author had seen a reveal, and the result is unsigned: all reveals count that the author of any closing had
+    ///   seen. So if another facilitator also revealed and closed the review, answers that were in time there count.
+    /// - The author had seen a reveal, and the result is signed: no further reveal counts, because it could change the
+    ///   result.
     fn additional_reveals(&self, closing: &AuthoredOperation) -> Vec<EnvelopeId> {
+        // A result can be signed before or after its closing. The larger number of signatures is used.
         let signed_before =
             self.record.signed.iter().filter(|it| self.past.includes(closing.op, it.op));
         let signature_count = self.count_signers(closing).max(signed_before.count());
-        // A reveal after the closing opens the lanes, and adds nothing to what counts.
-        let mut concurrent =
+        // Reveals after the closing are left out: they only make the lanes readable.
+        let mut candidates =
             self.ops.reveals.iter().filter(|it| !self.past.includes(it.op, closing.op));
         if !self.knows_reveal(closing.op) {
-            // In a blind or strict review the first concurrent reveal counts, so that the answers become readable.
-            // In an open review a reveal counts only if its result has more signatures than the closing's.
             let counts = |it: &&AuthoredOperation| {
                 self.record.secrecy != Secrecy::Open || self.count_signers(it) > signature_count
             };
-            concurrent.find(counts).map(|it| it.op).into_iter().collect()
+            candidates.find(counts).map(|it| it.op).into_iter().collect()
         } else if signature_count == 0 {
-            // Another facilitator revealed the review and closed it, too. Answers that were in time there count.
-            let is_closed = |reveal: &EnvelopeId| {
+            let precedes_a_closing = |reveal: &EnvelopeId| {
                 self.ops.closings.iter().any(|it| self.past.includes(it.op, *reveal))
             };
-            concurrent.map(|it| it.op).filter(is_closed).collect()
+            candidates.map(|it| it.op).filter(precedes_a_closing).collect()
         } else {
             Vec::new()
         }
@@ -149,8 +161,9 @@ pub(super) fn find_concurrent_closings(
         let confirmations = counting_ops.flat_map(|it| receipts.confirmations_before(*it));
         let additional_ops = confirmations.chain(reveals.iter().copied()).collect();
         let effective = EffectiveClosing { closing: closing.op, additional_ops };
-        let is_other = record.closing.as_ref().is_none_or(|it| it.op != closing.op);
-        if is_other || ops.effective.iter().any(|it| !effective.includes(past, *it)) {
+        // Reading again is only needed if the last reading applied another closing, or an operation that doesn't count.
+        let was_other_applied = record.closing.as_ref().is_none_or(|it| it.op != closing.op);
+        if was_other_applied || ops.effective.iter().any(|it| !effective.includes(past, *it)) {
             closings.insert(*id, effective);
         }
     }

@@ -16,10 +16,11 @@ use crate::{
 
 /// Describes the effect of `entry`, with the names known in `control`, the state before it.
 pub(super) fn describe_operation(control: &ControlState, entry: &ControlEntry) -> HistoryEvent {
-    let by = control.owner_of_device(&entry.author).and_then(|it| control.members.get(&it));
+    let by = control.member_id_of(&entry.author).and_then(|it| control.members.get(&it));
     let author = by.map(|it| it.id);
     let recorder = control.recorder_of(&entry.author);
-    // The member who records for a guest signs the removal with the guest's keys, but is named as its author.
+    // A guest's *recorder* is the facilitator who holds the guest's keys. To remove the guest, the recorder signs with
+    // those keys, so the operation looks as if the guest had left. The event names the recorder instead.
     if let (Op::Remove { member, .. }, Some(recorder)) = (&entry.body.op, recorder) {
         return HistoryEvent {
             who: Some(control.name_of(recorder).to_owned()),
@@ -143,9 +144,9 @@ impl EventDescriber<'_> {
     fn describe_revocation(&self, device: DeviceId) -> EventKind {
         let former = self.control.former.get(&device).map(|it| &it.card);
         let name = self.control.device_card(&device).or(former).map_or("(unknown)", |it| &it.name);
-        match self.control.owner_of_device(&device) {
-            Some(owner) if Some(owner) != self.author => {
-                EventKind::Revoked(single_line(name), Some(self.member_name(owner)))
+        match self.control.member_id_of(&device) {
+            Some(member) if Some(member) != self.author => {
+                EventKind::Revoked(single_line(name), Some(self.member_name(member)))
             }
             Some(_) => EventKind::Revoked(single_line(name), None),
             None => EventKind::RevokedUnknown,
@@ -153,16 +154,16 @@ impl EventDescriber<'_> {
     }
 
     fn describe_recovery(&self, device: DeviceId) -> EventKind {
-        let known = self.control.devices.get(&device);
+        let existing_member = self.control.devices.get(&device);
         // A new device with the recovery code belongs to the founder.
-        let member = known.or(self.control.founder.as_ref());
+        let member = existing_member.or(self.control.founder.as_ref());
         EventKind::Recovered(member.map(|it| self.member_name(*it)))
     }
 
     fn describe_confirmation(&self, logs: &[LogCutoff]) -> EventKind {
-        let owners = logs.iter().filter_map(|it| self.control.owner_of_device(&it.device));
-        let owners: BTreeSet<MemberId> = owners.collect();
-        let members: Vec<MemberId> = owners.into_iter().collect();
+        let member_ids = logs.iter().filter_map(|it| self.control.member_id_of(&it.device));
+        let member_ids: BTreeSet<MemberId> = member_ids.collect();
+        let members: Vec<MemberId> = member_ids.into_iter().collect();
         EventKind::ConfirmedChanges(self.member_names(&members))
     }
 

@@ -1,9 +1,12 @@
 //! Deterministic order in which all devices read the operations.
 //!
-//! An operation is read after its parents, and a revocation also after the confirmations that limit it (see
-//! [`receipts`](crate::control::fold::receipts)). Of the operations that may come next, the one by the most senior member
-//! is read, and of several by one member the one with the smallest id. Members are ranked by their admission, which is an
-//! operation too, so the order is found one operation at a time.
+//! An operation is read after its parents. A revocation, reveal or closing also waits for its *confirmations*:
+//! operations by which other members state what they had received before they knew of it (see
+//! [`receipts`](crate::control::fold::receipts)).
+//!
+//! If several operations are ready, the one by the most senior member comes first. For the same member, the smallest id
+//! comes first. Seniority is the order of admission, and admissions are operations too. So the order can't be sorted in
+//! advance: it is found one operation at a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +42,7 @@ impl WaitingOperations {
         (waiting, ready)
     }
 
-    /// Makes `id`, which has parents, wait for `other` as well.
+    /// Makes the operation `id` wait for `other` as if that were one more parent. Does nothing if `id` has no parents.
     fn wait_for(&mut self, id: EnvelopeId, other: EnvelopeId) {
         if let Some(unread) = self.unread_parents.get_mut(&id) {
             *unread = unread.saturating_add(1);
@@ -48,7 +51,7 @@ impl WaitingOperations {
     }
 
     /// Notes that `id` was read, and returns the operations that waited for nothing else.
-    pub(super) fn read_parent(&mut self, id: EnvelopeId) -> Vec<EnvelopeId> {
+    pub(super) fn mark_as_read(&mut self, id: EnvelopeId) -> Vec<EnvelopeId> {
         let mut children = self.children.remove(&id).unwrap_or_default();
         children.retain(|child| {
             let Some(unread) = self.unread_parents.get_mut(child) else { return false };
@@ -109,13 +112,14 @@ impl<'a> OperationQueue<'a> {
         self.entries.get(&id)
     }
 
-    /// Releases the operations that waited for `id`; `seniority` knows every device admitted so far.
+    /// Makes the operations ready that only waited for `id`. `seniority` returns the seniority of a device's member, or
+    /// `None` if the device wasn't admitted so far.
     pub(super) fn release_followers(
         &mut self,
         id: EnvelopeId,
         seniority: &dyn Fn(&DeviceId) -> Option<usize>,
     ) {
-        for follower in self.waiting.read_parent(id) {
+        for follower in self.waiting.mark_as_read(id) {
             let author = self.entries.get(&follower).map(|it| it.author);
             let seniority = author.as_ref().and_then(seniority);
             let place = seniority.map_or(AuthorPlace::NotAdmitted, AuthorPlace::Member);

@@ -1,30 +1,35 @@
-//! Operations of former members that others had received before they learned of the removal.
+//! Receipts: proof that other members had received an operation before they learned that its author had lost rights.
+//! Such an operation counts despite the revocation.
 //!
-//! A removal, a revoked device or a lower role is a *revocation*. It voids all operations of its target that its
-//! author hadn't seen. That protects against operations that a former member writes afterwards and backdates. But the
-//! author may simply not have synced, while others had worked with those operations for weeks. The rule:
+//! A removal, a revoked device or a lower role is a *revocation*. It voids all operations of its target that the
+//! revoking member hadn't seen. Otherwise a former member could keep writing and backdate the operations. But the
+//! revoking member may simply not have synced. Example: Ben opens a review, and the facilitator Cleo works in it for
+//! weeks. Ana, offline all that time, removes Ben. The review must not vanish. The rule:
 //!
-//! 1. Such an operation counts if an owner or a facilitator, or another device of the same member, had applied it before
-//!    they learned of the revocation.
-//! 2. Their device says so once, with a [`ControlOp::ConfirmLogs`] that follows from everything it had applied until
-//!    then, and not from the revocation.
-//! 3. The revocation is then read after that *confirmation*, as if its author had received the same operations.
+//! 1. Such an operation counts if an owner, a facilitator or another device of the same member had applied it before
+//!    learning of the revocation.
+//! 2. That device (Cleo's) then writes a *confirmation*, a [`ControlOp::ConfirmLogs`]. Its ancestors are all operations
+//!    that the device had applied before the revocation arrived.
+//! 3. The revocation is read after the confirmation, as if Ana had received the same operations as Cleo.
 //!
-//! A former member can't backdate anything: the confirming device must have received the operation before the
-//! revocation, and its own rights must not depend on this rule. Demoted members can't confirm their own operations.
-//! A thief can still reach such a device until it learns of the revocation: what arrives by then counts, as it would if the
-//! author of the revocation had received it.
+//! A former member still can't backdate anything: the confirming device must have received the operation before the
+//! revocation, and must itself be authorised without the help of any confirmation. Demoted members can't confirm their
+//! own operations. One gap remains: the thief of a device can send operations to Cleo until she learns of the
+//! revocation. They count, as they would if they had reached Ana.
 //!
-//! A confirmation never keeps a new recovery code, or an operation that takes rights from the author of the revocation.
-//! So a thief who steals an owner's laptop and reaches a facilitator first can't shut out the owner who revokes it;
-//! seniority decides between the two. Other removals are kept, so that no removed member comes back and receives keys.
+//! A confirmation never keeps a new recovery code, or an operation that takes rights from the revoking member. So a
+//! thief who steals Ana's laptop and reaches Cleo first can't shut out Ana, who revokes the laptop; seniority decides
+//! between the two revocations. Removals of other members are kept, so that no removed member comes back and receives
+//! keys.
 //!
-//! Reveals and closings follow the same rule. If a facilitator confirms submissions that the author of a reveal or
-//! closing hadn't received, these submissions are in time. This no longer applies once another member has signed the
-//! result without these submissions, or once the review was signed and closed without them.
+//! Reveals and closings use confirmations too. If Cleo confirms submissions that Ana hadn't received when she revealed
+//! or closed the review, these submissions count as in time. There are two exceptions, which protect a signed result
+//! that lacks these submissions: a member other than Ana signed it, or it was both signed and closed.
 //!
-//! A reveal or closing is a receipt too: lane keys and submissions count if its author had seen them, but not the
-//! revocation.
+//! Finally, a reveal or closing is itself a receipt: the lane keys and submissions of a removed member count if its
+//! author had seen them, but not the revocation.
+//!
+//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,17 +50,18 @@ pub(super) struct LogConfirmation {
     pub(super) by: MemberId,
     /// Role of the author at that point.
     pub(super) role: Role,
+    /// For each confirmed device, the last envelopes that the author had received.
     pub(super) logs: Vec<LogCutoff>,
 }
 
 impl LogConfirmation {
-    /// Returns whether it confirms operations that `revocation` would void.
+    /// Returns whether this confirmation names a device that `revocation` affects.
     fn is_about(&self, control: &ControlState, revocation: &Revocation) -> bool {
         // Demoted members don't confirm their own operations.
         let is_own = matches!(revocation.kind, RevocationKind::Role(it, _) if it == self.by);
         let is_target = |log: &LogCutoff| {
-            let owner = control.owner_of_device(&log.device);
-            owner.is_some_and(|it| revocation.applies_to(log.device, it))
+            let member = control.member_id_of(&log.device);
+            member.is_some_and(|it| revocation.applies_to(log.device, it))
         };
         !is_own && self.logs.iter().any(is_target)
     }
@@ -64,14 +70,15 @@ impl LogConfirmation {
 /// Operations that prove what had arrived before a revocation was known.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Receipts {
-    /// Reveals and closings, which decide what counts in a review, in the order of their ids.
-    counting_ops: Vec<(ReviewId, AuthoredOperation)>,
-    /// Confirmations that are read before each revocation, reveal or closing.
+    /// All reveals and closings with their reviews, in the order of their ids. In the code, one of them is called a
+    /// *conclusion*.
+    reveals_and_closings: Vec<(ReviewId, AuthoredOperation)>,
+    /// For each revocation, reveal or closing: the confirmations that are read before it.
     confirmations: BTreeMap<EnvelopeId, BTreeSet<EnvelopeId>>,
 }
 
 impl Receipts {
-    /// Returns the receipts in a history that was read without them.
+    /// Finds the receipts. `control` is the result of reading the history without any receipts.
     pub(super) fn find(
         control: &ControlState,
         past: &CausalIndex,
@@ -83,27 +90,31 @@ impl Receipts {
             receipts.add_confirmations(past, id, about.map(|it| it.op).collect());
         }
         for (review, ops) in &control.review_ops {
-            let counting_ops = ops.reveals.iter().chain(&ops.closings);
-            receipts.counting_ops.extend(counting_ops.map(|it| (*review, *it)));
+            let reveals_and_closings = ops.reveals.iter().chain(&ops.closings);
+            receipts.reveals_and_closings.extend(reveals_and_closings.map(|it| (*review, *it)));
         }
-        receipts.counting_ops.sort_unstable_by_key(|(_, it)| it.op);
-        for (id, counting_op) in receipts.counting_ops.clone() {
+        receipts.reveals_and_closings.sort_unstable_by_key(|(_, it)| it.op);
+        for (id, conclusion) in receipts.reveals_and_closings.clone() {
             let (Some(review), Some(ops)) = (control.reviews.get(&id), control.review_ops.get(&id))
             else {
                 continue;
             };
-            // Respondents may confirm their own logs only, and would be in time whenever they submit.
+            // Only facilitators and owners can confirm that a submission was in time. Otherwise respondents could
+            // submit after the reveal and confirm that themselves.
             let trusted = control.confirmations.iter().filter(|it| it.role >= Role::Facilitator);
             let missed = trusted.map(|it| it.op).filter(|it| {
-                has_missed_submission(review, past, counting_op.op, *it)
-                    && !is_signed_without(review, &ops.closings, past, &counting_op, *it)
+                has_missed_submission(review, past, conclusion.op, *it)
+                    && !is_signed_without(review, &ops.closings, past, &conclusion, *it)
             });
-            receipts.add_confirmations(past, counting_op.op, missed.collect());
+            receipts.add_confirmations(past, conclusion.op, missed.collect());
         }
         receipts
     }
 
-    /// Lets the operation `id` wait for `confirmations`, except for those that follow from it.
+    /// Makes the operation `id` wait for `confirmations`.
+    ///
+    /// Two kinds are left out: confirmations that its author had seen, which precede it anyway, and those that can only
+    /// be read after it, because both would wait for each other forever.
     fn add_confirmations(
         &mut self,
         past: &CausalIndex,
@@ -143,7 +154,7 @@ impl Receipts {
         !self.confirmations.is_empty()
     }
 
-    /// Returns every operation that waits for confirmations, with these.
+    /// Returns every operation that waits for confirmations, together with those confirmations.
     pub(super) fn confirmations(
         &self,
     ) -> impl Iterator<Item = (EnvelopeId, &BTreeSet<EnvelopeId>)> {
@@ -155,8 +166,11 @@ impl Receipts {
         self.confirmations.get(&id).into_iter().flatten().copied()
     }
 
-    /// Returns whether `entry` is about answers, and a reveal or closing of their review had seen it and not `revocation`.
-    pub(super) fn cover_answers(
+    /// Returns whether `entry` counts although `revocation` removed its author.
+    ///
+    /// This applies only to lane keys and submissions that were written without knowing of the revocation. The author
+    /// of a reveal or closing of their review must have seen `entry`, but not the revocation.
+    pub(super) fn is_kept_by_reveal_or_closing(
         &self,
         past: &CausalIndex,
         entry: &ControlEntry,
@@ -168,14 +182,16 @@ impl Receipts {
         else {
             return false;
         };
-        let mut counting_ops = self.counting_ops.iter().filter(|(of, _)| of == review);
+        let mut reveals_and_closings =
+            self.reveals_and_closings.iter().filter(|(of, _)| of == review);
         !past.includes(entry.id, revocation)
-            && counting_ops
+            && reveals_and_closings
                 .any(|(_, it)| past.includes(it.op, entry.id) && !past.includes(it.op, revocation))
     }
 }
 
-/// Returns whether `confirmation` had seen submissions that the reveal or closing `id` of `review` lacks.
+/// Returns whether the author of `confirmation` had seen a submission that the author of the reveal or closing `id`
+/// hadn't.
 fn has_missed_submission(
     review: &ReviewRecord,
     past: &CausalIndex,
@@ -186,25 +202,30 @@ fn has_missed_submission(
     submissions.any(|it| past.includes(confirmation, it.op) && !past.includes(id, it.op))
 }
 
-/// Returns whether the result of a reveal or closing, `counting_op`, was signed by members who didn't know of `confirmation`:
-/// by another member than its author, or by any member if the review was then closed.
+/// Returns whether the result of `conclusion`, a reveal or closing, is final, so that `confirmation` must not add
+/// submissions to it.
+///
+/// It is final if one of these happened without knowledge of the confirmation:
+///
+/// - A member other than the author of `conclusion` signed the result.
+/// - Any member signed the review, and it was closed before or after that signature.
 fn is_signed_without(
     review: &ReviewRecord,
     closings: &[AuthoredOperation],
     past: &CausalIndex,
-    counting_op: &AuthoredOperation,
+    conclusion: &AuthoredOperation,
     confirmation: EnvelopeId,
 ) -> bool {
     let is_unaware = |it: EnvelopeId| !past.includes(it, confirmation);
-    let is_closed = |signature: EnvelopeId| {
+    let has_closing = |signature: EnvelopeId| {
         closings.iter().map(|it| it.op).any(|closing| {
-            past.includes(closing, counting_op.op)
+            past.includes(closing, conclusion.op)
                 && is_unaware(closing)
                 && (past.includes(closing, signature) || past.includes(signature, closing))
         })
     };
     let is_by_other =
-        |it: &SignatureRecord| it.by != counting_op.by && past.includes(it.op, counting_op.op);
+        |it: &SignatureRecord| it.by != conclusion.by && past.includes(it.op, conclusion.op);
     let mut signed = review.signed.iter().filter(|it| is_unaware(it.op));
-    signed.any(|it| is_by_other(it) || is_closed(it.op))
+    signed.any(|it| is_by_other(it) || has_closing(it.op))
 }

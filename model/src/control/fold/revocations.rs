@@ -4,8 +4,8 @@
 //! its target, so it has to be known before the history is read. The history is therefore read repeatedly: each reading
 //! applies the revocations that had effect in the previous one, until nothing changes.
 //!
-//! Of two concurrent revocations that hit each other's authors, the one by the more senior author prevails. A
-//! revocation is never void because of a concurrent one by a more junior author.
+//! If the owners Ana and Ben remove each other concurrently, and Ana joined first, only her removal of Ben takes
+//! effect. In general, a revocation is never voided by a concurrent one whose author is more junior.
 
 use std::collections::BTreeMap;
 
@@ -14,15 +14,15 @@ use crate::{
     ids::{DeviceId, EnvelopeId, MemberId},
 };
 
-/// Seniority of an author; the least value is the most senior.
+/// Seniority of an author. Ranks are compared field by field, and the least one is the most senior.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct AuthorRank {
-    /// False for a device admitted with the recovery code: it is more senior than all others.
-    pub(super) lacks_code: bool,
+    /// False for a device that presented the recovery code. False sorts first, so such a device outranks all others.
+    pub(super) is_ordinary_admission: bool,
     /// The member's position in the order in which members joined.
     pub(super) seniority: usize,
-    /// The device's place in the order of admission.
-    pub(super) admitted: usize,
+    /// The device's place in the order of admission, which decides between devices of one member.
+    pub(super) device_order: usize,
 }
 
 /// Kind of a revocation, with the member or device concerned.
@@ -60,7 +60,9 @@ pub(super) struct Revocations {
 }
 
 impl Revocations {
-    /// Begins with none. Honest histories need at most as many readings as there are revocations.
+    /// Returns the state for the first reading, which applies no revocations.
+    ///
+    /// Honest histories settle after at most one reading per revocation. The limit allows two more.
     pub(super) fn initial(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> Self {
         let is_revocation = |it: &&ControlEntry| {
             matches!(

@@ -1,7 +1,11 @@
 //! Preconditions and effects of each operation.
 //!
-//! A rule reads nothing but the state at its point of the order that all devices share (see `order`), and the causal
-//! past of its operation.
+//! All devices apply the operations in the same order (see `order`). A rule may only use the state that the operations
+//! before it produced, the ancestors of its own operation, and the findings of earlier readings in `FoldContext`.
+//!
+//! An operation *follows from* another one if its author had seen that one. A revocation also voids operations of its
+//! target that are concurrent with it (see `revocations`), unless other members had received them first (see
+//! `receipts`).
 
 mod corrections;
 mod joining;
@@ -122,8 +126,10 @@ pub enum RejectReason {
 }
 
 impl RejectReason {
-    /// Returns whether the operation only came too late: another member had done the same, or had ended what it is about.
-    /// This is logged, but no reason for a warning.
+    /// Returns whether the operation merely lost a race, for example because another member had already closed the
+    /// review.
+    ///
+    /// The history shows such an operation as rejected, but users get no warning.
     pub(crate) fn is_harmless(self) -> bool {
         matches!(
             self,
@@ -225,23 +231,31 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Returns the author with their role. Refuses members and devices that were removed before or concurrently.
+    /// Returns the author with the role that counts for this operation.
+    ///
+    /// Fails if the member or device was removed, before this operation or concurrently. After a concurrent change of
+    /// role, the lower of both roles counts.
     fn author(&self) -> Result<OperationAuthor, RejectReason> {
-        self.check_root()?;
+        self.check_follows_genesis()?;
         let device = self.entry.author;
-        let member = self.control.owner_of_device(&device).ok_or(RejectReason::NotMember)?;
+        let member = self.control.member_id_of(&device).ok_or(RejectReason::NotMember)?;
         let member = self.control.members.get(&member).ok_or(RejectReason::NotMember)?;
         let mut role = member.role;
         for (id, revocation) in self.context.revocations.iter() {
             if !revocation.applies_to(device, member.id)
-                || self.is_known_to(id, revocation)
+                || self.counts_as_before(id, revocation)
                 || self.withstands_revocation(id, revocation)
             {
                 continue;
             }
-            // A receipt shows that others had the operation before they learned of the removal.
-            let has_receipt =
-                || self.context.receipts.cover_answers(self.context.past, self.entry, id);
+            // Lane keys and submissions survive a removal if a reveal or closing had already counted on them.
+            let has_receipt = || {
+                self.context.receipts.is_kept_by_reveal_or_closing(
+                    self.context.past,
+                    self.entry,
+                    id,
+                )
+            };
             match revocation.kind {
                 RevocationKind::Role(_, new_role) if !self.follows_from(self.id, id) => {
                     role = role.min(new_role);
@@ -261,7 +275,7 @@ impl PendingOperation<'_> {
     }
 
     /// Refuses an operation that doesn't descend from the genesis operation, whose id is that of the workspace.
-    fn check_root(&self) -> Result<(), RejectReason> {
+    fn check_follows_genesis(&self) -> Result<(), RejectReason> {
         let genesis = EnvelopeId::from_bytes(*self.context.workspace.as_bytes());
         if self.follows_from(self.id, genesis) { Ok(()) } else { Err(RejectReason::OtherWorkspace) }
     }
@@ -276,9 +290,12 @@ impl PendingOperation<'_> {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }
 
-    /// Returns whether the author of the revocation `id` knew this operation, or is treated as if they had, because others
-    /// confirmed it.
-    fn is_known_to(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
+    /// Returns whether this operation counts as written before the revocation `id`: the revoking member had seen it, or
+    /// another member confirmed it.
+    ///
+    /// A confirmation doesn't help a new recovery code, or an operation that takes rights from the revoking member.
+    /// Otherwise the thief of a device could shut out the owner who revokes that device.
+    fn counts_as_before(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
         let is_confirmed = || {
             let mut confirmations = self.context.receipts.confirmations_before(id);
             confirmations.any(|it| self.follows_from(it, self.id))
@@ -288,14 +305,15 @@ impl PendingOperation<'_> {
             || (!is_recovery_code && !self.takes_rights_from(revocation.rank) && is_confirmed())
     }
 
-    /// Returns whether this operation takes rights from the member of the device with the given rank.
+    /// Returns whether this operation takes rights from the member with `rank`. Seniority is unique, so it identifies
+    /// the member.
     fn takes_rights_from(&self, rank: AuthorRank) -> bool {
         let op = &self.entry.body.op;
         let target =
             if let ControlOp::SetRole { member, .. } | ControlOp::Remove { member, .. } = op {
                 Some(*member)
             } else if let ControlOp::Revoke { cutoff } = op {
-                self.control.owner_of_device(&cutoff.device)
+                self.control.member_id_of(&cutoff.device)
             } else {
                 None
             };
@@ -312,8 +330,8 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Returns whether this operation prevails over a concurrent revocation: it is one itself, and its author is more
-    /// senior.
+    /// Returns whether this operation prevails over the revocation `id`. That is the case if this operation is a
+    /// concurrent revocation too, and its author is more senior.
     fn withstands_revocation(&self, id: EnvelopeId, revocation: &Revocation) -> bool {
         self.takes_rights_away()
             && self.is_concurrent_with(id)
@@ -324,15 +342,17 @@ impl PendingOperation<'_> {
     fn author_rank(&self) -> Option<AuthorRank> {
         let admission = self.control.admissions.get(&self.entry.author)?;
         let seniority = self.control.seniority(&self.entry.author)?;
-        let lacks_code = admission.by_code.is_none();
-        Some(AuthorRank { lacks_code, seniority, admitted: admission.order })
+        let is_ordinary_admission = admission.recovery_op.is_none();
+        Some(AuthorRank { is_ordinary_admission, seniority, device_order: admission.order })
     }
 
-    /// Returns whether `removal`, which removes the member of `device`, also removes the device. A device stays if it
-    /// was admitted after the removal, or by a recovery that the author of the removal hadn't seen.
+    /// Returns whether `removal`, which removes the member of `device`, also removes the device.
+    ///
+    /// The device stays in two cases: the member was invited back and the device admitted after the removal, or the
+    /// device presented the recovery code and the author of the removal didn't know that.
     fn is_removed_with(&self, device: DeviceId, removal: EnvelopeId) -> bool {
         self.control.admissions.get(&device).is_none_or(|it| {
-            let is_recovered = it.by_code.is_some_and(|op| !self.follows_from(removal, op));
+            let is_recovered = it.recovery_op.is_some_and(|op| !self.follows_from(removal, op));
             !is_recovered && !self.follows_from(it.op, removal)
         })
     }

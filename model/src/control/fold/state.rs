@@ -1,4 +1,8 @@
-//! State of a workspace that the fold computes from the control history: members, devices, keys, invitations and reviews.
+//! State of a workspace that the fold computes from the control history: members, devices, keys, invitations and
+//! reviews.
+//!
+//! Answers are encrypted with *lane keys*. A *wrap* is a copy of such a key, encrypted for one device. *The order of
+//! the history* is the order in which all devices read the operations (see `order`).
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -33,6 +37,7 @@ pub struct ControlState {
     pub recovery_codes: Vec<(EnvelopeId, DeviceId)>,
     /// All members, by id.
     pub members: BTreeMap<MemberId, Member>,
+    /// Current devices, with their members.
     pub devices: BTreeMap<DeviceId, MemberId>,
     /// Former devices: revoked, or removed with their member. They can never be admitted again.
     pub former: BTreeMap<DeviceId, FormerDevice>,
@@ -47,21 +52,21 @@ pub struct ControlState {
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
     /// Control keys, which seal the control history and the boards; the current one last.
     pub control_keys: Vec<KeyId>,
-    /// Keys that were named by members without the right to do so. Part of the history was encrypted with them.
+    /// Control keys that only rejected operations introduced. Parts of the history may be encrypted with them.
     pub unauthorised_keys: BTreeSet<KeyId>,
-    /// The operations that named each key, including those without effect.
-    pub(super) named_by: BTreeMap<KeyId, BTreeSet<EnvelopeId>>,
-    /// Whether a former member knows the current key: then a facilitator has to make another.
+    /// For each control key, the operations that introduced it, including rejected ones.
+    pub(super) key_naming_ops: BTreeMap<KeyId, BTreeSet<EnvelopeId>>,
+    /// Whether a removed device knows the current control key, so that a facilitator has to make a new one.
     pub needs_new_key: bool,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
     /// Operations without descendants: the parents of the next one.
     pub heads: BTreeSet<EnvelopeId>,
-    /// Number of operations that wait for others, which are not here.
+    /// Number of operations that can't be read yet, because an ancestor is missing.
     pub waiting_count: usize,
     /// Invitations that only admitted a guest, whose answers the inviter records. They have no ticket.
     pub guest_invites: BTreeSet<InviteId>,
-    /// Operations that made the invitations, and the devices that made or renewed them.
+    /// For each invitation: the operation that created it, and the device that created or last renewed it.
     pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
     /// Admission of each device.
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
@@ -69,21 +74,22 @@ pub struct ControlState {
     pub(super) device_removals: BTreeSet<EnvelopeId>,
     /// The operation that named the current control key.
     pub(super) key_change: Option<EnvelopeId>,
-    /// Confirmations of what had arrived from former members, in the order of the history.
+    /// Statements of what members had received before they knew of a revocation (see `receipts`), in the order of the
+    /// history.
     pub(super) confirmations: Vec<LogConfirmation>,
     /// Refused devices, which stay refused under the same invitation.
     pub(super) refused: BTreeSet<(InviteId, DeviceId)>,
     /// Operations about each review.
     pub(super) review_ops: BTreeMap<ReviewId, ReviewOps>,
-    /// Every change of a member's team, in the order of the history; an empty name for none.
+    /// Every change of a team, in the order of the history: operation, member, and name of the team (empty for none).
     pub(super) team_changes: Vec<(EnvelopeId, MemberId, String)>,
 }
 
 /// Whether a recovery code still works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RecoveryCode {
+pub enum RecoveryCodeStatus {
     /// It is the current code, and works.
-    Present,
+    Current,
     /// An owner made a new one since.
     Replaced,
 }
@@ -94,11 +100,13 @@ pub struct FormerDevice {
     pub member: MemberId,
     /// Public data of the device.
     pub card: DeviceCard,
-    /// Last envelopes that count, as each operation that removed the device named them. An envelope counts if all of
-    /// them include it, or if others confirmed it.
+    /// One list for each operation that removed the device: the last envelopes that its author had received from the
+    /// device.
+    ///
+    /// An envelope counts if it is at or before the cutoff in every list, or if another member confirmed it.
     pub cutoffs: Vec<Vec<EnvelopeId>>,
     /// The first operation that removed or revoked it.
-    pub by: EnvelopeId,
+    pub removal_op: EnvelopeId,
 }
 
 /// Roles of a member over time.
@@ -127,7 +135,7 @@ pub(super) struct DeviceAdmission {
     /// Place in the order of admission of devices.
     pub(super) order: usize,
     /// The operation that admitted the device with the recovery code, if one did.
-    pub(super) by_code: Option<EnvelopeId>,
+    pub(super) recovery_op: Option<EnvelopeId>,
 }
 
 /// A review.
@@ -145,7 +153,11 @@ pub struct ReviewRecord {
     pub opened: Timestamp,
     /// Position among all reviews.
     pub ordinal: usize,
-    /// Day on which the age of evidence is judged: that of the reveal, else of the opening. Closing doesn't change it.
+    /// Day of the reveal, or of the opening while there is no reveal. A reveal after the closing sets the day of the
+    /// closing.
+    ///
+    /// The age of evidence is judged on this day. Without a reveal, the snapshot uses the day of the last answer if
+    /// that is later.
     pub as_of: Date,
     /// Assigned dimensions or questions, by member.
     pub assignments: BTreeMap<MemberId, BTreeSet<NodeId>>,
@@ -158,10 +170,11 @@ pub struct ReviewRecord {
     /// The closing that took effect.
     pub closing: Option<ReviewClosing>,
     /// Members who are asked to sign it off, with the operation that asked first.
-    pub asked: BTreeMap<MemberId, AuthoredOperation>,
+    pub asked_to_sign: BTreeMap<MemberId, AuthoredOperation>,
     /// Signatures, in the order of the history.
     pub signed: Vec<SignatureRecord>,
-    /// Set while the review is removed. The record is kept, so that later reviews keep their settings.
+    /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this
+    /// one.
     pub removed: Option<AuthoredOperation>,
 }
 
@@ -207,18 +220,19 @@ pub struct SignatureRecord {
 pub struct LaneRecord {
     /// Keys announced by the member, in the order of the history. Their answers may be encrypted with any of them.
     pub keys: Vec<KeyId>,
-    /// Keys sealed to single devices. Any member may pass a key on, so one of several may be invalid.
+    /// Wraps by key and receiving device. Any member may add one, and only the receiver can check it, so some may be
+    /// invalid.
     pub wraps: BTreeMap<(KeyId, DeviceId), BTreeSet<Vec<u8>>>,
-    /// Keys in `wraps` that the lane's own member sealed, with the receiving device. Only these are sure to be valid.
-    pub sealed_by_owner: BTreeSet<(KeyId, DeviceId)>,
-    /// Published keys. They aren't checked; a key that doesn't match an id in `keys` decrypts nothing.
-    pub open: BTreeSet<[u8; 32]>,
+    /// Entries of `wraps` that the lane's own member made. Only these are trusted to be valid.
+    pub wrapped_by_lane_member: BTreeSet<(KeyId, DeviceId)>,
+    /// Keys that were published to all members. They aren't checked; one that matches no id in `keys` decrypts nothing.
+    pub published_keys: BTreeSet<[u8; 32]>,
     /// Submissions, in the order of the history.
     pub submissions: Vec<LaneSubmission>,
     /// Submissions that no later one replaces. They count together.
     pub(super) latest: Vec<LaneSubmission>,
-    /// The heads that count since the reveal or the closing, sorted; `None` before it, or if the lane takes no part in the
-    /// review.
+    /// The heads that count since the reveal or the closing, sorted; `None` before it, or if the lane takes no part in
+    /// the review.
     pub pinned: Option<Vec<EditId>>,
     /// Submitted edits that can't be read any more: only devices that were removed had their keys.
     pub unreadable: BTreeSet<EditId>,
@@ -236,14 +250,16 @@ pub struct LaneSubmission {
     pub device: DeviceId,
     /// The lane's heads, sorted.
     pub heads: Vec<EditId>,
-    /// Whether earlier submissions from other devices stay.
+    /// Set if the device couldn't decrypt, or hadn't received, answers that the member's other devices had submitted.
+    /// This submission then adds to theirs instead of replacing them.
     pub(super) keeps_earlier: bool,
-    /// Keys of the lane that the device had.
+    /// Keys of the lane that the submitting device had. The submitted edits may be encrypted with any of them.
     pub(super) keys: Vec<KeyId>,
 }
 
 impl LaneSubmission {
-    /// Returns whether it replaces `earlier`. Answers that its author didn't know or can't read stay submitted.
+    /// Returns whether this submission replaces `earlier`. Its author must have seen `earlier`. With `keeps_earlier`,
+    /// both must also come from the same device.
     pub(super) fn replaces(&self, earlier: &Self, past: &CausalIndex) -> bool {
         past.includes(self.op, earlier.op) && (!self.keeps_earlier || self.device == earlier.device)
     }
@@ -254,12 +270,12 @@ impl ControlState {
     pub const MAX_PARENTS: usize = 256;
 
     /// Returns whether `key` is that of the current recovery code or of a replaced one; `None` if it is neither.
-    pub fn recovery_code(&self, key: &[u8; 32]) -> Option<RecoveryCode> {
+    pub fn recovery_code(&self, key: &[u8; 32]) -> Option<RecoveryCodeStatus> {
         let has_key = |it: &&(EnvelopeId, DeviceId)| it.1.as_bytes() == key;
         if self.recovery_codes.last().as_ref().is_some_and(has_key) {
-            return Some(RecoveryCode::Present);
+            return Some(RecoveryCodeStatus::Current);
         }
-        self.recovery_codes.iter().find(has_key).map(|_| RecoveryCode::Replaced)
+        self.recovery_codes.iter().find(has_key).map(|_| RecoveryCodeStatus::Replaced)
     }
 
     /// Returns whether operations have no effect because their authors or devices were removed.
@@ -273,30 +289,30 @@ impl ControlState {
         self.members.get(&member).is_some_and(|it| it.removed.is_some())
     }
 
-    /// Returns the owner of a device.
-    pub fn member_of(&self, device: &DeviceId) -> Option<&Member> {
+    /// Returns the member to whom `device` belongs; `None` if it is unknown or was removed.
+    pub fn current_member_of(&self, device: &DeviceId) -> Option<&Member> {
         self.members.get(self.devices.get(device)?)
     }
 
-    /// Returns the current or former owner of a device.
-    pub fn owner_of_device(&self, device: &DeviceId) -> Option<MemberId> {
+    /// Returns the member to whom `device` belongs, or belonged before it was removed.
+    pub fn member_id_of(&self, device: &DeviceId) -> Option<MemberId> {
         let former = || self.former.get(device).map(|it| it.member);
         self.devices.get(device).copied().or_else(former)
     }
 
     /// Returns the name and keys of a device.
     pub fn device_card(&self, device: &DeviceId) -> Option<&DeviceCard> {
-        self.member_of(device)?.devices.iter().find(|it| it.device == *device)
+        self.current_member_of(device)?.devices.iter().find(|it| it.device == *device)
     }
 
-    /// Returns the member who keeps the keys of `device`, if it belongs to a guest.
+    /// Returns the *recorder* of a guest's stand-in device: the member who holds its keys. `None` for other devices.
     pub fn recorder_of(&self, device: &DeviceId) -> Option<MemberId> {
-        self.owner_of_device(&self.device_card(device)?.recorder?)
+        self.member_id_of(&self.device_card(device)?.recorder?)
     }
 
     /// Returns the role of the member who uses `device`.
     pub fn role_of(&self, device: &DeviceId) -> Option<Role> {
-        self.member_of(device).map(|it| it.role)
+        self.current_member_of(device).map(|it| it.role)
     }
 
     /// Returns the devices that receive new keys. A guest's stand-in device is included only while its recorder is a
@@ -312,8 +328,10 @@ impl ControlState {
         self.members.values().flat_map(|member| member.devices.iter().map(move |it| (member, it)))
     }
 
-    /// Returns the parents of the next operation: the current heads, effective and latest ones first. Their number is
-    /// limited, so that a flooded history can't bloat an operation. Later ones merge the rest.
+    /// Returns the parents for the next operation: the current heads, at most [`Self::MAX_PARENTS`].
+    ///
+    /// The limit keeps an attacker from bloating operations by writing many heads. Heads that took effect are
+    /// preferred, then the latest. Later operations pick up the rest.
     pub fn next_parents(&self) -> Vec<EnvelopeId> {
         let heads = || self.log.iter().rev().filter(|it| self.heads.contains(&it.op));
         let effective = heads().filter(|it| it.reject_reason.is_none());
@@ -333,8 +351,8 @@ impl ControlState {
         streams
     }
 
-    /// Returns the last envelopes of a removed device that had arrived elsewhere before the removal was known there. They
-    /// count, with all earlier ones.
+    /// Returns the last envelopes of `device` that other members had received before they knew of its removal. These
+    /// envelopes and all earlier ones count.
     pub fn confirmed_heads(&self, device: DeviceId) -> Vec<EnvelopeId> {
         LogCutoff::heads_of(self.confirmations.iter().flat_map(|it| &it.logs), device)
     }
@@ -344,8 +362,8 @@ impl ControlState {
         self.reviews.get(&id).map(AsRef::as_ref).filter(|it| it.removed.is_none())
     }
 
-    /// Returns how many reviews there ever were.
-    pub(super) fn reviews_ever(&self) -> usize {
+    /// Returns the number of all reviews, including removed and destroyed ones.
+    pub(super) fn total_review_count(&self) -> usize {
         let gone = self.destroyed.values().map(|it| it.reviews.len());
         gone.fold(self.reviews.len(), usize::saturating_add)
     }
@@ -361,25 +379,27 @@ impl ControlState {
         self.control_keys.last().copied()
     }
 
-    /// Returns whether the history names `key`, so that all members receive it.
+    /// Returns whether an operation, even a rejected one, introduced `key` as a control key. All members receive such
+    /// keys.
     pub fn names_key(&self, key: &KeyId) -> bool {
-        self.named_by.contains_key(key)
+        self.key_naming_ops.contains_key(key)
     }
 
-    /// Returns whether all members will be able to read `entry`: it is encrypted with a key that it names itself, or
-    /// that was named before it.
+    /// Returns whether all members will be able to decrypt `entry`: its key was introduced by the operation itself or
+    /// by one of its ancestors.
     pub(super) fn is_readable_by_all(&self, past: &CausalIndex, entry: &ControlEntry) -> bool {
         let Some(sealing_key) = &entry.sealing_key else { return true };
-        let before = || self.named_by.get(sealing_key).into_iter().flatten();
-        entry.named_key() == Some(*sealing_key) || before().any(|it| past.includes(entry.id, *it))
+        let naming_ops = || self.key_naming_ops.get(sealing_key).into_iter().flatten();
+        entry.named_key() == Some(*sealing_key)
+            || naming_ops().any(|it| past.includes(entry.id, *it))
     }
 
     pub(super) fn seniority(&self, device: &DeviceId) -> Option<usize> {
-        Some(self.members.get(&self.owner_of_device(device)?)?.seniority)
+        Some(self.members.get(&self.member_id_of(device)?)?.seniority)
     }
 
-    /// Checks whether a device was removed after the last key change, so that a former member knows the current key.
-    pub(super) fn check_key_age(&mut self, past: &CausalIndex) {
+    /// Sets `needs_new_key` if a device was removed and the author of the last key change didn't know that.
+    pub(super) fn update_needs_new_key(&mut self, past: &CausalIndex) {
         let Some(key_change) = self.key_change else { return };
         self.needs_new_key = self.device_removals.iter().any(|it| !past.includes(key_change, *it));
     }
@@ -399,7 +419,7 @@ impl ControlState {
 }
 
 impl ReviewRecord {
-    /// Returns the entries about the lane of `member`, to be changed.
+    /// Returns the record of `member`'s lane, and creates it if needed.
     pub(super) fn lane_mut(&mut self, member: MemberId) -> &mut LaneRecord {
         Arc::make_mut(self.lanes.entry(member).or_default())
     }
@@ -432,7 +452,7 @@ impl LaneRecord {
         unite_submissions(&self.latest)
     }
 
-    /// Returns whether the reveal or closing fixed all of `heads` as counting.
+    /// Returns whether all of `heads` are pinned.
     pub fn counts(&self, heads: &[EditId]) -> bool {
         self.pinned.as_ref().is_some_and(|it| heads.iter().all(|head| it.contains(head)))
     }
@@ -458,29 +478,34 @@ impl LaneRecord {
         unite_submissions(latest).map(|(_, heads)| heads)
     }
 
-    /// Returns whether `key` is lost: none of the current `devices` has a copy. Only copies that the lane's own
-    /// member sealed are sure to open.
+    /// Returns whether `key` is lost: it isn't published, and all devices that received it are missing from the current
+    /// `devices`.
+    ///
+    /// Only wraps by the lane's own member are considered. A key without any such wrap doesn't count as lost.
     pub fn is_key_lost(&self, key: KeyId, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
-        let mut copies = self.sealed_by_owner.iter().filter(|it| it.0 == key).peekable();
+        let mut copies = self.wrapped_by_lane_member.iter().filter(|it| it.0 == key).peekable();
         copies.peek().is_some()
             && !copies.any(|(_, device)| devices.contains_key(device))
-            && !self.open.iter().any(|it| KeyId::of_key(it) == key)
+            && !self.published_keys.iter().any(|it| KeyId::of_key(it) == key)
     }
 
-    /// Returns whether some submitted answers can be opened only by the device that submitted them, and the member has since
-    /// submitted on another one.
-    pub fn has_absent_answers(&self, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
-        let opens_alone = |submission: &LaneSubmission, key: &KeyId| {
-            let mut copies = self.sealed_by_owner.iter().filter(|it| it.0 == *key);
+    /// Returns whether some submitted answers can only be decrypted by a device that the member seems to have given up.
+    ///
+    /// Example: Ben submits on his laptop, which alone has the key, and later submits on a new device that can't read
+    /// the earlier answers. The result stays incomplete until the laptop syncs or is revoked. `devices` are the current
+    /// devices.
+    pub fn has_answers_only_on_old_device(&self, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
+        let only_submitter_has_key = |submission: &LaneSubmission, key: &KeyId| {
+            let mut copies = self.wrapped_by_lane_member.iter().filter(|it| it.0 == *key);
             copies.all(|(_, device)| *device == submission.device || !devices.contains_key(device))
         };
-        let is_absent = |earlier: &LaneSubmission| {
+        let is_from_old_device = |earlier: &LaneSubmission| {
             let mut others = self.latest.iter().filter(|it| it.device != earlier.device);
             devices.contains_key(&earlier.device)
                 && others.any(|it| it.keeps_earlier && !earlier.keeps_earlier)
-                && earlier.keys.iter().any(|key| opens_alone(earlier, key))
+                && earlier.keys.iter().any(|key| only_submitter_has_key(earlier, key))
         };
-        self.latest.iter().any(is_absent)
+        self.latest.iter().any(is_from_old_device)
     }
 
     /// Returns the edits that were submitted, count, and can't be read on any of `devices`.
@@ -493,9 +518,11 @@ impl LaneRecord {
         let submitted = || self.last_submission().map(|it| it.1);
         let mut heads = self.pinned.clone().or_else(submitted).unwrap_or_default();
         heads.retain(|head| {
-            let mut naming =
+            // A head is unreadable if every submission of it came from a device that used a lost key.
+            let mut submissions =
                 self.submissions.iter().filter(|it| it.heads.contains(head)).peekable();
-            naming.peek().is_some() && naming.all(|it| it.keys.iter().any(|key| lost.contains(key)))
+            submissions.peek().is_some()
+                && submissions.all(|it| it.keys.iter().any(|key| lost.contains(key)))
         });
         heads.into_iter().collect()
     }

@@ -396,8 +396,9 @@ pub(crate) fn control_text(control: &ControlState) -> String {
             let lane = review.lanes.get(&who).map(|it| lane_text(it)).unwrap_or_default();
             writeln!(out, "  {}: {}{lane}", control.name_of(who), nodes.join(" ")).unwrap();
         }
-        if !review.asked.is_empty() || !review.signed.is_empty() {
-            let asked: Vec<&str> = review.asked.keys().map(|it| control.name_of(*it)).collect();
+        if !review.asked_to_sign.is_empty() || !review.signed.is_empty() {
+            let asked: Vec<&str> =
+                review.asked_to_sign.keys().map(|it| control.name_of(*it)).collect();
             let signed: Vec<&str> = review.signed.iter().map(|it| control.name_of(it.by)).collect();
             let (asked, signed) = (asked.join(" "), signed.join(" "));
             writeln!(out, "  to sign: {asked}; signed: {signed}").unwrap();
@@ -428,7 +429,7 @@ fn event_text(event: &HistoryEvent) -> String {
 }
 
 fn lane_text(lane: &LaneRecord) -> String {
-    let mut out = format!("; {} keys, {} open", lane.keys.len(), lane.open.len());
+    let mut out = format!("; {} keys, {} open", lane.keys.len(), lane.published_keys.len());
     if !lane.submissions.is_empty() {
         write!(out, ", submitted {} times", lane.submissions.len()).unwrap();
     }

@@ -19,7 +19,7 @@ pub(super) enum BoardKey {
     Comment(ReviewId, NodeId, CommentId),
     /// A comment on an action.
     ActionComment(ActionId, CommentId),
-    /// A setting, by the review in which it was made; `None` before the first.
+    /// A setting, with the review in which it was made; `None` if it was made before the first review.
     Setting(Option<ReviewId>, SettingKey),
     /// A field of an action, by name. A later version may have more fields.
     Action(ActionId, String),
@@ -30,7 +30,7 @@ pub(super) enum BoardKey {
 pub(super) struct CommentId {
     /// The `start` of the edit: a logical clock, higher than that of all its ancestors.
     pub(super) start: u32,
-    /// Index among the entries that the edit was asked to write.
+    /// Tells apart several comments of one edit: the index in the list passed to `Board::prepare_edit`.
     pub(super) number: u32,
 }
 
@@ -111,12 +111,12 @@ pub(super) fn read_setting(key: &SettingKey, text: &str) -> Option<Setting> {
 
 /// Reads the content of the field of an action called `field`; `None` where this version can't read it.
 pub(super) fn read_action_entry(field: &str, text: &str) -> Option<ActionEntry> {
-    let entry = from_json(text).or_else(|| read_report(text).map(ActionEntry::Status));
+    let entry = from_json(text).or_else(|| read_status_report(text).map(ActionEntry::Status));
     entry.filter(|it| it.field().name() == field)
 }
 
 /// Reads the status of an action from a [`StatusReport`]; `None` for other texts.
-pub(super) fn read_report(text: &str) -> Option<ActionState> {
+pub(super) fn read_status_report(text: &str) -> Option<ActionState> {
     let StatusReport::Reported(status) = from_json(text)?;
     Some(status)
 }

@@ -1,10 +1,14 @@
 //! Actions on a board: the content of their fields, and everything that was ever written there.
+//!
+//! Facilitators write any field. Other members can only write a *status report*, which counts if the action was ever
+//! assigned to them. That can't be checked when an edit arrives, so unauthorised reports are dropped here, when the
+//! plan is read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     Board,
-    entry::{BoardKey, read_action_entry, read_report},
+    entry::{BoardKey, read_action_entry, read_status_report},
 };
 use crate::{
     document::{AuthoredValue, PastValue},
@@ -22,7 +26,7 @@ struct ActionFields {
     current: BTreeMap<ActionField, Vec<AuthoredEntry>>,
     /// Everything that was ever written, with the edit that wrote it.
     history: Vec<(EditId, ActionStep)>,
-    /// Whether a newer version wrote values that this one can't read.
+    /// Whether a newer version of Muster wrote values that this version can't read.
     has_newer_content: bool,
 }
 
@@ -33,10 +37,10 @@ impl ActionFields {
         name: &str,
         values: &[AuthoredValue<String>],
         history: Vec<PastValue<String>>,
-        owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+        member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) {
         let authored = |it: AuthoredValue<ActionEntry>| AuthoredEntry {
-            by: owner_of(&it.device),
+            by: member_id_of(&it.device),
             at: it.at,
             entry: it.value,
         };
@@ -69,23 +73,21 @@ impl ActionFields {
 }
 
 impl Board<'_> {
-    /// Returns the actions. `owner_of` returns the member to whom a device belongs.
-    ///
-    /// Members who aren't facilitators may report the status of actions that were assigned to them. Other reports are
-    /// dropped.
-    pub fn plan(self, owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
+    /// Returns the actions, without unauthorised status reports. `member_id_of` returns the member to whom a device
+    /// belongs.
+    pub fn plan(self, member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>) -> ActionPlan {
         let mut fields: BTreeMap<ActionId, ActionFields> = BTreeMap::new();
         for (key, mut values) in self.entries(None) {
             let BoardKey::Action(action, field) = &key else { continue };
             let mut history = self.0.history(&key.to_text(), None);
             let is_unauthorised_report = |it: &AuthoredValue<String>| {
-                read_report(&it.value).is_some()
-                    && !self.was_assigned(*action, owner_of(&it.device))
+                read_status_report(&it.value).is_some()
+                    && !self.was_assigned(*action, member_id_of(&it.device))
             };
             if history.iter().any(|it| is_unauthorised_report(&it.written)) {
                 values = drop_values(&mut history, is_unauthorised_report);
             }
-            fields.entry(*action).or_default().add_field(field, &values, history, owner_of);
+            fields.entry(*action).or_default().add_field(field, &values, history, member_id_of);
         }
         let actions = fields.into_iter().filter_map(|(id, it)| Some((id, it.into_action(id)?)));
         let mut actions: BTreeMap<ActionId, Action> = actions.collect();
@@ -93,7 +95,7 @@ impl Board<'_> {
             if let BoardKey::ActionComment(action, _) = key
                 && let Some(action) = actions.get_mut(&action)
             {
-                let (by, at) = (owner_of(&comment.device), comment.at);
+                let (by, at) = (member_id_of(&comment.device), comment.at);
                 action.comments.push(ActionComment { text: comment.value.text, by, at });
             }
         }
@@ -104,9 +106,9 @@ impl Board<'_> {
     fn was_assigned(self, action: ActionId, member: Option<MemberId>) -> bool {
         let field = ActionField::Owner.name();
         let assigned = member.map(|it| ActionEntry::Owner(Some(ActionAssignee::Member(it))));
-        let owners = self.0.history(&BoardKey::Action(action, field.to_owned()).to_text(), None);
-        let mut owners = owners.iter().map(|it| read_action_entry(field, &it.written.value));
-        assigned.is_some() && owners.any(|it| it == assigned)
+        let assignees = self.0.history(&BoardKey::Action(action, field.to_owned()).to_text(), None);
+        let mut assignees = assignees.iter().map(|it| read_action_entry(field, &it.written.value));
+        assigned.is_some() && assignees.any(|it| it == assigned)
     }
 
     /// Returns the ids of all actions.
@@ -121,10 +123,11 @@ impl Board<'_> {
     }
 }
 
-/// Removes the values that `is_dropped` selects from the history of an entry, as if they had never been written. Returns
-/// the values that are current then.
+/// Removes the values that `is_dropped` selects from the history of an entry, as if they had never been written.
+/// Returns the values that are current then.
 ///
-/// If `b` replaced `a` and `c` replaced `b`, then without `b`, `c` replaced `a`. Without `c`, `b` is current again.
+/// Example: `a`, `b` and `c` were written one after the other. If `b` is dropped, the history says that `c` replaced
+/// `a`. If `c` is dropped, `b` is current again.
 fn drop_values(
     history: &mut Vec<PastValue<String>>,
     is_dropped: impl Fn(&AuthoredValue<String>) -> bool,

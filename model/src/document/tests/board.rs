@@ -48,8 +48,8 @@ fn write(board: &mut SharedDocument, author: DeviceId, edits: &[BoardEdit]) -> D
 
 /// Returns the page of a review. Each device belongs to the member with the same first byte.
 fn page(board: &SharedDocument, review: ReviewId) -> BoardView {
-    let owner_of = |it: &DeviceId| Some(MemberId::from_bytes([it.as_bytes()[0]; 16]));
-    Board(board).review_page(review, None, &owner_of)
+    let member_id_of = |it: &DeviceId| Some(MemberId::from_bytes([it.as_bytes()[0]; 16]));
+    Board(board).review_page(review, None, &member_id_of)
 }
 
 fn comments_text(board: &SharedDocument) -> String {
@@ -141,9 +141,9 @@ fn edits_with_only_comments_are_distinguished_from_decisions() {
     let edit = |edits: &[BoardEdit]| {
         decode(A, &Board(&board).prepare_edit(A, Timestamp(1), edits).unwrap())
     };
-    assert!(Board::only_comments_or_reports(&edit(&[comment("hm"), about_action])));
+    assert!(Board::only_comments_or_reports_status(&edit(&[comment("hm"), about_action])));
     let both = edit(&[comment("hm"), agree("x", "one")]);
-    assert!(!Board::only_comments_or_reports(&both));
+    assert!(!Board::only_comments_or_reports_status(&both));
     assert_eq!(Board::questions_in(&both), [question("gov")].into());
 }
 

@@ -27,10 +27,10 @@ pub(super) fn group_baselines(
     let definitions = framework.list_at("implementation_groups_definition");
     // Positions of the requirements in each group. A group has none if all its nodes are sections, which can't be
     // assessed.
-    let mut members: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
+    let mut requirements_by_group: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
     for (position, unattached) in unattached_nodes.iter().enumerate() {
         for tag in &unattached.node.tags {
-            let positions = members.entry(tag).or_default();
+            let positions = requirements_by_group.entry(tag).or_default();
             if unattached.node.assessable {
                 positions.insert(position);
             }
@@ -50,12 +50,12 @@ pub(super) fn group_baselines(
     let is_cumulative = match mode {
         GroupMode::Cumulative => true,
         GroupMode::AsWritten => false,
-        GroupMode::Detect => are_groups_cumulative(builder, &names, &members),
+        GroupMode::Detect => are_groups_cumulative(builder, &names, &requirements_by_group),
     };
     let mut out = BTreeMap::new();
     let mut tags_so_far = Vec::new();
     for (group, name) in definitions.iter().zip(&names) {
-        if !members.contains_key(name) {
+        if !requirements_by_group.contains_key(name) {
             builder.notes.add_note(name, "the group has no requirement and is left out");
             continue;
         }
@@ -69,13 +69,17 @@ pub(super) fn group_baselines(
     out
 }
 
-/// Decides whether each group includes those before it, and notes the reason.
+/// Decides whether each group has to be extended by the groups before it, and notes the reason.
+///
+/// That is so for numbered groups without common requirements, such as `L1` and `L2`, where `L2` lists only its
+/// additions. A group that already lists the requirements of the one before it needs no extension.
 fn are_groups_cumulative(
     builder: &mut PackBuilder,
     names: &[&str],
-    members: &BTreeMap<&str, BTreeSet<usize>>,
+    requirements_by_group: &BTreeMap<&str, BTreeSet<usize>>,
 ) -> bool {
-    let groups: Vec<&BTreeSet<usize>> = names.iter().filter_map(|it| members.get(it)).collect();
+    let groups: Vec<&BTreeSet<usize>> =
+        names.iter().filter_map(|it| requirements_by_group.get(it)).collect();
     if groups.len() < 2 {
         return false;
     }

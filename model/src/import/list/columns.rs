@@ -231,7 +231,8 @@ fn is_question_header(name: &str) -> bool {
     words.iter().any(|it| QUESTION_WORDS.contains(&it.as_str())) && !is_number && !is_data
 }
 
-/// Returns whether a row names the columns of a list.
+/// Returns whether a row names the columns of a list. That takes two known names; one is enough if it is the only cell
+/// or suggests questions.
 pub(super) fn is_header(cells: &[String]) -> bool {
     let names: Vec<String> =
         cells.iter().map(|it| plain_header(it)).filter(|it| !it.is_empty()).collect();
@@ -344,7 +345,7 @@ fn matches_role(table: &SourceTable, column: usize, role: ColumnRole) -> bool {
         ColumnRole::Points | ColumnRole::PointsPartial => all_cells(table, column, |it| {
             cell_values::parse_number(it).is_ok_and(|it| !it.is_negative())
         }),
-        ColumnRole::Text => !all_cells(table, column, is_code),
+        ColumnRole::Text => !all_cells(table, column, looks_like_id),
         ColumnRole::Parent
         | ColumnRole::Group
         | ColumnRole::Guidance
@@ -365,7 +366,7 @@ fn guess_by_content(table: &SourceTable, roles: &mut [ColumnRole]) {
         let found =
             numbers.find(|(column, _)| identifies_most(table, *column)).map(|(column, _)| column);
         let has_codes = |it: &usize| {
-            let is_key = |it: &str| is_code(it) && it.contains(char::is_alphabetic);
+            let is_key = |it: &str| looks_like_id(it) && it.contains(char::is_alphabetic);
             is_unique(table, *it) && all_cells(table, *it, is_key)
         };
         let found = found.or_else(|| (0..roles.len()).find(has_codes));
@@ -415,12 +416,12 @@ fn all_cells(table: &SourceTable, column: usize, condition: impl Fn(&str) -> boo
     filled.peek().is_some() && filled.all(condition)
 }
 
-/// Returns whether a text is a code or number without spaces.
-pub(super) fn is_code(text: &str) -> bool {
+/// Returns whether a text has a digit and no spaces, like `7` or `A.5.1`.
+pub(super) fn looks_like_id(text: &str) -> bool {
     !text.contains(char::is_whitespace) && text.contains(|it: char| it.is_ascii_digit())
 }
 
-/// Returns whether a column contains sentences in most rows.
+/// Returns whether a column contains sentences: at least half of its cells are filled, with three words on average.
 fn has_sentences(table: &SourceTable, column: usize) -> bool {
     let name = table.header.get(column).map(|it| split_words(it)).unwrap_or_default();
     if name.iter().any(|it| DATA_WORDS.contains(&it.as_str())) {

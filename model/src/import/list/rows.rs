@@ -1,4 +1,8 @@
 //! Conversion of a list's rows to the nodes of a framework: questions and the headings above them.
+//!
+//! A heading comes from the name of a sheet, from a row with a single cell (a *section*), from a cell in a group
+//! column, or from a full row that is marked or numbered as a heading. A *heading path* lists the sheet, section and
+//! groups above a row, the outermost first.
 
 mod checks;
 
@@ -12,8 +16,8 @@ use super::{
         table::{SourceTable, TableRow, plain_header},
         tree::UnattachedNode,
     },
-    ColumnRole, DIGEST_ID,
-    columns::{begins_with_total, is_code},
+    ColumnRole, GENERATED_ID_PREFIX,
+    columns::{begins_with_total, looks_like_id},
     levels,
 };
 use crate::{
@@ -38,19 +42,20 @@ pub(super) struct ListReader<'a> {
     roles: &'a [ColumnRole],
     builder: PackBuilder,
     /// Path of the file, without the name of the current sheet.
-    path: String,
+    file_path: String,
     /// Node ids of the headings that were already added. The key is the path of headings, the outermost first.
     heading_ids: BTreeMap<Vec<RowHeading>, NodeId>,
     /// Positions of headings in `unattached`.
-    headings: BTreeMap<NodeId, usize>,
+    heading_positions: BTreeMap<NodeId, usize>,
     /// For each generated id, the number of questions that got it, and the line of the first of them.
-    repeated: BTreeMap<String, (usize, u32)>,
+    generated_ids: BTreeMap<String, (usize, u32)>,
     /// Lines of ids that are decimal numbers.
     decimal_id_lines: BTreeMap<String, u32>,
     /// Number of questions read so far.
     questions: usize,
-    /// Headings without a question so far, with their lines and texts.
-    empty_headings: BTreeMap<NodeId, (u32, String)>,
+    /// Sections without a row below them so far, with their lines and texts.
+    empty_sections: BTreeMap<NodeId, (u32, String)>,
+    /// Nodes with the ids of their parents, from which the tree is built later.
     unattached: Vec<UnattachedNode>,
     /// Descriptions of rows that aren't imported.
     left_out: Vec<String>,
@@ -86,14 +91,14 @@ impl<'a> ListReader<'a> {
     pub(super) fn new(roles: &'a [ColumnRole], builder: PackBuilder) -> Self {
         Self {
             roles,
-            path: builder.path.clone(),
+            file_path: builder.path.clone(),
             builder,
             heading_ids: BTreeMap::new(),
-            headings: BTreeMap::new(),
-            repeated: BTreeMap::new(),
+            heading_positions: BTreeMap::new(),
+            generated_ids: BTreeMap::new(),
             decimal_id_lines: BTreeMap::new(),
             questions: 0,
-            empty_headings: BTreeMap::new(),
+            empty_sections: BTreeMap::new(),
             unattached: Vec::new(),
             left_out: Vec::new(),
             problems: Vec::new(),
@@ -130,7 +135,7 @@ impl<'a> ListReader<'a> {
         sheet: Option<&str>,
     ) -> Result<(), ImportError> {
         if let Some(name) = sheet {
-            self.builder.path = format!("{}, sheet “{name}”", self.path);
+            self.builder.path = format!("{}, sheet “{name}”", self.file_path);
         }
         self.check_values(table)?;
         self.check_unnamed_cells(table)?;
@@ -149,7 +154,7 @@ impl<'a> ListReader<'a> {
                 continue;
             }
             let result = match row.single_cell().filter(|_| has_headings) {
-                Some(cell) => self.read_heading(table, &mut context, row, cell),
+                Some(cell) => self.read_single_cell_row(table, &mut context, row, cell),
                 None => self.read_row(table, &ids, &mut context, row),
             };
             // Problems are collected, so that those of all rows are reported.
@@ -158,7 +163,7 @@ impl<'a> ListReader<'a> {
                 result => result?,
             }
         }
-        self.builder.path.clone_from(&self.path);
+        self.builder.path.clone_from(&self.file_path);
         Ok(())
     }
 
@@ -170,7 +175,7 @@ impl<'a> ListReader<'a> {
     }
 
     /// Reads a row with one filled cell: a heading, or a question whose other cells are empty.
-    fn read_heading(
+    fn read_single_cell_row(
         &mut self,
         table: &SourceTable,
         context: &mut RowContext,
@@ -183,16 +188,18 @@ impl<'a> ListReader<'a> {
             Some(ColumnRole::Text) if title.ends_with('?') || !context.has_ids => {
                 self.read_row(table, &BTreeSet::new(), context, row)
             }
-            Some(ColumnRole::Id) if is_code(title) && self.has_role(ColumnRole::Text) => {
+            Some(ColumnRole::Id) if looks_like_id(title) && self.has_role(ColumnRole::Text) => {
                 self.refuse_missing_text(table, row, title)
             }
             _ => {
                 context.section = Some(RowHeading::new(title, "section"));
                 context.heading_cells.clear();
-                let path = headings_above(context, &[]);
-                let heading = self.find_or_add_heading(&path, row.line)?;
-                if let Some(id) = heading {
-                    self.empty_headings.insert(id, (row.line, title.to_owned()));
+                let heading_path = headings_above(context, &[]);
+                // A section that occurs again may already have questions, so only a new one counts as empty.
+                let is_new = !self.heading_ids.contains_key(&heading_path);
+                let heading = self.find_or_add_heading(&heading_path, row.line)?;
+                if is_new && let Some(id) = heading {
+                    self.empty_sections.insert(id, (row.line, title.to_owned()));
                 }
                 Ok(())
             }
@@ -223,7 +230,7 @@ impl<'a> ListReader<'a> {
 
     /// Returns the headings of a row from the columns with headings. An empty cell continues the heading above it,
     /// unless an outer heading has changed.
-    fn read_headings(
+    fn headings_from_group_columns(
         &self,
         table: &SourceTable,
         context: &mut RowContext,
@@ -271,16 +278,20 @@ impl<'a> ListReader<'a> {
         if text.is_empty() {
             return self.refuse_missing_text(table, row, id);
         }
-        let headings = self.read_headings(table, context, row);
-        let path = headings_above(context, &headings);
+        let headings = self.headings_from_group_columns(table, context, row);
+        let heading_path = headings_above(context, &headings);
+        // A row without an id whose group cell is a number (group `1`, text `Accounts`) gives that group its title.
         if id.is_empty()
             && self.has_role(ColumnRole::Id)
-            && headings.last().is_some_and(|it| is_code(&it.title))
+            && headings.last().is_some_and(|it| looks_like_id(&it.title))
         {
-            return self.set_heading_title(&path, row.line, text);
+            return self.set_heading_title(&heading_path, row.line, text);
         }
-        let name =
-            if id.is_empty() { self.generate_id(&path, text, row.line) } else { id.to_owned() };
+        let name = if id.is_empty() {
+            self.generate_id(&heading_path, text, row.line)
+        } else {
+            id.to_owned()
+        };
         self.check_decimal_id(&name, row.line)?;
         let mut node = build::new_node(self.builder.node_id(&name, row.line)?, "question");
         id.clone_into(&mut node.reference);
@@ -293,10 +304,10 @@ impl<'a> ListReader<'a> {
         } else {
             self.is_numbered_heading(ids, &node, text)
         };
-        let parent = self.find_parent(context, row, ids, &path)?;
+        let parent = self.find_parent(context, row, ids, &heading_path)?;
         if is_heading {
             "heading".clone_into(&mut node.kind);
-            self.headings.insert(node.id.clone(), self.unattached.len());
+            self.heading_positions.insert(node.id.clone(), self.unattached.len());
             if !self.has_role(ColumnRole::Depth) {
                 context.last_heading = Some(node.id.clone());
             }
@@ -357,13 +368,14 @@ impl<'a> ListReader<'a> {
             })
     }
 
-    /// Returns the parent of a row.
+    /// Returns the parent of a row. The first of these that applies decides: its parent column, its depth column, its
+    /// id, the last row that was marked as a heading, and its heading path.
     fn find_parent(
         &mut self,
         context: &mut RowContext,
         row: &TableRow,
         ids: &BTreeSet<&str>,
-        path: &[RowHeading],
+        heading_path: &[RowHeading],
     ) -> Result<Option<NodeId>, ImportError> {
         let parent = self.first_cell(row, ColumnRole::Parent);
         if !parent.is_empty() {
@@ -374,13 +386,13 @@ impl<'a> ListReader<'a> {
             if let Some((_, parent)) = context.ancestors.last() {
                 return Ok(Some(parent.clone()));
             }
-            return self.find_or_add_heading(path, row.line);
+            return self.find_or_add_heading(heading_path, row.line);
         }
         // The nearest heading whose id this one continues: `A.5` for `A.5.1`.
         let mut number = self.first_cell(row, ColumnRole::Id);
         while let Some((prefix, _)) = number.rsplit_once(['.', '-']) {
             let id = ids.get(prefix).and_then(|it| it.parse::<NodeId>().ok());
-            let heading = id.filter(|it| self.headings.contains_key(it));
+            let heading = id.filter(|it| self.heading_positions.contains_key(it));
             if heading.is_some() {
                 return Ok(heading);
             }
@@ -388,31 +400,32 @@ impl<'a> ListReader<'a> {
         }
         if self.has_role(ColumnRole::Assessable) && context.last_heading.is_some() {
             return if self.is_marked_as_heading(row) {
-                self.find_or_add_heading(path, row.line)
+                self.find_or_add_heading(heading_path, row.line)
             } else {
                 Ok(context.last_heading.clone())
             };
         }
-        self.find_or_add_heading(path, row.line)
+        self.find_or_add_heading(heading_path, row.line)
     }
 
     /// Generates an id for a question from its text and the headings above it.
-    fn generate_id(&mut self, path: &[RowHeading], text: &str, line: u32) -> String {
-        let headings = join_headings(path);
-        let id = format!("{DIGEST_ID}{}", short_digest(&[&headings, text]));
-        let (times, first) = self.repeated.entry(id.clone()).or_insert((0, line));
+    fn generate_id(&mut self, heading_path: &[RowHeading], text: &str, line: u32) -> String {
+        let headings = join_headings(heading_path);
+        let id = format!("{GENERATED_ID_PREFIX}{}", short_digest(&[&headings, text]));
+        let (times, first) = self.generated_ids.entry(id.clone()).or_insert((0, line));
         *times += 1;
         if *times == 1 {
             return id;
         }
         let (nth, first) = (times.to_string(), *first);
-        let under = path.last().map(|it| format!(" under “{}”", it.title)).unwrap_or_default();
+        let under =
+            heading_path.last().map(|it| format!(" under “{}”", it.title)).unwrap_or_default();
         let short_text = cell_values::shorten_cell(text);
         let what = format!(
             "“{short_text}” is there twice{under}, in lines {first} and {line}; both are kept"
         );
         self.builder.notes.add_note("", what);
-        format!("{DIGEST_ID}{}", short_digest(&[&headings, text, &nth]))
+        format!("{GENERATED_ID_PREFIX}{}", short_digest(&[&headings, text, &nth]))
     }
 
     /// Sets the scale of a question. If the list has no ids, it also sets a short reference such as `Q7`, because
@@ -449,65 +462,72 @@ impl<'a> ListReader<'a> {
         Ok(())
     }
 
-    /// Returns the node of the last heading in `path`. Missing nodes are added.
+    /// Returns the node of the last heading in `heading_path`. Missing nodes are added.
     fn find_or_add_heading(
         &mut self,
-        path: &[RowHeading],
+        heading_path: &[RowHeading],
         line: u32,
     ) -> Result<Option<NodeId>, ImportError> {
-        let Some((last, outer)) = path.split_last() else { return Ok(None) };
-        if let Some(found) = self.heading_ids.get(path) {
+        let Some((last, outer)) = heading_path.split_last() else { return Ok(None) };
+        if let Some(found) = self.heading_ids.get(heading_path) {
             return Ok(Some(found.clone()));
         }
         // A numbered heading belongs below the one whose number it continues: `1.2` below `1`.
-        let numbered =
-            last.title.rsplit_once('.').filter(|_| is_code(&last.title)).and_then(|(number, _)| {
+        let numbered = last.title.rsplit_once('.').filter(|_| looks_like_id(&last.title)).and_then(
+            |(number, _)| {
                 let parent = RowHeading::new(number, &last.kind);
-                let path: Vec<RowHeading> = outer.iter().cloned().chain([parent]).collect();
-                self.heading_ids.get(&path).cloned()
-            });
+                let parent_path: Vec<RowHeading> = outer.iter().cloned().chain([parent]).collect();
+                self.heading_ids.get(&parent_path).cloned()
+            },
+        );
         let parent =
             if numbered.is_some() { numbered } else { self.find_or_add_heading(outer, line)? };
-        let id = format!("{}-{}", build::slug(&last.title), short_digest(&[&join_headings(path)]));
+        let id = format!(
+            "{}-{}",
+            build::slug(&last.title),
+            short_digest(&[&join_headings(heading_path)])
+        );
         let mut node =
             build::new_node(self.builder.node_id(id.trim_start_matches('-'), line)?, &last.kind);
         self.builder.add_text(&mut node.text, "en", &last.title);
         self.builder.count_kind(&last.kind);
         let id = node.id.clone();
-        self.headings.insert(id.clone(), self.unattached.len());
+        self.heading_positions.insert(id.clone(), self.unattached.len());
         self.unattached.push(UnattachedNode { node, parent, line });
-        self.heading_ids.insert(path.to_vec(), id.clone());
+        self.heading_ids.insert(heading_path.to_vec(), id.clone());
         Ok(Some(id))
     }
 
-    /// Sets the title of a numbered heading from a row like `1, , Accounts`.
+    /// Gives the last heading of `heading_path`, so far only a number such as `1`, the title `text`. The number becomes
+    /// its reference.
     fn set_heading_title(
         &mut self,
-        path: &[RowHeading],
+        heading_path: &[RowHeading],
         line: u32,
         text: &str,
     ) -> Result<(), ImportError> {
-        let id = self.find_or_add_heading(path, line)?;
-        let position = id.and_then(|it| self.headings.get(&it).copied());
+        let id = self.find_or_add_heading(heading_path, line)?;
+        let position = id.and_then(|it| self.heading_positions.get(&it).copied());
         if let Some(found) = position.and_then(|it| self.unattached.get_mut(it)) {
-            found.node.reference = path.last().map(|it| it.title.clone()).unwrap_or_default();
+            found.node.reference =
+                heading_path.last().map(|it| it.title.clone()).unwrap_or_default();
             self.builder.add_text(&mut found.node.text, "en", text);
         }
         Ok(())
     }
 
-    /// Records that a heading and its ancestors contain a question.
+    /// Records that `parent` and its ancestors have a row below them, so that they aren't dropped as empty sections.
     fn mark_ancestors_used(&mut self, parent: Option<&NodeId>) {
         let mut next = parent.cloned();
         for _ in 0..MAX_TREE_DEPTH {
-            let Some(id) = next.filter(|_| !self.empty_headings.is_empty()) else { return };
-            self.empty_headings.remove(&id);
-            let heading = self.headings.get(&id).and_then(|it| self.unattached.get(*it));
+            let Some(id) = next.filter(|_| !self.empty_sections.is_empty()) else { return };
+            self.empty_sections.remove(&id);
+            let heading = self.heading_positions.get(&id).and_then(|it| self.unattached.get(*it));
             next = heading.and_then(|it| it.parent.clone());
         }
     }
 
-    /// Returns the nodes. Headings without questions are left out, with a note.
+    /// Returns the nodes. Empty sections are left out, with a note.
     ///
     /// # Errors
     ///
@@ -516,13 +536,13 @@ impl<'a> ListReader<'a> {
         if let Some(err) = ImportError::from_problems(std::mem::take(&mut self.problems)) {
             return Err(err);
         }
-        for (line, title) in self.empty_headings.values() {
+        for (line, title) in self.empty_sections.values() {
             self.left_out.push(format!(
                 "line {line} (“{}”, above nothing)",
                 cell_values::shorten_cell(title)
             ));
         }
-        self.unattached.retain(|it| !self.empty_headings.contains_key(&it.node.id));
+        self.unattached.retain(|it| !self.empty_sections.contains_key(&it.node.id));
         if !self.left_out.is_empty() {
             let more = self.left_out.len().saturating_sub(8);
             self.left_out.truncate(8);
@@ -539,8 +559,8 @@ fn headings_above(context: &RowContext, own: &[RowHeading]) -> Vec<RowHeading> {
     context.sheet.iter().chain(&context.section).chain(own).cloned().collect()
 }
 
-fn join_headings(path: &[RowHeading]) -> String {
-    path.iter().map(|it| it.title.as_str()).collect::<Vec<_>>().join("\n")
+fn join_headings(heading_path: &[RowHeading]) -> String {
+    heading_path.iter().map(|it| it.title.as_str()).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the first eight hexadecimal digits of a hash of these texts.

@@ -58,7 +58,7 @@ pub(super) struct MergedCatalog {
 }
 
 impl MergedCatalog {
-    /// Begins an empty catalog. The profile says how to combine controls with the same id.
+    /// Creates an empty catalog. The profile says how to combine controls with the same id.
     pub(super) fn new(profile: &LocatedValue) -> Self {
         let combine = profile.get("merge").and_then(|it| it.get("combine"));
         let method = combine.map_or("", |it| it.text_at("method"));
@@ -66,7 +66,8 @@ impl MergedCatalog {
         Self { catalog: empty_table(0), keeps_both, titles: BTreeMap::new() }
     }
 
-    /// Adds a source with the `chosen` controls. Returns their ids, some of which may have changed.
+    /// Adds a source with the `chosen` controls, and returns their ids. A control whose id is already used for another
+    /// title may get a new id, which begins with the `title` of the source.
     pub(super) fn add_source(
         &mut self,
         mut source: LocatedValue,
@@ -145,7 +146,7 @@ fn rename_controls(value: &mut LocatedValue, new_ids: &BTreeMap<String, String>)
     }
 }
 
-/// Moves groups and controls from one table to another. Groups that both have are merged.
+/// Moves the groups and controls of the catalog or group `from` into `to`. Groups that both have are merged.
 fn add_groups(to: &mut LocatedValue, from: &mut LocatedValue, known_ids: &mut BTreeSet<String>) {
     let key = |it: &LocatedValue| (it.text_at("id").to_owned(), it.text_at("title").to_owned());
     let mut groups = take_list(to, "groups");

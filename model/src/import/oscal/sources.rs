@@ -91,14 +91,13 @@ impl<'a> OscalSources<'a> {
         }
         // No file name matches. If exactly one catalog isn't matched by any import, it may be the wanted file, renamed
         // after the download.
-        let mut others = self
-            .0
-            .iter()
-            .enumerate()
-            .filter(|(index, it)| *index != from && !it.is_profile && !self.is_named(*index));
+        let mut others = self.0.iter().enumerate().filter(|(index, it)| {
+            *index != from && !it.is_profile && !self.is_imported_by_name(*index)
+        });
         let (only, None) = (others.next()?.0, others.next()) else { return None };
+        // An address like `#UUID` names no file, so any catalog fits it.
         let has_no_name = addresses.iter().all(|it| it.starts_with('#'));
-        // An address such as `profiles/nist_catalog.json` means a catalog.
+        // The word that comes last decides: `profiles/nist_catalog.json` means a catalog.
         let is_catalog = addresses.iter().any(|it| {
             let (catalog, profile) = (it.rfind("catalog"), it.rfind("profile"));
             catalog.is_some() && catalog > profile
@@ -109,7 +108,7 @@ impl<'a> OscalSources<'a> {
     }
 
     /// Returns whether a profile imports the document at `target` by name.
-    fn is_named(&self, target: usize) -> bool {
+    fn is_imported_by_name(&self, target: usize) -> bool {
         self.0.iter().enumerate().filter(|(_, it)| it.is_profile).any(|(index, profile)| {
             import_links(profile.root).any(|href| {
                 self.find_by_name(index, &import_addresses(profile.root, href)) == Some(target)

@@ -57,8 +57,8 @@ impl AnswerEntry {
         }
     }
 
-    /// Applies the row to the current answer, and returns the new one; `None` if there is none. A basis that was given
-    /// for another level isn't kept.
+    /// Applies the row to the current answer, and returns the new one; `None` if there is none. If the row changes the
+    /// level, the current basis isn't kept: a test of level 2 doesn't prove level 3.
     ///
     /// # Errors
     ///

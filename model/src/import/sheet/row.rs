@@ -189,7 +189,8 @@ impl<'a> AnswerSheetReader<'a> {
         self.sheet.entries.push((question.id.clone(), entry));
     }
 
-    /// Returns whether the row belongs to the requested respondent. Also records the respondent of the row.
+    /// Returns whether the row belongs to the requested respondent. Also records the respondent and review that it
+    /// names.
     fn is_requested(&mut self, row: &TableRow) -> bool {
         let name = self.header.cell(row, RESPONDENT).trim();
         if !name.is_empty() && self.respondents.len() < MAX_PROBLEMS {
@@ -354,6 +355,7 @@ impl<'a> AnswerSheetReader<'a> {
 impl AnswerSheetReader<'_> {
     /// Returns a problem of the whole sheet, if there is one. It replaces the problems of the rows.
     pub(super) fn file_problem(&self) -> Option<SheetProblem> {
+        // The sheet probably belongs to another framework. One message says that better than one for each row.
         if self.question_lines.is_empty() && self.problems.len() > 1 {
             let text = "no row names a question of this framework";
             let hint = "`muster framework questions` lists them";

@@ -13,6 +13,16 @@ use crate::{
 };
 
 #[test]
+fn a_section_heading_that_is_repeated_without_rows_keeps_its_earlier_questions() {
+    let text = "id,question\nTools,\nA1,Are they sharp?\nPaths,\nB1,Are they swept?\nTools,\n";
+    let imported = import_text("shed.csv", text).unwrap();
+    let sections = imported.framework.pack().nodes.iter();
+    let questions: Vec<Vec<&str>> =
+        sections.map(|it| it.children.iter().map(|child| child.id.as_str()).collect()).collect();
+    assert_eq!(questions, [["A1"], ["B1"]]);
+}
+
+#[test]
 fn the_columns_of_a_list_are_recognized_by_their_names() {
     let text = "\u{feff}Control ID;Family;Control Title;Description;Owner;Maturity Level\n\
                 SH-1;Tools;Hang up tools;On hooks;Ida;1\n\

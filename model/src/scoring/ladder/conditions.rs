@@ -2,6 +2,12 @@
 //!
 //! The kinds of conditions are defined in `framework/rules/ladders.rs`. A *place* is a node at which a measure or
 //! ladder is computed. An *item* (`QuestionItem`) is a question with the combined value of its answers.
+//!
+//! While answers are missing, a condition has one of four results:
+//! - It holds: `holds` is `Some(true)`.
+//! - It is undetermined, for example because its measure has no value yet: `holds` is `None`.
+//! - It fails for now, such as a mean that further answers may raise: `Some(false)` with `may_still_hold`.
+//! - It fails for good: `Some(false)` without `may_still_hold`.
 
 mod questions;
 
@@ -83,7 +89,7 @@ impl EvaluatedCondition {
     }
 
     /// Returns whether it fails regardless of missing answers.
-    fn has_failed(&self) -> bool {
+    fn fails_for_good(&self) -> bool {
         self.holds == Some(false) && !self.may_still_hold
     }
 
@@ -140,7 +146,7 @@ impl<'a> ConditionEvaluator<'a> {
         EvaluatedRung {
             nothing_applies: if conditions.is_empty() { None } else { Some(nothing_applies) },
             may_still_hold: holds == Some(false)
-                && !conditions.iter().any(EvaluatedCondition::has_failed),
+                && !conditions.iter().any(EvaluatedCondition::fails_for_good),
             outcome: RungOutcome {
                 id: rung.id.clone(),
                 name: rung_name(self.flat(), rung),
@@ -182,13 +188,14 @@ impl<'a> ConditionEvaluator<'a> {
         found.map_or_else(|| measure.to_string(), |it| measure_title(self.flat().pack, it))
     }
 
-    /// Returns whether a condition without applicable inputs holds, as the ladder defines it.
+    /// Returns whether a condition without applicable inputs holds. The ladder's setting `empty` decides; without it,
+    /// such a condition is undetermined.
     fn result_without_inputs(&self) -> Option<bool> {
         self.ladder.empty.map(|it| it == EmptyConditionResult::Pass)
     }
 
     /// Returns the value of a measure at this node, or the consequences of its absence.
-    fn require_value(&self, measure: &MeasureId) -> Result<Exact, MissingValue> {
+    fn value_or_missing(&self, measure: &MeasureId) -> Result<Exact, MissingValue> {
         let missing = |holds, why: &Clause, nothing_applies| {
             let why = Clause::AtPlace(self.measure_title(measure), Some(Box::new(why.clone())));
             Err(MissingValue { holds, why, nothing_applies })
@@ -207,11 +214,12 @@ impl<'a> ConditionEvaluator<'a> {
         match limit {
             ConditionLimit::Number(number) => Ok(number.clone()),
             ConditionLimit::Measure { measure, times } => {
-                self.require_value(measure).map(|it| &it * times)
+                self.value_or_missing(measure).map(|it| &it * times)
             }
         }
     }
 
+    /// Evaluates the condition that a measure at this node is at least `min` and less than `below`. Both are optional.
     fn evaluate_measure(&self, it: &MeasureCondition) -> EvaluatedCondition {
         let bound = |limit: &ConditionLimit| match limit {
             ConditionLimit::Number(number) => FigureBound::Number(number.clone()),
@@ -221,7 +229,7 @@ impl<'a> ConditionEvaluator<'a> {
         };
         let [min, below] = [&it.min, &it.below].map(|it| it.as_ref().map(bound));
         let text = ConditionText::Figure { title: self.measure_title(&it.measure), min, below };
-        let value = match self.require_value(&it.measure) {
+        let value = match self.value_or_missing(&it.measure) {
             Ok(value) => value,
             Err(missing) => return EvaluatedCondition::missing_value(text, missing),
         };
@@ -240,10 +248,12 @@ impl<'a> ConditionEvaluator<'a> {
                 Err(missing) => missing_limit = missing_limit.or(Some(missing)),
             }
         }
+        // A limit without a value only matters if the other limit isn't violated.
         if let Some(missing) = missing_limit.filter(|_| holds) {
             return EvaluatedCondition::missing_value(text, missing);
         }
-        // Users often quote a figure with one decimal place, so that must not mislead either.
+        // `all_details` warns if rounding to two decimal places crosses the limit. Users often quote only one decimal
+        // place (2.56 as “2.6”), so a warning is added here if only that rounding crosses it.
         let rounding = shown_limit.as_ref().filter(|it| rounding_note(&value, it, 2).is_none());
         let rounding = rounding.and_then(|it| rounding_note(&value, it, 1));
         let questions =
@@ -292,6 +302,8 @@ impl<'a> ConditionEvaluator<'a> {
         unfulfilled.clauses(self.flat())
     }
 
+    /// Evaluates the condition that a measure is at least `min` at each of its places below this node, with up to
+    /// `except` exceptions. An example is “every dimension but one scores at least 2.6”.
     fn evaluate_each(&self, it: &EachCondition) -> EvaluatedCondition {
         let title = self.measure_title(&it.measure);
         let text = ConditionText::Everywhere { title, min: it.min.clone(), except: it.except };
@@ -342,6 +354,7 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
+    /// Evaluates the condition that a fact, a number entered for the review such as open findings, is at most `max`.
     fn evaluate_fact(&self, it: &FactCondition) -> EvaluatedCondition {
         let name = it.id.as_str().replace(['-', '_'], " ");
         let text = ConditionText::Fact { name: name.clone(), max: it.max.clone() };
@@ -356,14 +369,15 @@ impl<'a> ConditionEvaluator<'a> {
         self.ladder_evaluations.get(ladder)?.get(&node_index)
     }
 
-    fn find_rung(&self, ladder: &LadderId, rung: &RungId) -> Option<OtherRung<'a>> {
+    fn find_rung(&self, ladder: &LadderId, rung: &RungId) -> Option<RequiredRung<'a>> {
         let mut ladders = self.flat().pack.ladders.iter().enumerate();
         let (ladder_position, ladder) = ladders.find(|(_, it)| it.id == *ladder)?;
         let rank = ladder.rungs.iter().position(|it| it.id == *rung)?;
         let name = rung_name(self.flat(), ladder.rungs.get(rank)?);
-        Some(OtherRung { ladder, ladder_position, rank, name })
+        Some(RequiredRung { ladder, ladder_position, rank, name })
     }
 
+    /// Evaluates the condition that another ladder reaches at least the rung `min` at this node.
     fn evaluate_ladder(&self, it: &LadderCondition) -> EvaluatedCondition {
         let Some(other) = self.find_rung(&it.id, &it.min) else {
             let (ladder, rung) = (it.id.to_string(), it.min.to_string());
@@ -391,6 +405,8 @@ impl<'a> ConditionEvaluator<'a> {
         }
     }
 
+    /// Evaluates the condition that another ladder reaches at least the rung `min` at each of its places below this
+    /// node. Places where nothing applies are left out.
     fn evaluate_each_ladder(&self, it: &EachLadderCondition) -> EvaluatedCondition {
         let Some(other) = self.find_rung(&it.ladder, &it.min) else {
             let (ladder, rung) = (it.ladder.to_string(), it.min.to_string());
@@ -401,13 +417,13 @@ impl<'a> ConditionEvaluator<'a> {
         };
         let title = ladder_title(self.flat(), other.ladder);
         let text = ConditionText::RungEverywhere { title, rung: other.name.clone() };
-        let (mut below_limit, mut undecided, mut applicable) = (Vec::new(), Vec::new(), 0_usize);
+        let (mut below_limit, mut undetermined, mut applicable) = (Vec::new(), Vec::new(), 0_usize);
         let mut may_still_hold = true;
         for node_index in self.flat().nearest_below(&other.ladder.at, self.node_index) {
             let name = || self.flat().title_at(node_index);
             let Some(ladder_evaluation) = self.ladder_evaluation(other.ladder_position, node_index)
             else {
-                undecided.push(Clause::AtPlace(name(), Some(Box::new(Clause::NoValue))));
+                undetermined.push(Clause::AtPlace(name(), Some(Box::new(Clause::NoValue))));
                 continue;
             };
             if ladder_evaluation.nothing_applies {
@@ -420,20 +436,20 @@ impl<'a> ConditionEvaluator<'a> {
                     below_limit.push((name(), None));
                     may_still_hold &= ladder_evaluation.may_still_hold;
                 }
-                Err(why) => undecided.push(Clause::AtPlace(name(), Some(Box::new(why)))),
+                Err(why) => undetermined.push(Clause::AtPlace(name(), Some(Box::new(why)))),
             }
         }
-        if applicable == 0 && undecided.is_empty() {
+        if applicable == 0 && undetermined.is_empty() {
             return EvaluatedCondition::without_inputs(text, self.result_without_inputs());
         }
-        if may_still_hold && !undecided.is_empty() {
-            return EvaluatedCondition::new(text, None).with_details(undecided);
+        if may_still_hold && !undetermined.is_empty() {
+            return EvaluatedCondition::new(text, None).with_details(undetermined);
         }
         let holds = Some(below_limit.is_empty());
         let evaluated = EvaluatedCondition::new(text, holds).with_details(clauses_below(
             below_limit,
             None,
-            undecided.len(),
+            undetermined.len(),
         ));
         EvaluatedCondition { may_still_hold, ..evaluated }
     }
@@ -449,7 +465,7 @@ impl<'a> ConditionEvaluator<'a> {
         } else {
             Some(false)
         };
-        let may_still_hold = !conditions.iter().all(EvaluatedCondition::has_failed);
+        let may_still_hold = !conditions.iter().all(EvaluatedCondition::fails_for_good);
         let nothing_applies = conditions.iter().all(|it| it.nothing_applies);
         let details = conditions.iter().flat_map(EvaluatedCondition::all_details).collect();
         EvaluatedCondition {
@@ -461,7 +477,7 @@ impl<'a> ConditionEvaluator<'a> {
 }
 
 /// A rung of another ladder that a condition requires.
-struct OtherRung<'a> {
+struct RequiredRung<'a> {
     ladder: &'a Ladder,
     /// Position of the ladder in the framework.
     ladder_position: usize,
@@ -470,7 +486,7 @@ struct OtherRung<'a> {
     name: String,
 }
 
-impl OtherRung<'_> {
+impl RequiredRung<'_> {
     /// Returns whether the ladder reaches at least this rung, or why that can't be determined.
     fn is_reached(&self, ladder_evaluation: &LadderEvaluation) -> Result<bool, Clause> {
         reaches_rung(self.ladder.mode, &ladder_evaluation.rungs, self.rank)
@@ -478,10 +494,12 @@ impl OtherRung<'_> {
     }
 }
 
-/// Returns whether all conditions hold. It is `None` while missing answers could still change that, so that missing
-/// answers never look like a low tier.
+/// Returns whether all conditions hold; `None` if one is undetermined and none fails for good.
+///
+/// So a condition that only fails for now doesn't fail a rung that is undetermined anyway. Otherwise missing answers
+/// would look like a low tier.
 fn all_hold(conditions: &[EvaluatedCondition]) -> Option<bool> {
-    if conditions.iter().any(EvaluatedCondition::has_failed) {
+    if conditions.iter().any(EvaluatedCondition::fails_for_good) {
         Some(false)
     } else if conditions.iter().any(|it| it.holds.is_none()) {
         None

@@ -44,13 +44,13 @@ pub(super) struct LiftSearch<'a> {
     /// Position of the rung to reach.
     goal: usize,
     candidates: Vec<CandidateChange>,
-    /// Applied candidates.
+    /// Candidates that are currently applied to `live`.
     applied: BTreeMap<QuestionPosition, CandidateId>,
     /// State of each question without changes.
-    original: BTreeMap<QuestionPosition, QuestionSnapshot>,
+    original_states: BTreeMap<QuestionPosition, QuestionSnapshot>,
 }
 
-/// Position of a question among all questions.
+/// Position of a question among the scored questions, and of its item in the evaluation.
 type QuestionPosition = usize;
 
 /// Position of a node in the flat framework.
@@ -66,7 +66,7 @@ type CandidateSet = Vec<CandidateId>;
 #[derive(Clone)]
 struct QuestionSnapshot {
     item: QuestionItem,
-    /// Evidence dates.
+    /// Days of its dated evidence; `None` if it has none.
     days: Option<Vec<Date>>,
 }
 
@@ -98,7 +98,7 @@ impl<'a> LiftSearch<'a> {
             goal,
             candidates: Vec::new(),
             applied: BTreeMap::new(),
-            original: BTreeMap::new(),
+            original_states: BTreeMap::new(),
         };
         search.collect_candidates();
         Ok(search)
@@ -131,7 +131,7 @@ impl<'a> LiftSearch<'a> {
                 let candidate = self.new_candidate(question, node_index, change);
                 candidates.extend(candidate.filter(|it| it.differs_from(&original)));
             }
-            self.original.insert(question, original);
+            self.original_states.insert(question, original);
         }
         self.candidates = candidates;
     }
@@ -166,7 +166,10 @@ impl<'a> LiftSearch<'a> {
         if self.live.scoring_plan.flat.has_dependents { MAX_TRIES / 8 } else { MAX_TRIES }
     }
 
+    /// Returns whether the review reaches the goal with exactly the changes of `set`.
     fn reaches_goal(&mut self, set: &[CandidateId]) -> bool {
+        // If one answer decides whether other questions are asked, its change affects more than one item. The review is
+        // then scored from scratch.
         if self.live.scoring_plan.flat.has_dependents {
             let rungs = self.rungs_after(set);
             return ladder::reaches_rung(self.ladder.mode, &rungs, self.goal) == Ok(true);
@@ -183,7 +186,7 @@ impl<'a> LiftSearch<'a> {
         let previous = std::mem::take(&mut self.applied);
         for (question, candidate) in &previous {
             if to_apply.get(question) != Some(candidate) {
-                let original = self.original.get(question).cloned();
+                let original = self.original_states.get(question).cloned();
                 self.replace_state(*question, original, &mut changed_nodes);
             }
         }
@@ -237,7 +240,8 @@ impl<'a> LiftSearch<'a> {
         ClauseList(failing.take(MAX_FAILING).collect())
     }
 
-    /// Lowers each change of `set` to the lowest level that still reaches the goal, without proof if possible.
+    /// Lowers each change of `set` to the lowest level that still reaches the goal. Each level is first tried without
+    /// assuming evidence and a test (see [`AnswerChange::proven`]), then with them.
     fn lower_changes(&mut self, mut set: CandidateSet) -> CandidateSet {
         for position in 0..set.len() {
             let Some(CandidateChange { question, node_index, change, .. }) =
@@ -271,6 +275,7 @@ impl<'a> LiftSearch<'a> {
 
     /// Lowers the changes of `set` as far as possible, and describes them.
     pub(super) fn build_lift(&mut self, set: &[CandidateId], tried_up_to: usize) -> Lift {
+        // All sets of up to `tried_up_to` changes have failed, so a set with one more change is a smallest one.
         let is_smallest = set.len() <= tried_up_to + 1;
         let mut set = set.to_vec();
         set.sort_unstable();
@@ -280,7 +285,7 @@ impl<'a> LiftSearch<'a> {
         let flat = &self.live.scoring_plan.flat;
         let steps = set.iter().filter_map(|it| self.candidates.get(*it)).map(|it| {
             let scale = flat.scale_at(it.node_index).map(|it| it.scale);
-            let combined = match self.original.get(&it.question).map(|it| &it.item.state) {
+            let combined = match self.original_states.get(&it.question).map(|it| &it.item.state) {
                 Some(QuestionState::Value(combined)) => Some(combined),
                 Some(QuestionState::NotApplicable(_) | QuestionState::Blank) | None => None,
             };
@@ -305,6 +310,8 @@ impl<'a> LiftSearch<'a> {
 }
 
 impl CandidateChange {
+    /// Returns whether the change has any effect. A question that awaits the answer to another may be excluded only for
+    /// now, so every change of it is kept.
     fn differs_from(&self, original: &QuestionSnapshot) -> bool {
         let QuestionSnapshot { item, days } = &self.new_state;
         item.state != original.item.state
@@ -319,6 +326,9 @@ fn copy_entry<V: Clone>(map: &BTreeMap<NodeId, V>, key: &NodeId) -> BTreeMap<Nod
 }
 
 /// Returns whether a better answer never leads to a lower rung.
+///
+/// That is not certain with an upper limit, a limit that is itself a measure, negative numbers, a scale whose higher
+/// levels earn less, or questions that are only asked after certain answers.
 fn is_monotone(pack: &Pack) -> bool {
     fn is_monotone_condition(condition: &Condition) -> bool {
         match condition {

@@ -31,13 +31,14 @@ pub(super) fn with_changes(
 fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &AnswerChange) {
     let value = AnswerValue::Option(change.to.clone());
     let respondents = &framework.pack().respondents;
-    let overrides = respondents.agreed == AgreedAnswerRule::Overrides;
-    if overrides {
+    let agreed_overrides = respondents.agreed == AgreedAnswerRule::Overrides;
+    if agreed_overrides {
         inputs.agreed.insert(change.question.clone(), value.clone());
     }
     inputs.conflicts.remove(&change.question);
-    // Number of answers that must exist: one to carry the proof, or as many as the framework requires.
-    let needed = match (overrides, change.proven) {
+    // Number of personal answers that must exist. An agreed answer needs none, but it can't hold evidence, so a proven
+    // change needs one. Without agreed answers, a question only has a value with a quorum of answers.
+    let needed = match (agreed_overrides, change.proven) {
         (true, false) => return,
         (true, true) => 1,
         (false, _) => usize::try_from(respondents.quorum).unwrap_or(usize::MAX),
@@ -46,23 +47,23 @@ fn apply_change(framework: &Framework, inputs: &mut ScoringInputs, change: &Answ
     let evidence_rule = framework.node(&change.question).and_then(|it| it.evidence.as_ref());
     let kind = evidence_rule.map_or("", |it| it.kind.as_str());
     let answers = inputs.answers_mut(change.question.clone());
-    let mut number = u8::MAX;
+    let mut placeholder_byte = u8::MAX;
     while answers.len() < needed.min(MAX_PLACEHOLDERS) {
         answers
-            .entry(MemberId::from_bytes([number; 16]))
+            .entry(MemberId::from_bytes([placeholder_byte; 16]))
             .or_insert_with(|| Answer::new(value.clone()).into());
-        number = number.wrapping_sub(1);
+        placeholder_byte = placeholder_byte.wrapping_sub(1);
     }
     for (position, answer) in answers.values_mut().enumerate() {
         // The agreed answer decides the value, so one proven answer is enough.
-        if overrides && position > 0 {
+        if agreed_overrides && position > 0 {
             break;
         }
         let answer = Arc::make_mut(answer);
         answer.value = value.clone();
         if change.proven {
             answer.basis = AnswerBasis::Tested(as_of);
-            // The texts are never shown. They only have to be there.
+            // Rules may require evidence or a note. Their text is never shown, so a placeholder is enough.
             answer.evidence = vec![Evidence::of_text("assumed", kind, Some(as_of))];
             if answer.note.trim().is_empty() {
                 "assumed".clone_into(&mut answer.note);

@@ -1,5 +1,8 @@
 //! The range of possible results, kept up to date while answers are given.
 //!
+//! The bounds come from the parent module and from `rungs`, and may be wider than necessary. To tell whether they are
+//! exact, the review is also scored twice with the missing answers filled in: with the lowest and the highest options.
+//!
 //! An *item* (`QuestionItem`) is a question with the combined value of its answers. An item is *blank* if no answer
 //! counts yet. It *awaits a dependency* if an unanswered question decides whether it is asked at all. `may_get_answer`
 //! is true in both cases.
@@ -22,11 +25,11 @@ use crate::{
 #[derive(Debug)]
 pub(crate) struct ProvisionalRange {
     value_ranges: ValueRanges,
-    rungs: RungRanges,
+    rung_ranges: RungRanges,
     /// Evaluation with the lowest option for each missing answer.
-    low: Evaluation,
+    with_lowest: Evaluation,
     /// Evaluation with the highest option for each missing answer.
-    high: Evaluation,
+    with_highest: Evaluation,
 }
 
 impl ProvisionalRange {
@@ -45,9 +48,9 @@ impl ProvisionalRange {
         };
         let empty_range = Self {
             value_ranges: vec![BTreeMap::new(); flat.pack.measures.len()],
-            rungs: vec![BTreeMap::new(); flat.pack.ladders.len()],
-            low: empty_evaluation(),
-            high: empty_evaluation(),
+            rung_ranges: vec![BTreeMap::new(); flat.pack.ladders.len()],
+            with_lowest: empty_evaluation(),
+            with_highest: empty_evaluation(),
         };
         let questions = flat.questions.iter().zip(&evaluation.items);
         let blank: Vec<usize> =
@@ -66,8 +69,10 @@ impl ProvisionalRange {
     ) -> Self {
         let range_context = RangeContext { context, evaluation };
         range_context.update_ranges(path, &mut self.value_ranges);
-        range_context.update_rungs(path, &self.value_ranges, &mut self.rungs);
-        for (end, filled) in [(RangeEnd::Low, &mut self.low), (RangeEnd::High, &mut self.high)] {
+        range_context.update_rungs(path, &self.value_ranges, &mut self.rung_ranges);
+        for (end, filled) in
+            [(RangeEnd::Low, &mut self.with_lowest), (RangeEnd::High, &mut self.with_highest)]
+        {
             for node_index in changed {
                 end.fill_question(context, evaluation, *node_index, filled);
             }
@@ -101,19 +106,19 @@ impl ProvisionalRange {
             .ladders
             .get(index)
             .filter(|_| items.iter().any(QuestionItem::may_get_answer))?;
-        let rungs = self.rungs.get(index)?.get(&node_index)?;
+        let rungs = self.rung_ranges.get(index)?.get(&node_index)?;
         if rungs.is_undecidable() {
             return None;
         }
         // The range is exact if the lowest and highest answers actually lead to its ends, and no question awaits a
-        // dependency: `low` and `high` don't account for answers that change which questions are asked.
+        // dependency: the two filled evaluations don't account for answers that change which questions are asked.
         let is_reached = |filled: &Evaluation, rank: Option<usize>| {
             let ladder_evaluation = filled.ladder_at(index, node_index);
             ladder_evaluation.is_some_and(|it| it.undetermined.is_none() && it.reached == rank)
         };
         let exact = items.iter().all(|it| !it.awaits_dependency)
-            && is_reached(&self.low, rungs.worst)
-            && is_reached(&self.high, rungs.best);
+            && is_reached(&self.with_lowest, rungs.worst)
+            && is_reached(&self.with_highest, rungs.best);
         let tier = |rank: Option<usize>| ladder::tier_at(flat, ladder, rank?);
         Some(ProvisionalTiers { worst: tier(rungs.worst), best: tier(rungs.best), exact })
     }

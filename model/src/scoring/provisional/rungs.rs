@@ -1,5 +1,9 @@
 //! Rungs that a ladder may reach once the missing answers are given.
 //!
+//! The `evaluate_…` methods mirror those in `ladder/conditions.rs`, which describe each kind of condition. Instead of
+//! whether it holds now, they tell whether it may hold and whether it may fail. The best rung assumes that every
+//! condition holds that may hold; the worst rung assumes that every condition fails that may fail.
+//!
 //! An *item* (`QuestionItem`) is a question with the combined value of its answers. It *awaits a dependency* if an
 //! unanswered question decides whether it is asked at all. A question *drops out* if it turns out not to apply and is
 //! therefore not counted.
@@ -32,7 +36,8 @@ struct PossibleResult {
     nothing_applies: Likelihood,
 }
 
-/// Whether something will be the case once the missing answers are given.
+/// Whether something will be the case once the missing answers are given. The variants are ordered, so the minimum of
+/// several tells whether all of them will be the case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Likelihood {
     Never,
@@ -53,10 +58,10 @@ impl PossibleResult {
 
     /// Adds the case that there are no applicable inputs, in which the result is `empty`.
     fn or_without_inputs(self, nothing_applies: Likelihood, empty: Self) -> Self {
-        let may_be = nothing_applies > Likelihood::Never;
+        let may_be_empty = nothing_applies > Likelihood::Never;
         Self {
-            may_hold: self.may_hold || (may_be && empty.may_hold),
-            may_fail: self.may_fail || (may_be && empty.may_fail),
+            may_hold: self.may_hold || (may_be_empty && empty.may_hold),
+            may_fail: self.may_fail || (may_be_empty && empty.may_fail),
             nothing_applies,
         }
     }
@@ -67,6 +72,7 @@ impl PossibleResult {
 pub(super) struct RungRange {
     pub(super) worst: Option<usize>,
     pub(super) best: Option<usize>,
+    /// Whether it will turn out that no condition of the ladder has an applicable input.
     nothing_applies: Likelihood,
 }
 
@@ -153,7 +159,7 @@ impl RungRangeFinder<'_> {
         &self.range_context.context.scoring_plan.flat
     }
 
-    /// Returns the value of a question, given by its node.
+    /// Returns the item of a question; `None` if it isn't scored.
     fn question_item(&self, node_index: usize) -> Option<&QuestionItem> {
         let position = self.flat().questions.binary_search(&node_index).ok()?;
         self.range_context.evaluation.items.get(position)
@@ -225,8 +231,8 @@ impl RungRangeFinder<'_> {
                 Some(_) => false,
                 None => (0..scale.map_or(0, |it| it.options.len())).any(is_excused),
             };
-            result.may_hold &= met.may_hold || met.may_drop_out || may_be_excused;
-            result.may_fail |= met.may_fail;
+            result.may_hold &= met.may_be_met || met.may_drop_out || may_be_excused;
+            result.may_fail |= met.may_be_unmet;
         }
         result
     }
@@ -322,6 +328,7 @@ impl RungRangeFinder<'_> {
         let places = measure
             .map_or_else(Vec::new, |it| scoring_plan.flat.nearest_below(&it.at, self.node_index));
         let (mut surely_below, mut maybe_below) = (0, 0);
+        // “Empty” means that the measure applies at none of the nodes.
         let (mut may_be_empty, mut is_empty) = (true, true);
         for node_index in places {
             let Some(value_range) = self.measure_range(it.measure.as_str(), node_index) else {
@@ -355,29 +362,29 @@ impl RungRangeFinder<'_> {
 
     fn evaluate_share(&self, filter: &InputFilter, min: &Exact) -> PossibleResult {
         let (mut surely_met, mut surely_unmet) = (0, 0);
-        // Undecided questions may be met or not. Some of them may also drop out.
-        let (mut undecided, mut may_drop_out) = (0, 0);
+        // The result of an uncertain question depends on missing answers. Some of them may also drop out.
+        let (mut uncertain, mut may_drop_out) = (0, 0);
         for node_index in self.flat().selected_questions(filter, self.node_index) {
             let met = self.possible_met(node_index);
-            match (met.may_hold, met.may_fail) {
+            match (met.may_be_met, met.may_be_unmet) {
                 (true, false) if !met.may_drop_out => surely_met += 1,
                 (false, true) if !met.may_drop_out => surely_unmet += 1,
                 (false, false) => {}
                 (true, _) | (_, true) => {
-                    undecided += 1;
+                    uncertain += 1;
                     may_drop_out += usize::from(met.may_drop_out);
                 }
             }
         }
-        let total: usize = surely_met + surely_unmet + undecided;
+        let total: usize = surely_met + surely_unmet + uncertain;
         let share = |met: usize, of: usize| Exact::count(met).checked_div(&Exact::count(of));
-        // In the best case the undecided questions are all met, or they drop out. In the worst case none of them is
+        // In the best case the uncertain questions are all met, or they drop out. In the worst case none of them is
         // met.
-        let may_hold = share(surely_met + undecided, total).is_some_and(|it| it >= *min)
+        let may_hold = share(surely_met + uncertain, total).is_some_and(|it| it >= *min)
             || (may_drop_out > 0
                 && share(surely_met, surely_met + surely_unmet).is_some_and(|it| it >= *min));
         let may_fail = share(surely_met, total).is_some_and(|it| it < *min);
-        let may_be_empty = surely_met + surely_unmet + (undecided - may_drop_out) == 0;
+        let may_be_empty = surely_met + surely_unmet + (uncertain - may_drop_out) == 0;
         if total == 0 {
             return self.result_without_inputs();
         }
@@ -391,7 +398,7 @@ impl RungRangeFinder<'_> {
     /// Returns whether a question may be met, unmet or not count.
     fn possible_met(&self, node_index: usize) -> PossibleMet {
         let Some(item) = self.question_item(node_index) else {
-            return PossibleMet { may_hold: false, may_fail: false, may_drop_out: true };
+            return PossibleMet { may_be_met: false, may_be_unmet: false, may_drop_out: true };
         };
         let na_is_unmet = self.ladder.na == Some(LadderNaPolicy::Deny);
         let awaits_dependency = item.awaits_dependency;
@@ -399,14 +406,16 @@ impl RungRangeFinder<'_> {
             QuestionState::Value(combined) => {
                 let met = combined.met == Some(true);
                 PossibleMet {
-                    may_hold: met,
-                    may_fail: !met || (awaits_dependency && na_is_unmet),
+                    may_be_met: met,
+                    may_be_unmet: !met || (awaits_dependency && na_is_unmet),
                     may_drop_out: awaits_dependency && !na_is_unmet,
                 }
             }
-            QuestionState::NotApplicable(_) if !awaits_dependency => {
-                PossibleMet { may_hold: false, may_fail: na_is_unmet, may_drop_out: !na_is_unmet }
-            }
+            QuestionState::NotApplicable(_) if !awaits_dependency => PossibleMet {
+                may_be_met: false,
+                may_be_unmet: na_is_unmet,
+                may_drop_out: !na_is_unmet,
+            },
             QuestionState::NotApplicable(_) | QuestionState::Blank => {
                 let scale = self.flat().scale_at(node_index).map(|it| it.scale);
                 let mut options = scale.into_iter().flat_map(scale_levels);
@@ -414,8 +423,8 @@ impl RungRangeFinder<'_> {
                 let may_be_na =
                     awaits_dependency || scale.is_some_and(|it| it.na == Permission::Allow);
                 PossibleMet {
-                    may_hold: can_be_met,
-                    may_fail: true,
+                    may_be_met: can_be_met,
+                    may_be_unmet: true,
                     may_drop_out: may_be_na && !na_is_unmet,
                 }
             }
@@ -433,7 +442,7 @@ impl RungRangeFinder<'_> {
             });
         let found = recent.count();
         let needed = usize::try_from(it.at_least).unwrap_or(usize::MAX);
-        // One answer may have several records, so it can be enough.
+        // One more answer may bring any number of dated pieces of evidence, so a single missing answer can be enough.
         let may_get_more =
             may_get_evidence(flat, &evaluation.items, inputs, self.node_index, &it.kind);
         PossibleResult {
@@ -491,10 +500,8 @@ impl RungRangeFinder<'_> {
 
 /// Possible states of a question in a condition on met questions.
 struct PossibleMet {
-    /// Whether it may be met.
-    may_hold: bool,
-    /// Whether it may be unmet.
-    may_fail: bool,
+    may_be_met: bool,
+    may_be_unmet: bool,
     /// Whether it may turn out not to count.
     may_drop_out: bool,
 }

@@ -18,8 +18,9 @@ use crate::{
 pub(super) struct AnswerTally {
     /// Number of answers for each option, by its position.
     pub(super) counts: Vec<usize>,
-    /// Option of each member, `None` for “not applicable”. Empty if the rule doesn't depend on the authors of answers.
-    members: Vec<(MemberId, Option<usize>)>,
+    /// Option of each member, `None` for “not applicable”. It is only filled if the framework groups or weights answers
+    /// by team or role.
+    option_by_member: Vec<(MemberId, Option<usize>)>,
     pub(super) not_applicable: usize,
     pub(super) dont_know: usize,
     /// Answers ignored because they are about the respondent's own role or team.
@@ -34,15 +35,18 @@ enum RespondentVote<'a> {
     NotApplicable(&'a str),
 }
 
-/// Respondents, collected question by question.
+/// The set of members who answered any question, collected question by question.
+///
+/// The answers to a question are sorted by member, so one pass over the sorted set finds the new ones. That avoids a
+/// search for each answer.
 #[derive(Default)]
 pub(super) struct RespondentSet {
     /// Members who answered any of the previous questions; sorted.
-    pub(super) known: Vec<MemberId>,
-    /// Position from which the next member is searched in `known`.
+    pub(super) members: Vec<MemberId>,
+    /// Position from which the next member is searched in `members`.
     next_position: usize,
     /// New members of the current question.
-    added: Vec<MemberId>,
+    new_members: Vec<MemberId>,
 }
 
 impl RespondentSet {
@@ -51,20 +55,20 @@ impl RespondentSet {
         if matches!(answer.value, AnswerValue::Text(_) | AnswerValue::Number(_)) {
             return;
         }
-        while self.known.get(self.next_position).is_some_and(|it| *it < member) {
+        while self.members.get(self.next_position).is_some_and(|it| *it < member) {
             self.next_position += 1;
         }
-        if self.known.get(self.next_position) != Some(&member) {
-            self.added.push(member);
+        if self.members.get(self.next_position) != Some(&member) {
+            self.new_members.push(member);
         }
     }
 
     /// Ends the current question.
     pub(super) fn end_question(&mut self) {
         self.next_position = 0;
-        if !self.added.is_empty() {
-            self.known.append(&mut self.added);
-            self.known.sort_unstable();
+        if !self.new_members.is_empty() {
+            self.members.append(&mut self.new_members);
+            self.members.sort_unstable();
         }
     }
 }
@@ -87,27 +91,30 @@ impl QuestionContext<'_> {
         };
         let na_option = option_position(&scale.na_option);
         let blank_option = option_position(&scale.blank_option);
-        let names: Vec<&[u8]> = scale.options.iter().map(|it| it.id.as_str().as_bytes()).collect();
+        let option_ids: Vec<&[u8]> =
+            scale.options.iter().map(|it| it.id.as_str().as_bytes()).collect();
         let depends_on_authors = self.depends_on_authors();
         let excludes_self = self.flat.pack.respondents.self_excluded;
-        let about = if excludes_self {
+        let groups_concerned = if excludes_self {
             self.flat.groups_concerned(self.node_index)
         } else {
             BTreeSet::new()
         };
         for (member, answer) in self.answers.into_iter().flatten() {
             respondents.add_answer(*member, answer);
-            if !about.is_empty() && self.is_about(&about, member) {
+            if !groups_concerned.is_empty() && self.is_about(&groups_concerned, member) {
                 tally.about_oneself += 1;
                 continue;
             }
             let choice = match &answer.value {
-                AnswerValue::Option(id) => match find_name(&names, id.as_str().as_bytes()) {
-                    None => continue,
-                    found if found == blank_option => continue,
-                    found if found == na_option => RespondentVote::NotApplicable(&answer.note),
-                    Some(option) => RespondentVote::Level(option),
-                },
+                AnswerValue::Option(id) => {
+                    match option_position_by_id(&option_ids, id.as_str().as_bytes()) {
+                        None => continue,
+                        found if found == blank_option => continue,
+                        found if found == na_option => RespondentVote::NotApplicable(&answer.note),
+                        Some(option) => RespondentVote::Level(option),
+                    }
+                }
                 AnswerValue::NotApplicable { reason } => RespondentVote::NotApplicable(reason),
                 AnswerValue::DontKnow => {
                     tally.dont_know += 1;
@@ -129,7 +136,7 @@ impl QuestionContext<'_> {
                 }
             };
             if depends_on_authors {
-                tally.members.push((*member, option));
+                tally.option_by_member.push((*member, option));
             }
         }
         respondents.end_question();
@@ -137,9 +144,9 @@ impl QuestionContext<'_> {
     }
 
     /// Returns whether the question concerns the role or team of `member`.
-    fn is_about(&self, about: &BTreeSet<&str>, member: &MemberId) -> bool {
+    fn is_about(&self, groups_concerned: &BTreeSet<&str>, member: &MemberId) -> bool {
         let groups = [&self.inputs.roles, &self.inputs.teams].map(|it| it.get(member));
-        groups.into_iter().flatten().any(|it| about.contains(it.as_str()))
+        groups.into_iter().flatten().any(|it| groups_concerned.contains(it.as_str()))
     }
 
     /// Converts the answers to voices with figures and weights.
@@ -175,7 +182,7 @@ impl QuestionContext<'_> {
             return voices;
         }
         if rule.by == VoiceUnit::Person {
-            for (member, option) in &tally.members {
+            for (member, option) in &tally.option_by_member {
                 if let Some(figure) = option.and_then(figure) {
                     voices.weighted_figures.push((figure, self.weight_of(self.group_of(member))));
                     voices.count += 1;
@@ -188,7 +195,8 @@ impl QuestionContext<'_> {
         voices
     }
 
-    /// Combines each team or role into one voice: the median of its members.
+    /// Combines each team or role into one voice: the median of its members, or “not applicable” if more than half of
+    /// them say so.
     fn group_voices(
         &self,
         tally: &AnswerTally,
@@ -198,7 +206,7 @@ impl QuestionContext<'_> {
         let rule = &self.flat.pack.respondents;
         voices.unit = rule.by;
         let mut groups: BTreeMap<(Option<&str>, Option<MemberId>), VoiceGroup> = BTreeMap::new();
-        for (member, option) in &tally.members {
+        for (member, option) in &tally.option_by_member {
             // A member without a group is a voice of their own.
             let name = self.group_of(member);
             let group = groups.entry((name, name.is_none().then_some(*member))).or_default();
@@ -234,11 +242,13 @@ impl QuestionContext<'_> {
     }
 }
 
-/// Returns the position of `id` in `names`. It is called for every answer, so it first compares addresses, then last
-/// bytes: equal ids mostly share memory, and different ones mostly differ at the end.
-fn find_name(names: &[&[u8]], id: &[u8]) -> Option<usize> {
-    let found = names.iter().position(|it| std::ptr::eq(*it, id));
-    found.or_else(|| names.iter().position(|it| it.last() == id.last() && *it == id))
+/// Returns the position of `id` in `option_ids`.
+///
+/// It is called for every answer, so it first compares addresses, then last bytes: equal ids mostly share memory, and
+/// different ones mostly differ at the end.
+fn option_position_by_id(option_ids: &[&[u8]], id: &[u8]) -> Option<usize> {
+    let found = option_ids.iter().position(|it| std::ptr::eq(*it, id));
+    found.or_else(|| option_ids.iter().position(|it| it.last() == id.last() && *it == id))
 }
 
 /// Answers of one team or role.
@@ -283,6 +293,8 @@ pub(super) fn combine_figures(method: CombineMethod, sorted: &[&(Exact, Exact)])
             sum.checked_div(&total)
         }
         CombineMethod::Median => {
+            // The weighted median is the figure at which the weights so far exceed half of the total. If they are
+            // exactly half, it lies midway to the next figure.
             let mut cumulative_weight = Exact::zero();
             let mut rest = sorted.iter().peekable();
             while let Some(voice) = rest.next() {

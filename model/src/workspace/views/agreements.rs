@@ -10,8 +10,8 @@ use crate::{
 };
 
 impl WorkspaceViews {
-    /// Returns everything that groups agreed on in reviews that were not removed, by question, each outcome after those
-    /// that its author had seen.
+    /// Returns every agreed answer that was ever written, grouped by review and question, and in causal order within
+    /// each. Removed reviews are left out.
     pub fn agreement_history(&self) -> Vec<PastAgreement> {
         let mut found = Vec::new();
         for assessment in self.control().assessments.keys() {
@@ -40,15 +40,15 @@ impl WorkspaceViews {
             status: agreement_status(&counted, it.written.edit),
             agreed: it.written.value,
             replaced: it.replaced.into_iter().map(|it| it.value).collect(),
-            by: self.control().owner_of_device(&it.written.device),
+            by: self.control().member_id_of(&it.written.device),
             at: it.written.at,
         };
         all.into_iter().map(agreement).collect()
     }
 }
 
-/// Returns the agreed answers to `question` that the closing of a review knew; `None` if the review isn't closed, or an
-/// edit is missing here.
+/// Returns the history of the agreed answer to `question` up to the closing. `None` if the review isn't closed, or
+/// edits that the closing names haven't arrived.
 fn counted_history(
     board: Board<'_>,
     record: &ReviewRecord,
@@ -58,7 +58,8 @@ fn counted_history(
     board.0.has_edits(heads).then(|| board.agreement_history(record.id, question, Some(heads)))
 }
 
-/// Returns the status of the outcome that `edit` wrote, where `counted` is everything that may count.
+/// Returns the status of the agreed answer that `edit` wrote. `counted` is the history up to the closing, or all of it
+/// if there is none.
 fn agreement_status(counted: &[PastValue<Option<Agreement>>], edit: EditId) -> AgreementStatus {
     if !counted.iter().any(|it| it.written.edit == edit) {
         AgreementStatus::Late

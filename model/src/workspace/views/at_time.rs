@@ -17,6 +17,7 @@ use crate::{
 /// Returns how many envelopes of a log were written by `moment`, given their `times` in the order of the log.
 ///
 /// Some times may be wrong, so the log is cut where the fewest times contradict the cut. On a tie, the last cut wins.
+/// For the times `1 2 99 3 4 8 9` and the moment 5, the result is 5: the 99 is taken for a wrong clock.
 fn count_until(times: impl Iterator<Item = Timestamp>, moment: Timestamp) -> usize {
     let (mut balance, mut best_balance, mut cut) = (0_i64, 0_i64, 0_usize);
     for (index, time) in times.enumerate() {
@@ -38,14 +39,14 @@ impl WorkspaceViews {
     pub fn at_time(&self, moment: Timestamp) -> Self {
         let changes: BTreeMap<EnvelopeId, &DocumentChange> =
             self.documents.changes().map(|it| (it.envelope, it)).collect();
-        let written = |it: &EnvelopeId| {
+        let time_of = |it: &EnvelopeId| {
             let operation = self.entries.get(it).map(|it| it.body.at);
             operation.or_else(|| changes.get(it)?.edit.as_ref().ok().map(|it| it.at))
         };
         let mut written_before = Vec::new();
         for log in self.logs.in_order() {
             let dated: Vec<(EnvelopeId, Timestamp)> =
-                log.into_iter().filter_map(|it| Some((it, written(&it)?))).collect();
+                log.into_iter().filter_map(|it| Some((it, time_of(&it)?))).collect();
             let count = count_until(dated.iter().map(|it| it.1), moment);
             written_before.extend(dated.into_iter().take(count).map(|it| it.0));
         }
@@ -54,7 +55,8 @@ impl WorkspaceViews {
         self.rebuild_from(self.operations_with_ancestors(&written_before), changes.collect())
     }
 
-    /// Returns the views as known before the operation `op`, with the changes in `heads` and those they build on.
+    /// Returns the views as the author of `op` had them: with the ancestors of `op`, and with the edits `heads` and
+    /// their ancestors.
     pub(super) fn known_at_operation(
         &self,
         op: EnvelopeId,
@@ -91,7 +93,7 @@ impl WorkspaceViews {
         found.into_values().cloned().collect()
     }
 
-    /// Returns the changes that wrote `edits`, and those that they follow, stream by stream.
+    /// Returns the changes that carry `edits` or their ancestors.
     fn changes_with_ancestors(
         &self,
         edits: &BTreeMap<StreamId, BTreeSet<EditId>>,

@@ -1,4 +1,12 @@
-//! Write permissions, and how much of a former or demoted member's log still counts.
+//! Decides whether a device had the right to write a change of a lane or board.
+//!
+//! The *log* of a device is the chain of envelopes that it wrote. Clocks can't be trusted, so an operation that removes
+//! a device or changes a role names a *cutoff*: the last envelope of that log that the author of the operation had
+//! received. Envelopes up to the cutoff are judged by the old rights, later ones by the new rights.
+//!
+//! Example: Ben wrote envelopes 1 to 5, and Ana removes him when she has 1 to 3. Then 4 and 5 are *expired*. If a
+//! facilitator *confirms* having received 4 before learning of the removal, 4 counts too (see
+//! `control/fold/receipts.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,25 +28,25 @@ pub(super) struct DeviceLogs {
 }
 
 impl DeviceLogs {
-    /// Notes that `author` wrote `envelope` directly after `before`. Returns whether that is new.
+    /// Notes that `author` wrote `envelope` directly after `previous`. Returns whether that is new.
     pub(super) fn add_envelope(
         &mut self,
         author: DeviceId,
         envelope: EnvelopeId,
-        before: EnvelopeId,
+        previous: EnvelopeId,
     ) -> bool {
-        self.links.insert(envelope, (author, before)).is_none()
+        self.links.insert(envelope, (author, previous)).is_none()
     }
 
     /// Returns the envelopes of each device, in order, as far as they are here. If a log forked, one branch follows the
     /// other.
     pub(super) fn in_order(&self) -> Vec<Vec<EnvelopeId>> {
         let mut next: BTreeMap<EnvelopeId, Vec<EnvelopeId>> = BTreeMap::new();
-        for (envelope, (_, before)) in &self.links {
-            next.entry(*before).or_default().push(*envelope);
+        for (envelope, (_, previous)) in &self.links {
+            next.entry(*previous).or_default().push(*envelope);
         }
-        let is_first = |before: &EnvelopeId| !self.links.contains_key(before);
-        let firsts = self.links.iter().filter(|(_, (_, before))| is_first(before));
+        let is_first = |previous: &EnvelopeId| !self.links.contains_key(previous);
+        let firsts = self.links.iter().filter(|(_, (_, previous))| is_first(previous));
         let log = |first: EnvelopeId| {
             let (mut to_visit, mut log) = (vec![first], Vec::new());
             while let Some(envelope) = to_visit.pop() {
@@ -55,11 +63,11 @@ impl DeviceLogs {
         let mut out = BTreeSet::new();
         let mut to_visit = heads.to_vec();
         while let Some(id) = to_visit.pop() {
-            if let Some((author, before)) = self.links.get(&id)
+            if let Some((author, previous)) = self.links.get(&id)
                 && *author == device
                 && out.insert(id)
             {
-                to_visit.push(*before);
+                to_visit.push(*previous);
             }
         }
         out
@@ -71,10 +79,10 @@ impl DeviceLogs {
 pub(super) struct WriteAuthority {
     devices: BTreeMap<DeviceId, WriteRight>,
     targets: BTreeMap<StreamId, StreamTarget>,
-    /// Announced keys of lanes.
+    /// The keys that each lane's member has announced in the control history.
     keys: BTreeMap<StreamId, BTreeSet<KeyId>>,
-    /// Changes that count in revealed and closed reviews, even if their authors were removed since.
-    pinned: BTreeMap<StreamId, BTreeSet<EditId>>,
+    /// Heads named by reveals and closings. They and their ancestors count, even if their authors were removed since.
+    pinned_heads: BTreeMap<StreamId, BTreeSet<EditId>>,
 }
 
 /// Document that a stream belongs to.
@@ -91,7 +99,7 @@ pub(super) enum WriteVerdict {
     Allowed,
     /// Its author had lost the right to write it, or its lane key isn't announced.
     Expired,
-    /// The control history does not say yet.
+    /// The control history doesn't know the document or the device yet.
     Unknown,
     /// Its author never had the right to write it.
     Refused(ChangeRefusal),
@@ -108,7 +116,7 @@ struct WriteRight {
     confirmed_log: BTreeSet<EnvelopeId>,
     /// Role that the member was admitted with.
     first_role: Role,
-    /// Each later role, with the envelopes written before it.
+    /// Each later role, with the envelopes that were written before the member got that role.
     later_roles: Vec<(Role, BTreeSet<EnvelopeId>)>,
 }
 
@@ -134,13 +142,13 @@ impl WriteRight {
         })
     }
 
-    /// Returns the role under which `envelope` was written.
+    /// Returns the role under which `envelope` was written: the latest role that the member got before writing it.
     fn role_at(&self, envelope: EnvelopeId) -> Role {
         let change = self.later_roles.iter().rfind(|(_, earlier)| !earlier.contains(&envelope));
         change.map_or(self.first_role, |(role, _)| *role)
     }
 
-    /// Returns the highest role there ever was.
+    /// Returns the highest role that the member ever had.
     fn highest_role(&self) -> Role {
         self.later_roles.iter().map(|(role, _)| *role).fold(self.first_role, Role::max)
     }
@@ -171,38 +179,39 @@ impl WriteAuthority {
                 }
             }
         }
-        Self { devices: devices.collect(), targets, keys, pinned: pinned_heads(control) }
+        Self { devices: devices.collect(), targets, keys, pinned_heads: find_pinned_heads(control) }
     }
 
-    /// Returns the devices of the earlier state `before` whose permissions have changed.
-    pub(super) fn changed_devices(&self, before: &Self) -> BTreeSet<DeviceId> {
+    /// Returns the devices in `old` whose permissions are different now.
+    pub(super) fn changed_devices(&self, old: &Self) -> BTreeSet<DeviceId> {
         let changed =
-            before.devices.iter().filter(|(device, it)| self.devices.get(device) != Some(it));
+            old.devices.iter().filter(|(device, it)| self.devices.get(device) != Some(it));
         changed.map(|(device, _)| *device).collect()
     }
 
-    /// Returns whether `stream` still exists, with all keys that it had `before`.
-    pub(super) fn keeps_stream(&self, stream: StreamId, before: &Self) -> bool {
+    /// Returns whether `stream` lost nothing since `old`: its document is still known, and all its keys are still
+    /// announced.
+    pub(super) fn keeps_stream(&self, stream: StreamId, old: &Self) -> bool {
         let keeps_keys = |keys: &BTreeSet<KeyId>| {
             self.keys.get(&stream).is_some_and(|current| current.is_superset(keys))
         };
-        (before.target(stream).is_none() || self.target(stream).is_some())
-            && before.keys.get(&stream).is_none_or(keeps_keys)
+        (old.target(stream).is_none() || self.target(stream).is_some())
+            && old.keys.get(&stream).is_none_or(keeps_keys)
     }
 
-    /// Returns the changes of `stream` that count in revealed and closed reviews.
-    pub(super) fn pinned_changes(&self, stream: StreamId) -> impl Iterator<Item = EditId> {
-        self.pinned.get(&stream).into_iter().flatten().copied()
+    /// Returns the heads of `stream` that reveals and closings name.
+    pub(super) fn pinned_heads_of(&self, stream: StreamId) -> impl Iterator<Item = EditId> {
+        self.pinned_heads.get(&stream).into_iter().flatten().copied()
     }
 
-    /// Returns whether the announced keys or the pinned edits of `stream` differ from those in `before`. Either can
+    /// Returns whether the announced keys or the pinned edits of `stream` differ from those in `old`. Either can
     /// make expired changes count.
-    pub(super) fn has_other_keys_or_pins(&self, stream: StreamId, before: &Self) -> bool {
-        self.keys.get(&stream) != before.keys.get(&stream)
-            || self.pinned.get(&stream) != before.pinned.get(&stream)
+    pub(super) fn has_other_keys_or_pins(&self, stream: StreamId, old: &Self) -> bool {
+        self.keys.get(&stream) != old.keys.get(&stream)
+            || self.pinned_heads.get(&stream) != old.pinned_heads.get(&stream)
     }
 
-    /// Returns whether `envelope` came too late to count: its device was removed by members who didn't know of it.
+    /// Returns whether `envelope` lies after the cutoff of its removed device, and no member confirmed it.
     pub(super) fn is_cut_off(&self, device: DeviceId, envelope: EnvelopeId) -> bool {
         self.devices.get(&device).is_some_and(|it| it.is_expired(envelope))
     }
@@ -216,8 +225,9 @@ impl WriteAuthority {
         self.targets.get(&stream).copied()
     }
 
-    /// Returns whether the order of `device`'s log decides which of its changes count.
-    pub(super) fn is_limited(&self, device: DeviceId) -> bool {
+    /// Returns whether `device` was removed or its member's role changed, so that the place of an envelope in its log
+    /// matters.
+    pub(super) fn has_cutoffs(&self, device: DeviceId) -> bool {
         let write_right = self.devices.get(&device);
         write_right.is_some_and(|it| !it.counted_logs.is_empty() || !it.later_roles.is_empty())
     }
@@ -229,10 +239,13 @@ impl WriteAuthority {
             return WriteVerdict::Unknown;
         };
         let check = |role: Role| check_role(target, write_right.member, role, change);
+        // A change that none of the member's roles allowed is refused. One that another of their roles allowed is only
+        // expired.
         if let Err(why) = check(write_right.highest_role()) {
             return WriteVerdict::Refused(why);
         }
-        // A lane's key has to be announced: otherwise only the author could read the change. Boards have the control key.
+        // A lane's key has to be announced: otherwise only the author could read the change. Boards have the control
+        // key.
         let is_announced =
             |key: &KeyId| self.keys.get(&change.stream).is_some_and(|it| it.contains(key));
         let is_readable_by_others = matches!(target, StreamTarget::Board(_))
@@ -245,7 +258,7 @@ impl WriteAuthority {
 }
 
 /// Returns the heads that reveals and closings name, of lanes and boards.
-fn pinned_heads(control: &ControlState) -> BTreeMap<StreamId, BTreeSet<EditId>> {
+fn find_pinned_heads(control: &ControlState) -> BTreeMap<StreamId, BTreeSet<EditId>> {
     let mut out: BTreeMap<StreamId, BTreeSet<EditId>> = BTreeMap::new();
     for review in control.reviews.values() {
         for (member, lane) in &review.lanes {
@@ -266,10 +279,12 @@ fn check_role(
     change: &DocumentChange,
 ) -> Result<(), ChangeRefusal> {
     match target {
-        StreamTarget::Lane(_, owner) if owner != member => Err(ChangeRefusal::ForeignLane),
+        StreamTarget::Lane(_, respondent) if respondent != member => {
+            Err(ChangeRefusal::ForeignLane)
+        }
         StreamTarget::Lane(..) if role < Role::Respondent => Err(ChangeRefusal::Observer),
         StreamTarget::Board(_)
-            if role < Role::Facilitator && !change.only_comments_or_reports() =>
+            if role < Role::Facilitator && !change.only_comments_or_reports_status() =>
         {
             Err(ChangeRefusal::OnlyComments)
         }

@@ -1,5 +1,11 @@
-//! Confirmation of operations and logs that had arrived here before a revocation, reveal or closing was known. The file
+//! Finds the logs that this device has to confirm after it received a revocation, reveal or closing.
+//!
+//! Example: this device belongs to a facilitator and has Ben's envelopes 1 to 5. Then Ana's removal of Ben arrives,
+//! with a cutoff at 3. This device confirms that it had 4 and 5 before it knew of the removal, and so they count.
 //! `control/fold/receipts.rs` explains the rule.
+//!
+//! The caller takes a [`ReceivedHistory`] before it applies new operations, and passes it to
+//! [`WorkspaceViews::logs_to_confirm`] afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,9 +23,9 @@ use crate::{
 /// were applied.
 #[derive(Debug, Default)]
 pub struct ReceivedHistory {
-    /// Parents of an operation that follows from all that was here at that moment, and from nothing later.
+    /// Heads of the control history at that moment. They become the parents of the confirmation.
     pub parents: Vec<EnvelopeId>,
-    /// Ends of each log, with the roles under which they were written.
+    /// The last envelopes of each device, each with the role under which it was written.
     logs: BTreeMap<DeviceId, Vec<(EnvelopeId, Role)>>,
     /// Submissions that counted, or would have counted with the next reveal or closing.
     submissions: Vec<ReceivedSubmission>,
@@ -34,13 +40,15 @@ struct ReceivedSubmission {
 }
 
 impl ReceivedSubmission {
-    /// Returns whether it was in time and doesn't count, because the author of the reveal or closing hadn't seen it.
+    /// Returns whether the submission doesn't count in `control`, the new state, because the author of the reveal or
+    /// closing hadn't seen it.
     fn is_missed(&self, control: &ControlState) -> bool {
         let Some(review) = control.review(self.review).filter(|it| it.is_pinned()) else {
             return false;
         };
         let Some(lane) = review.lanes.get(&self.member) else { return true };
-        // The history has it, and reports no concurrent submission: a later one took its place.
+        // If the submission took effect and the lane has no `Concurrent` alarm, the reveal missed nothing. The heads
+        // can then only be unpinned because a later submission replaced this one.
         let is_replaced = lane.alarm != Some(ReviewAlarm::Concurrent)
             && lane.submissions.iter().any(|it| it.op == self.submission.op);
         !is_replaced && !lane.counts(&self.submission.heads)
@@ -48,7 +56,7 @@ impl ReceivedSubmission {
 }
 
 impl WorkspaceViews {
-    /// Returns the current state of the history and of the members' logs, which end at `ends`.
+    /// Captures what this device has received so far. `ends` returns the last envelopes in the log of a device.
     pub fn received_history(
         &mut self,
         ends: impl Fn(DeviceId) -> Vec<EnvelopeId>,
@@ -84,21 +92,23 @@ impl WorkspaceViews {
     pub fn logs_to_confirm(&mut self, received: &ReceivedHistory) -> Vec<LogCutoff> {
         self.process_pending();
         let control = self.control();
-        let Some(me) = control.member_of(&self.device) else { return Vec::new() };
+        let Some(me) = control.current_member_of(&self.device) else { return Vec::new() };
         let is_facilitator = me.role >= Role::Facilitator;
         let missed =
             received.submissions.iter().filter(|it| is_facilitator && it.is_missed(control));
         let missed: BTreeSet<DeviceId> = missed.map(|it| it.submission.device).collect();
         let mut logs = Vec::new();
         for (device, ends) in &received.logs {
-            let Some(owner) = control.owner_of_device(device) else { continue };
-            // Demoted members don't confirm what they did themselves.
-            let is_own = me.id == owner;
+            let Some(member) = control.member_id_of(device) else { continue };
+            // The log of a removed device may be confirmed by a facilitator or by its own member. A current device can
+            // only have been demoted, and members may not confirm their own logs against a demotion.
+            let is_own = me.id == member;
             let may_confirm = if control.former.contains_key(device) {
                 is_own || is_facilitator
             } else {
                 !is_own && is_facilitator
             };
+            // The envelope now lies after a cutoff, or counts as written under a lower role than before.
             let is_voided = |(end, role): &(EnvelopeId, Role)| {
                 self.documents.authority.is_cut_off(*device, *end)
                     || self.documents.authority.role_at(*device, *end) < Some(*role)

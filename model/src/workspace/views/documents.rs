@@ -1,7 +1,11 @@
 //! The lanes and boards of a workspace, built from every change that arrived for them and may be written.
 //!
-//! A lane of a closed review is *complete* if every change that arrived for it was applied. The next start needn't read
-//! such a lane from the log: it is kept as a *lazy* lane, and loaded on demand.
+//! A *change* is an edit with the data of its envelope. It is *expired* if its author had lost the right to write it.
+//! An expired change is still applied (*adopted*) if a reveal or closing pinned it, or if a valid change builds on it.
+//! Otherwise removing a member would alter finished results, or block other members' edits.
+//!
+//! A lane of a closed review is *complete* if every change that arrived for it was applied, and none of them had
+//! expired. The next start needn't read such a lane from the log: it is kept as a *lazy* lane, and loaded on demand.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -73,14 +77,14 @@ struct DocumentStream {
     changes: BTreeMap<EnvelopeId, DocumentChange>,
     /// Changes that are not in the document.
     left_out: BTreeMap<EnvelopeId, ExclusionReason>,
-    /// Expired changes that count all the same, because a review names them or changes of a current member build on them.
+    /// Expired changes that are applied nevertheless (see the module documentation).
     adopted: BTreeSet<EnvelopeId>,
     document: Option<SharedDocument>,
     /// The action plan of a board, read from the document on first use.
     action_plan: OnceLock<Arc<ActionPlan>>,
-    /// Increases whenever changes are applied, which may alter the document and the changes that are left out.
+    /// Increases whenever pending changes are processed. Caches use it to detect that the document may have changed.
     revision: u64,
-    /// Number of times that the document was built again.
+    /// Number of times that the document was rebuilt from scratch, which may take edits out of it.
     generation: u64,
 }
 
@@ -97,12 +101,13 @@ enum ExclusionReason {
     Refused(ChangeRefusal),
 }
 
-/// The part of a document that a list of heads stands for, as far as it is here.
+/// The result of looking up a list of heads in a document that may lack some of them.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct PresentEdits {
-    /// The heads that are here, sorted; in place of a missing one, the edits that it follows.
+    /// The heads, sorted. A head that isn't in the document is replaced by its nearest ancestors that are.
     pub(super) heads: Vec<EditId>,
-    /// Whether missing edits may still arrive.
+    /// Whether some of the edits are missing and may still arrive or be applied. Expired and refused ones aren't
+    /// awaited.
     pub(super) is_partial: bool,
 }
 
@@ -174,14 +179,14 @@ impl DocumentStream {
         }
     }
 
-    /// Finds expired changes that count all the same, because a revealed or closed review names them or changes of a current
-    /// member build on them. Returns whether there are new ones.
+    /// Adopts the expired changes that are pinned, or are ancestors of a pinned or permitted change. Returns whether
+    /// there were any; they still have to be applied.
     fn adopt_expired_changes(&mut self, id: StreamId, authority: &WriteAuthority) -> bool {
         if !self.left_out.values().any(|it| *it == ExclusionReason::Expired) {
             return false;
         }
         let mut expired: BTreeMap<EditId, (EnvelopeId, &[EditId])> = BTreeMap::new();
-        let mut needed: Vec<EditId> = authority.pinned_changes(id).collect();
+        let mut needed: Vec<EditId> = authority.pinned_heads_of(id).collect();
         for change in self.changes.values() {
             let Ok(edit) = &change.edit else { continue };
             match self.left_out.get(&change.envelope) {
@@ -206,7 +211,7 @@ impl DocumentStream {
         !adopted.is_empty()
     }
 
-    /// Finds `heads` in the document. In place of a missing one, it returns the edits that the missing one follows.
+    /// Looks up `heads` in the document. A head that isn't in it is replaced by its nearest ancestors that are.
     fn find_edits(&self, heads: &[EditId]) -> PresentEdits {
         let is_here =
             |edits: &[EditId]| self.document.as_ref().is_some_and(|it| it.has_edits(edits));
@@ -224,15 +229,15 @@ impl DocumentStream {
                 continue;
             }
             let change = known.get(&edit);
-            is_partial |= change.is_none_or(|it| !self.is_excluded(it));
+            is_partial |= change.is_none_or(|it| !self.is_expired_or_refused(it));
             to_visit.extend(change.iter().flat_map(|it| &it.edit).flat_map(|it| &it.parents));
         }
         let heads = visited.into_iter().filter(|(_, is_present)| *is_present);
         PresentEdits { heads: heads.map(|(edit, _)| edit).collect(), is_partial }
     }
 
-    /// Returns whether `change` doesn't count, and no later change can alter that.
-    fn is_excluded(&self, change: &DocumentChange) -> bool {
+    /// Returns whether `change` arrived but is expired or refused, so that there is no point in waiting for it.
+    fn is_expired_or_refused(&self, change: &DocumentChange) -> bool {
         let why = self.left_out.get(&change.envelope);
         matches!(why, Some(ExclusionReason::Expired | ExclusionReason::Refused(_)))
     }
@@ -242,7 +247,7 @@ impl DocumentStream {
         !devices.is_empty() && self.changes.values().any(|it| devices.contains(&it.author))
     }
 
-    /// Returns whether changes expired, also if they count all the same.
+    /// Returns whether any change is expired, adopted or not.
     fn has_expired_changes(&self) -> bool {
         !self.adopted.is_empty() || self.left_out.values().any(|it| *it == ExclusionReason::Expired)
     }
@@ -258,7 +263,7 @@ impl DocumentStream {
 
 impl DocumentStore {
     /// Lets `run_tasks` build several documents in parallel.
-    pub(super) fn build_with(&mut self, run_tasks: RunTasks) {
+    pub(super) fn set_task_runner(&mut self, run_tasks: RunTasks) {
         self.run_tasks = Some(run_tasks);
     }
 
@@ -290,12 +295,14 @@ impl DocumentStore {
 
     /// Loads the lane `id` if it is lazy, and moves it to `streams`, so that it can change.
     fn load_lane(&mut self, id: StreamId) {
+        // Fills the `OnceLock` of a lazy lane.
         self.stream(id);
         let loaded = self.lazy_lanes.remove(&id).and_then(|it| it.stream.into_inner());
         self.streams.extend(loaded.map(|it| (id, it)));
     }
 
-    /// Returns the summary of a lane in which the edits `counted` count; `None` if changes are left out of it.
+    /// Returns the summary of the lane `id`; `None` if some of its changes are left out or adopted. `counted` are the
+    /// heads that count in the review.
     pub(super) fn complete_lane(&self, id: StreamId, counted: Vec<EditId>) -> Option<CompleteLane> {
         if let Some(lazy) = self.lazy_lanes.get(&id) {
             return Some(CompleteLane { counted, ..lazy.lane.clone() });
@@ -326,11 +333,11 @@ impl DocumentStore {
     pub(super) fn action_plan(
         &self,
         assessment: AssessmentId,
-        owner_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
+        member_id_of: &dyn Fn(&DeviceId) -> Option<MemberId>,
     ) -> Option<Arc<ActionPlan>> {
         let stream = self.stream(StreamId::board(assessment))?;
         let board = Board(stream.written_document()?);
-        Some(Arc::clone(stream.action_plan.get_or_init(|| Arc::new(board.plan(owner_of)))))
+        Some(Arc::clone(stream.action_plan.get_or_init(|| Arc::new(board.plan(member_id_of)))))
     }
 
     /// Returns the latest edits of a lane or board, sorted; none where nothing was written.
@@ -388,7 +395,7 @@ impl DocumentStore {
         expired.map(|(change, _)| change)
     }
 
-    /// Returns the expired changes that count all the same, because others built on them.
+    /// Returns the expired changes that count nevertheless, because they are pinned or valid changes build on them.
     pub(super) fn adopted_changes(&self) -> impl Iterator<Item = &DocumentChange> {
         let streams = self.streams.values();
         streams.flat_map(|it| it.adopted.iter().filter_map(|change| it.changes.get(change)))
@@ -417,18 +424,19 @@ impl DocumentStore {
             return;
         }
         let changed = updated.changed_devices(&self.authority);
-        let lazy = self.lazy_lanes.iter().filter(|(id, it)| {
+        // Lazy lanes that may have to be rebuilt are loaded first, still under the old permissions.
+        let affected_lanes = self.lazy_lanes.iter().filter(|(id, it)| {
             !updated.keeps_stream(**id, &self.authority) || !it.lane.devices.is_disjoint(&changed)
         });
-        for id in lazy.map(|(id, _)| *id).collect::<Vec<_>>() {
+        for id in affected_lanes.map(|(id, _)| *id).collect::<Vec<_>>() {
             self.load_lane(id);
         }
-        let before = std::mem::replace(&mut self.authority, updated);
+        let old_authority = std::mem::replace(&mut self.authority, updated);
         for (id, stream) in &mut self.streams {
-            if !self.authority.keeps_stream(*id, &before)
+            if !self.authority.keeps_stream(*id, &old_authority)
                 || stream.has_changes_of(&changed)
                 || stream.has_expired_changes()
-                    && self.authority.has_other_keys_or_pins(*id, &before)
+                    && self.authority.has_other_keys_or_pins(*id, &old_authority)
             {
                 stream.reset();
             }

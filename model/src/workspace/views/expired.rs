@@ -1,4 +1,7 @@
-//! Warnings about changes that no longer count after a removal or a revoked device.
+//! Warnings about *expired* changes: those written after their author was removed or demoted, or their device revoked.
+//!
+//! They don't count, unless they are *adopted* because a reveal or closing pinned them or valid changes build on them
+//! (see `documents`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,13 +16,13 @@ use crate::{
     },
 };
 
-/// Returns warnings about changes of other members that don't count, or count although they are expired.
+/// Returns warnings about other members' expired changes, and about all adopted changes. `device` is this device.
 pub(super) fn expired_change_warnings(
     control: &ControlState,
     documents: &DocumentStore,
     device: DeviceId,
 ) -> Vec<Warning> {
-    let me = control.owner_of_device(&device);
+    let me = control.member_id_of(&device);
     let mut out = Vec::new();
     for ((member, title), changes) in count_changes(control, documents, documents.expired_changes())
     {
@@ -46,10 +49,10 @@ pub(super) fn own_expired_changes(
     documents: &DocumentStore,
     device: DeviceId,
 ) -> Vec<ExpiredChanges> {
-    let Some(me) = control.owner_of_device(&device) else { return Vec::new() };
+    let Some(me) = control.member_id_of(&device) else { return Vec::new() };
     let mut out: BTreeMap<StreamId, ExpiredChanges> = BTreeMap::new();
     for change in documents.expired_changes() {
-        if control.owner_of_device(&change.author) != Some(me) {
+        if control.member_id_of(&change.author) != Some(me) {
             continue;
         }
         let Some(target) = documents.authority.target(change.stream) else { continue };
@@ -98,7 +101,7 @@ fn count_changes<'a>(
 ) -> BTreeMap<(MemberId, Option<String>), usize> {
     let mut out: BTreeMap<(MemberId, Option<String>), usize> = BTreeMap::new();
     for change in changes {
-        let Some(member) = control.owner_of_device(&change.author) else { continue };
+        let Some(member) = control.member_id_of(&change.author) else { continue };
         let target = documents.authority.target(change.stream);
         let title = target.and_then(|it| target_title(control, it));
         let count = out.entry((member, title)).or_default();

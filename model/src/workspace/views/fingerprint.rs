@@ -16,13 +16,14 @@ use crate::{
 const LETTERS: [char; 16] =
     ['A', 'C', 'F', 'H', 'J', 'K', 'M', 'N', 'P', 'Q', 'R', 'T', 'U', 'W', 'X', 'Y'];
 
-/// Everything a result depends on, as far as it is counted here.
+/// The inputs of a review's result that the fingerprint covers.
 pub(super) struct FingerprintInputs<'a> {
     pub(super) framework: FrameworkHash,
     /// The heads that count in each lane in which anything counts.
     pub(super) lanes: BTreeMap<MemberId, Vec<EditId>>,
     pub(super) board: &'a BoardView,
     pub(super) settings: &'a ReviewSettings,
+    /// Team of each member; empty unless the result depends on teams.
     pub(super) teams: &'a BTreeMap<MemberId, String>,
     pub(super) as_of: Date,
 }

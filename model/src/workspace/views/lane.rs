@@ -1,4 +1,7 @@
 //! View of one lane: the answers that this device can read, those that count, and problems with them.
+//!
+//! Until the reveal or the closing, the current answers count. Then the heads of the lane are *pinned*: the answers as
+//! of these heads count, and later ones are *late*. A lane is *sealed* if this device lacks its key.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -51,7 +54,8 @@ impl LaneCacheKey {
 }
 
 impl CachedLane {
-    /// Takes a complete `view` that an earlier run had built, with the heads that count.
+    /// Reuses `view` from the snapshot that was saved before the last exit. No answer may be missing in it. `heads` are
+    /// the heads that count.
     pub(super) fn from_saved(
         source: &ReviewSource<'_>,
         record: &ReviewRecord,
@@ -124,7 +128,7 @@ pub(super) fn pinned_edits(
     source.documents.present_edits(StreamId::lane(review, member), &heads)
 }
 
-/// Returns the edits that the reveal or the closing pinned and that some device can read.
+/// Returns the pinned heads, without those whose key is lost on all devices.
 fn readable_heads(lane: &LaneRecord) -> Vec<EditId> {
     let pinned = lane.pinned.iter().flatten();
     pinned.filter(|it| !lane.unreadable.contains(it)).copied().collect()
@@ -132,11 +136,11 @@ fn readable_heads(lane: &LaneRecord) -> Vec<EditId> {
 
 fn lane_access(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberId) -> LaneAccess {
     let mine = source.me == Some(member);
-    let has_key = record.lanes.get(&member).is_some_and(|it| !it.keys.is_empty());
-    let readable = if has_key {
+    let has_announced_key = record.lanes.get(&member).is_some_and(|it| !it.keys.is_empty());
+    let readable = if has_announced_key {
         (source.readable)(record.id, member)
     } else {
-        // Nothing is written yet. This is the access that the device will have.
+        // The member has announced no key, so nothing is written yet. Predict whether this device will get the key.
         mine || match record.secrecy {
             Secrecy::Open => true,
             Secrecy::Blind => {

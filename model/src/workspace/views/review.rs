@@ -1,4 +1,7 @@
 //! Reviews as they are shown: lanes, shared decisions and result. They are only computed again after a change.
+//!
+//! The result of a closed review must not change. So it uses the board, roles and teams as of its closing. Targets are
+//! the exception, if no score depends on them: they are plans for the future, and can still be set.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -50,16 +53,17 @@ impl ReviewSource<'_> {
         self.review_settings_at(record.assessment, Some(record.id), board_heads(record))
     }
 
-    /// Returns the settings to show. They are those that count, except for targets that no score uses: these can still be
-    /// set in a closed review, so the latest ones are shown.
+    /// Returns the settings to show, given the `counted` ones that the result is computed with.
+    ///
+    /// Both differ only in a closed review whose scores don't depend on targets: there the latest targets are shown.
     fn shown_settings(
         &self,
         record: &ReviewRecord,
         framework: Option<&Arc<Framework>>,
         counted: &ReviewSettings,
     ) -> ReviewSettings {
-        let is_fixed = board_heads(record).is_some();
-        if !is_fixed || framework.is_none_or(|it| it.counts_targets()) {
+        let is_closed = board_heads(record).is_some();
+        if !is_closed || framework.is_none_or(|it| it.counts_targets()) {
             return counted.clone();
         }
         let latest = self.review_settings_at(record.assessment, Some(record.id), None);
@@ -73,8 +77,8 @@ impl ReviewSource<'_> {
         self.review_settings_at(assessment, None, None)
     }
 
-    /// Returns the settings of `review`, or of the next review if it is `None`, as the board had them at `heads`; `None`
-    /// stands for the latest state.
+    /// Returns the settings of `review`, or of the next review if it is `None`, as the board had them at `heads`;
+    /// `None` stands for the latest state.
     fn review_settings_at(
         &self,
         assessment: AssessmentId,
@@ -102,7 +106,8 @@ impl ReviewSource<'_> {
     ) -> BTreeMap<MemberId, String> {
         let team = |it: &MemberId| {
             let team = if framework.counts_teams() {
-                role_and_team(self.control, record, *it)?.1?
+                let (_, team) = role_and_team(self.control, record, *it)?;
+                team?
             } else {
                 self.control.members.get(it)?.team_name()?.to_owned()
             };
@@ -136,6 +141,7 @@ pub(super) struct ReviewCache {
 struct CachedReview {
     cache_key: ReviewCacheKey,
     lanes: BTreeMap<MemberId, CachedLane>,
+    /// Intermediate results of scoring, so that only changed questions are scored again.
     scored: Option<ScoredReview>,
     review: Arc<Review>,
 }
@@ -237,21 +243,21 @@ impl ReviewCache {
         &mut self,
         source: &ReviewSource<'_>,
     ) -> BTreeMap<ReviewId, Arc<Review>> {
-        let mut before = std::mem::take(&mut self.reviews);
+        let mut old_cache = std::mem::take(&mut self.reviews);
         let shown = source.control.reviews.iter().filter(|(_, it)| it.removed.is_none());
         for (id, record) in shown {
             let people = source.documents.lane_members(record);
             let cache_key = ReviewCacheKey::new(source, record, &people);
-            let entry = match before.remove(id) {
+            let entry = match old_cache.remove(id) {
                 Some(entry) if entry.cache_key == cache_key => CachedReview { cache_key, ..entry },
-                before => {
+                previous => {
                     let build_lane = |it: &MemberId| {
-                        let known = before.as_ref().and_then(|before| before.lanes.get(it));
-                        (*it, CachedLane::new(source, record, *it, known))
+                        let old_lane = previous.as_ref().and_then(|old| old.lanes.get(it));
+                        (*it, CachedLane::new(source, record, *it, old_lane))
                     };
                     let lanes: BTreeMap<MemberId, CachedLane> =
                         people.iter().map(build_lane).collect();
-                    let (review, scored) = build_review(source, record, &lanes, before);
+                    let (review, scored) = build_review(source, record, &lanes, previous);
                     CachedReview { cache_key, lanes, scored, review: Arc::new(review) }
                 }
             };
@@ -261,8 +267,8 @@ impl ReviewCache {
     }
 }
 
-/// Returns the day on which the age of evidence is judged. Without a reveal it is that of the last answer, so that
-/// closing the review later changes nothing.
+/// Returns the day on which the age of evidence is judged. Without a reveal it is the day of the last answer that
+/// counts, not that of the closing, so that closing doesn't change the result.
 fn as_of(record: &ReviewRecord, lanes: &BTreeMap<MemberId, CachedLane>) -> Date {
     if record.reveal.is_some() {
         return record.as_of;
@@ -296,12 +302,12 @@ fn review_framework<'a>(
     source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
 }
 
-/// Computes a review. Parts that didn't change since `before` are reused.
+/// Computes a review. Parts that didn't change since `previous` are reused.
 fn build_review(
     source: &ReviewSource<'_>,
     record: &ReviewRecord,
     cached: &BTreeMap<MemberId, CachedLane>,
-    before: Option<CachedReview>,
+    previous: Option<CachedReview>,
 ) -> (Review, Option<ScoredReview>) {
     let framework = review_framework(source, record);
     let lanes = build_lanes(record, cached);
@@ -329,10 +335,10 @@ fn build_review(
         fingerprint: String::new(),
     };
     let scored = framework.map(|framework| {
-        let known = before.as_ref().map(|it| it.review.as_ref());
-        let inputs = Arc::new(scoring_inputs(source, framework, record, &review, known));
-        let known = before.and_then(|it| it.scored);
-        let scored = ScoredReview::update_or_score(framework, &inputs, known);
+        let old_review = previous.as_ref().map(|it| it.review.as_ref());
+        let inputs = Arc::new(scoring_inputs(source, framework, record, &review, old_review));
+        let old_score = previous.and_then(|it| it.scored);
+        let scored = ScoredReview::update_or_score(framework, &inputs, old_score);
         review.set_result(framework, inputs, Arc::clone(scored.outcome()));
         scored
     });
@@ -355,25 +361,25 @@ fn build_review(
     (review, scored)
 }
 
-/// Returns the inputs of the score of `review`. Parts equal to those of `before` are shared with it: only the rest is
-/// scored again.
+/// Returns the inputs for scoring `review`. Parts that equal those of `previous` reuse its `Arc`s, so that only the
+/// other parts are scored again.
 fn scoring_inputs(
     source: &ReviewSource<'_>,
     framework: &Framework,
     record: &ReviewRecord,
     review: &Review,
-    before: Option<&Review>,
+    previous: Option<&Review>,
 ) -> ScoringInputs {
-    let known = before.and_then(|it| it.inputs.as_ref());
+    let old_inputs = previous.and_then(|it| it.inputs.as_ref());
     let mut answers = collect_answers(&review.lanes);
     for (question, current) in &mut answers {
-        let same = known.and_then(|it| it.answers.get(question)).filter(|it| *it == current);
+        let same = old_inputs.and_then(|it| it.answers.get(question)).filter(|it| *it == current);
         if let Some(same) = same {
             *current = Arc::clone(same);
         }
     }
-    let is_assigned_as_before = before.is_some_and(|it| it.assignments == review.assignments);
-    let assigned = known.filter(|_| is_assigned_as_before).map(|it| Arc::clone(&it.assigned));
+    let is_assigned_as_before = previous.is_some_and(|it| it.assignments == review.assignments);
+    let assigned = old_inputs.filter(|_| is_assigned_as_before).map(|it| Arc::clone(&it.assigned));
     let find_assigned = || {
         let nodes = review.assignments.values().flatten().cloned().collect();
         let questions = framework.assigned_questions(&nodes).into_iter();
@@ -414,9 +420,9 @@ fn build_board(
     let Some(board) = source.documents.board(record.assessment) else {
         return BoardView::default();
     };
-    let owner_of = |it: &DeviceId| source.control.owner_of_device(it);
-    let mut page = board.review_page(record.id, board_heads(record), &owner_of);
-    // A target that no score depends on is a plan, and never late.
+    let member_id_of = |it: &DeviceId| source.control.member_id_of(it);
+    let mut page = board.review_page(record.id, board_heads(record), &member_id_of);
+    // Targets that no score depends on may still be set after the closing, so they aren't reported as late.
     if framework.is_none_or(|it| !it.counts_targets()) {
         let is_target =
             |it: &SharedDecision| matches!(it, SharedDecision::Set(Setting::Target { .. }));
@@ -426,7 +432,7 @@ fn build_board(
         let lane = source.documents.lane(record.id, member);
         lane.map(|it| it.history(question, None)).unwrap_or_default()
     };
-    page.repeated_answers = agreement_basis::repeated_answers(&page, lanes, history);
+    page.restored_answers = agreement_basis::restored_answers(&page, lanes, history);
     page
 }
 

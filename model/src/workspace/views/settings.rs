@@ -1,4 +1,7 @@
-//! Effective settings of a review.
+//! Finds the settings that apply to a review: targets, baselines, and *facts* (numbers that a framework asks for).
+//!
+//! A setting is stored with the review in which it was made, its *scope*. Later reviews inherit it until it is set
+//! again: a target from “2026 H1” also applies in “2026 H2”. Facts aren't inherited.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +12,8 @@ use crate::{
     setting::{AuthoredSetting, EffectiveSetting, ReviewSettings, Setting, SettingKey},
 };
 
-/// Scopes in which an effective setting may have been made, the nearest first: the review, earlier ones, and the
-/// time before the first.
+/// Scopes in which to look for a setting, in this order: the review itself, earlier reviews from the latest to the
+/// first, and `None` for settings made before the first review.
 pub(super) type SettingScopes = Vec<Option<ReviewId>>;
 
 /// Returns the scopes that apply to `review`; those of the next review of `assessment`, if it is `None`.
@@ -21,12 +24,12 @@ pub(super) fn setting_scopes(
 ) -> SettingScopes {
     let until = review.and_then(|it| control.reviews.get(&it)).map(|it| it.ordinal);
     let of_assessment = control.reviews.values().filter(|it| it.assessment == assessment);
-    let mut before: Vec<(usize, ReviewId)> = of_assessment
+    let mut reviews: Vec<(usize, ReviewId)> = of_assessment
         .filter(|it| until.is_none_or(|until| it.ordinal <= until))
         .map(|it| (it.ordinal, it.id))
         .collect();
-    before.sort_unstable();
-    before.into_iter().rev().map(|it| Some(it.1)).chain([None]).collect()
+    reviews.sort_unstable();
+    reviews.into_iter().rev().map(|it| Some(it.1)).chain([None]).collect()
 }
 
 /// Returns the settings in `page` that apply to `review`, or to the next one if it is `None`. `scopes` are its scopes.
@@ -77,7 +80,10 @@ pub(super) fn effective_settings(
     out
 }
 
-/// Combines the values of one setting; `None` if it was cleared and there is no other value.
+/// Combines the concurrent `values` of one setting, made in the scope `since`. The first one counts, and differing ones
+/// are conflicts.
+///
+/// Returns `None` if the setting was cleared and there is no conflict.
 fn effective_setting<T: PartialEq>(
     control: &ControlState,
     since: Option<ReviewId>,
@@ -86,7 +92,7 @@ fn effective_setting<T: PartialEq>(
 ) -> Option<EffectiveSetting<T>> {
     let mut authored = values.iter().map(|it| AuthoredSetting {
         value: read(&it.value),
-        by: control.owner_of_device(&it.device),
+        by: control.member_id_of(&it.device),
         at: it.at,
     });
     let now = authored.next()?;

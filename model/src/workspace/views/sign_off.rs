@@ -1,4 +1,9 @@
-//! Checks signatures: computes the signed review again, and compares it with the signed state.
+//! Checks sign-offs: computes each signed review again, and compares it with the state that the signature claims.
+//!
+//! A signature names the heads of all lanes and of the board, and hashes of the inputs and the result. It *holds* if
+//! those heads lead to the same hashes on this device. If later changes affect the result, it still holds, but is
+//! *outdated*. It is *broken* if the heads lead to other hashes, and *unchecked* while edits, keys or the framework are
+//! missing here.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -26,13 +31,14 @@ pub(super) struct CheckedSignature {
     review: Option<Arc<Review>>,
 }
 
-/// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another lane
-/// becomes readable.
+/// Cache key of a verified signature. A valid signature stays valid until one of its documents is rebuilt, or another
+/// lane becomes readable.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct SignatureCacheKey {
     /// For each stream that the signature depends on, the number of times that it was rebuilt.
     generations: Vec<u64>,
-    /// Revisions of these streams. Only for signatures that couldn't be verified yet.
+    /// Revisions of these streams. They are compared only for unchecked or broken signatures, which new edits may still
+    /// make valid.
     revisions: Vec<u64>,
     /// Members whose lanes can be read here. The signed review is shown with them.
     readable_lanes: BTreeSet<MemberId>,
@@ -42,8 +48,8 @@ struct SignatureCacheKey {
 }
 
 impl WorkspaceViews {
-    /// Returns the state of `review` as it was shown last, for a signature; `None` if it has no result yet, or inputs that
-    /// can't be read here.
+    /// Returns the state of `review` as it was shown last, for a signature; `None` if it has no result yet, or inputs
+    /// that can't be read here.
     pub fn state_to_sign(&self, review: &Review) -> Option<SignedState> {
         let outcome = review.result.as_ref().filter(|_| !review.sealed)?;
         let lanes = self.cache.counted_heads(review.id).into_iter().map(|(member, counted)| {
@@ -69,7 +75,7 @@ impl WorkspaceViews {
         let mut new_cache: BTreeMap<EnvelopeId, CheckedSignature> = BTreeMap::new();
         let mut out = BTreeMap::new();
         for record in self.control().reviews.values() {
-            if record.asked.is_empty() && record.signed.is_empty() {
+            if record.asked_to_sign.is_empty() && record.signed.is_empty() {
                 continue;
             }
             let Some(review) = shown.reviews.get(&record.id) else { continue };
@@ -90,8 +96,9 @@ impl WorkspaceViews {
                 });
                 let mut shown_signature =
                     build_signature(signature, signed.status, signed.review.clone(), review);
-                // Targets that no score depends on are only plans once the review is closed.
-                if review.state == ReviewState::Closed && !shown.fixes_targets(review) {
+                // Targets that no score depends on may be set after the closing. They aren't listed as changes since
+                // the signature.
+                if review.state == ReviewState::Closed && !shown.has_frozen_targets(review) {
                     let counted = self.review_source(readable).review_settings(record);
                     shown_signature.remove_later_targets(&counted);
                 }
@@ -99,13 +106,16 @@ impl WorkspaceViews {
                 new_cache.insert(signature.op, signed);
             }
             let replaced = record.signed.len().saturating_sub(signatures.len());
-            out.insert(record.id, SignOff { asked: record.asked.clone(), signatures, replaced });
+            out.insert(
+                record.id,
+                SignOff { asked: record.asked_to_sign.clone(), signatures, replaced },
+            );
         }
         self.checked_signatures = new_cache;
         out
     }
 
-    /// Takes the signatures of `saved`, which was computed from the same envelopes.
+    /// Fills the cache with the checked signatures of `saved`, a snapshot that was computed from the same envelopes.
     pub(super) fn restore_signatures(
         &mut self,
         saved: &Workspace,
@@ -248,8 +258,8 @@ fn build_signature(
     current: &Arc<Review>,
 ) -> Signature {
     let changes = signed.as_ref().map(|it| changes::find_changes(it, current)).unwrap_or_default();
-    let figures = current.result.as_ref().map(|it| signing::outcome_digest(it));
-    let has_other_result = signed.is_some() && figures != Some(signature.state.result);
+    let current_digest = current.result.as_ref().map(|it| signing::outcome_digest(it));
+    let has_other_result = signed.is_some() && current_digest != Some(signature.state.result);
     Signature {
         op: signature.op,
         by: signature.by,

@@ -94,9 +94,9 @@ impl WorkspaceViews {
             device_exit: expired::device_exit(control, self.device),
             sign_offs: BTreeMap::new(),
             removed_reviews: removed_reviews(control),
-            // Only the replica knows which keys are here.
-            sealed_own: BTreeMap::new(),
-            absent_answers: BTreeMap::new(),
+            // These two are filled in by the replica in the `sync` crate, which knows the keys on this device.
+            own_sealed_answers: BTreeMap::new(),
+            answers_only_on_old_device: BTreeMap::new(),
             reviews,
         };
         self.cache = cache;
@@ -106,10 +106,10 @@ impl WorkspaceViews {
     /// Returns the action plan of each assessment that has one.
     fn action_plans(&self) -> BTreeMap<AssessmentId, Arc<ActionPlan>> {
         let control = self.control();
-        let owner_of = |device: &DeviceId| control.owner_of_device(device);
+        let member_id_of = |device: &DeviceId| control.member_id_of(device);
         let assessments = control.assessments.keys();
-        let plans =
-            assessments.filter_map(|it| Some((*it, self.documents.action_plan(*it, &owner_of)?)));
+        let plans = assessments
+            .filter_map(|it| Some((*it, self.documents.action_plan(*it, &member_id_of)?)));
         plans.filter(|(_, plan)| !plan.actions.is_empty()).collect()
     }
 
@@ -127,7 +127,7 @@ impl WorkspaceViews {
         }
         out.extend(expired::expired_change_warnings(control, &self.documents, self.device));
         for (author, why) in self.documents.refused_changes() {
-            let by = control.owner_of_device(&author).and_then(name);
+            let by = control.member_id_of(&author).and_then(name);
             out.push(Warning::ChangeRefused { by, why: why.clone() });
         }
         for review in reviews.values() {
@@ -142,8 +142,9 @@ impl WorkspaceViews {
     }
 }
 
-/// Returns the control history for display. Each change of submitted answers submits them again; of several submissions
-/// in a row, only the last is shown.
+/// Returns the control history for display. Of several submissions in a row by the same member, only the last is kept.
+///
+/// A device submits again automatically whenever a submitted answer changes, which would flood the list.
 fn history_lines(control: &ControlState) -> Vec<HistoryLine> {
     let mut out: Vec<HistoryLine> = Vec::with_capacity(control.log.len());
     for event in &control.log {

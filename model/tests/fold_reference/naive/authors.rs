@@ -1,7 +1,13 @@
 //! Second implementation of the rules: the author of an operation, with seniority, role and the operations they knew.
 //!
-//! It also finds the receipts: confirmations that keep an operation valid although a revocation is concurrent with it.
-//! A *conclusion* is a reveal or a closing.
+//! A revocation voids the concurrent operations of its target. This file also finds the exceptions, called *receipts*:
+//! a *confirmation* states that another member had received such operations before knowing of the revocation. The
+//! revocation is then read after the confirmation, and the operations count. `control/fold/receipts.rs` gives the
+//! reasons. A *conclusion* is a reveal or a closing.
+//!
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
+//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
+//! device it is.
 
 use std::collections::BTreeSet;
 
@@ -14,35 +20,35 @@ use crate::history::{Device, OpIndex, Operation};
 
 impl ReferenceFold<'_> {
     /// Returns the person to whom a present or removed device belongs.
-    pub(super) fn owner_of(&self, device: Device) -> Option<PersonIndex> {
+    pub(super) fn person_of(&self, device: Device) -> Option<PersonIndex> {
         let has_device = |it: &Person| it.devices.contains(&device);
         let present = self.people.iter().position(has_device);
-        let former_owner =
-            || self.former.contains_key(&device).then(|| self.former_owner_of(device)).flatten();
-        present.or_else(former_owner)
+        let former_person =
+            || self.former.contains_key(&device).then(|| self.former_person_of(device)).flatten();
+        present.or_else(former_person)
     }
 
     /// Returns the person to whom a removed device belonged. They are found by the operation that admitted it.
-    fn former_owner_of(&self, device: Device) -> Option<PersonIndex> {
+    fn former_person_of(&self, device: Device) -> Option<PersonIndex> {
         let admission = self.admissions.get(&device)?;
         match &self.entries[admission.by].operation {
             Operation::Genesis | Operation::Recover(..) => Some(0),
             Operation::Admit { ticket, .. } => {
-                let first = self.tickets[ticket].member.unwrap_or(device);
-                self.person_index(first)
+                let first_device = self.tickets[ticket].member.unwrap_or(device);
+                self.person_index(first_device)
             }
             _ => None,
         }
     }
 
     /// Returns the place of the person whose first device is `first`.
-    pub(super) fn person_index(&self, first: Device) -> Option<PersonIndex> {
-        self.people.iter().position(|it| it.first == first)
+    pub(super) fn person_index(&self, first_device: Device) -> Option<PersonIndex> {
+        self.people.iter().position(|it| it.first_device == first_device)
     }
 
     /// Returns whether the author of `later` had seen `earlier`, or both are the same operation.
     pub(super) fn knew(&self, later: OpIndex, earlier: OpIndex) -> bool {
-        self.known_before[later].contains(&earlier)
+        self.causal_pasts[later].contains(&earlier)
     }
 
     pub(super) fn are_concurrent(&self, one: OpIndex, other: OpIndex) -> bool {
@@ -53,17 +59,19 @@ impl ReferenceFold<'_> {
     pub(super) fn rank(&self, index: OpIndex) -> Option<Rank> {
         let by = self.entries[index].by;
         let admission = self.admissions.get(&by)?;
-        Some((admission.recovery.is_none(), self.owner_of(by)?, admission.order))
+        Some((admission.recovery.is_none(), self.person_of(by)?, admission.order))
     }
 
-    /// Returns whether `one` prevails over `other`. Both are operations with their rank; with the same rank, the smaller id
-    /// decides.
+    /// Returns whether `one` prevails over `other`. Both are operations with their rank; with the same rank, the
+    /// smaller id decides.
     pub(super) fn is_more_senior(&self, one: (Rank, OpIndex), other: (Rank, OpIndex)) -> bool {
         (one.0, self.entries[one.1].id) < (other.0, self.entries[other.1].id)
     }
 
-    /// Returns whether `removal` also removes `device`. It does so with devices that were admitted
-    /// concurrently, except one that was admitted by a recovery code concurrently with the removal.
+    /// Returns whether `removal`, which removes the person of `device`, also removes the device.
+    ///
+    /// The device stays if it was admitted after the removal, or presented a recovery code without the author of the
+    /// removal knowing it.
     pub(super) fn is_removed_with(&self, device: Device, removal: OpIndex) -> bool {
         let admission = self.admissions[&device];
         if admission.recovery.is_some_and(|it| !self.knew(removal, it)) {
@@ -86,8 +94,8 @@ impl ReferenceFold<'_> {
     /// Returns the receipts that this reading found.
     ///
     /// A confirmation is read before a revocation if it names a device that the revocation affects. It is read before a
-    /// reveal or closing if it knew submissions that the author didn't. In both cases, that must be possible: the
-    /// confirmation may not follow from the other operation.
+    /// conclusion if its author knew submissions that the author of the conclusion didn't. A pair is left out if the
+    /// confirmation comes first anyway, or if the two would wait for each other.
     pub(super) fn find_receipts(&self) -> Receipts {
         let mut confirmed: BTreeSet<(OpIndex, OpIndex)> = BTreeSet::new();
         let mut revocations: Vec<OpIndex> = self.assumed.revocations.keys().copied().collect();
@@ -159,14 +167,14 @@ impl ReferenceFold<'_> {
     pub(super) fn confirmed_past(&self, index: OpIndex) -> Option<BTreeSet<OpIndex>> {
         let confirmations = self.assumed.receipts.confirmations_before(index);
         let confirmed: Vec<&BTreeSet<OpIndex>> =
-            confirmations.map(|it| &self.known_before[it]).collect();
-        let own = &self.known_before[index];
+            confirmations.map(|it| &self.causal_pasts[it]).collect();
+        let own = &self.causal_pasts[index];
         (!confirmed.is_empty())
             .then(|| confirmed.into_iter().chain([own]).flatten().copied().collect())
     }
 
-    /// Returns whether the confirmation names a device that the revocation affects. A person who gets a lower role can't
-    /// confirm their own operations.
+    /// Returns whether the confirmation names a device that the revocation affects. A person who gets a lower role
+    /// can't confirm their own operations.
     fn is_about(&self, confirmation: &Confirmation, revocation: OpIndex) -> bool {
         let Operation::ConfirmLogs(logs) = &self.entries[confirmation.index].operation else {
             return false;
@@ -178,14 +186,16 @@ impl ReferenceFold<'_> {
                 let person = self.person_index(*target);
                 let is_own = matches!(self.entries[revocation].operation, Operation::SetRole(..))
                     && person == Some(confirmation.by.person);
-                !is_own && devices.any(|it| person.is_some() && self.owner_of(it) == person)
+                !is_own && devices.any(|it| person.is_some() && self.person_of(it) == person)
             }
             _ => false,
         }
     }
 
-    /// Returns whether `later` can only be read after `earlier`: it follows from it, or from an operation that waits for a
-    /// confirmation which does. `confirmed` are the operations that wait, each with its confirmation.
+    /// Returns whether `later` can only be read after `earlier`.
+    ///
+    /// An operation is read after its ancestors and after its confirmations; this follows both kinds of link.
+    /// `confirmed` holds the pairs of an operation and a confirmation that it waits for.
     fn must_follow(
         &self,
         confirmed: &BTreeSet<(OpIndex, OpIndex)>,
@@ -210,13 +220,14 @@ impl ReferenceFold<'_> {
 
     /// Returns whether the author of `revocation` knew the operation, or others confirmed it.
     ///
-    /// Confirmations don't help an operation that takes rights from the author of `revocation`, nor a new recovery code.
-    pub(super) fn is_known_to(&self, revocation: OpIndex, index: OpIndex) -> bool {
+    /// Confirmations don't help an operation that takes rights from the author of `revocation`, nor a new recovery
+    /// code.
+    pub(super) fn counts_as_before(&self, revocation: OpIndex, index: OpIndex) -> bool {
         let target = match &self.entries[index].operation {
             Operation::SetRole(target, ..) | Operation::Remove(target, _) => {
                 self.person_index(*target)
             }
-            Operation::Revoke(device, _) => self.owner_of(*device),
+            Operation::Revoke(device, _) => self.person_of(*device),
             _ => None,
         };
         let revoker = self.assumed.revocations.get(&revocation).map(|(_, person, _)| *person);
@@ -227,7 +238,8 @@ impl ReferenceFold<'_> {
             || (!is_unconfirmable && confirmations.any(|it| self.knew(it, index)))
     }
 
-    /// Returns whether the operation is about answers, and a reveal or closing had seen it and not `removal`.
+    /// Returns whether the operation is a lane key or submission that survives the concurrent `removal`: the author of
+    /// a reveal or closing had seen the operation, but not the removal.
     fn has_receipt(&self, index: OpIndex, removal: OpIndex) -> bool {
         let (Operation::LaneKey { review, .. }
         | Operation::Submit { review, .. }
@@ -248,10 +260,10 @@ impl ReferenceFold<'_> {
             return None;
         }
         let by = self.entries[index].by;
-        let person = self.owner_of(by)?;
+        let person = self.person_of(by)?;
         let mut role = self.people[person].role;
         for (revocation, rank) in &self.assumed.revocations {
-            if self.is_known_to(*revocation, index) {
+            if self.counts_as_before(*revocation, index) {
                 continue;
             }
             let is_concurrent = self.are_concurrent(*revocation, index);
@@ -287,12 +299,13 @@ impl ReferenceFold<'_> {
         self.people.iter().any(|it| it.devices.contains(&device))
     }
 
-    pub(super) fn may_answer(&self, first: Device) -> bool {
-        self.person_index(first).is_some_and(|it| self.people[it].role >= Role::Respondent)
+    pub(super) fn may_answer(&self, first_device: Device) -> bool {
+        self.person_index(first_device).is_some_and(|it| self.people[it].role >= Role::Respondent)
     }
 
-    pub(super) fn may_be_asked(&self, first: Device) -> bool {
-        self.may_answer(first)
-            && self.person_index(first).is_some_and(|it| self.people[it].removed.is_none())
+    /// Returns whether the person can be assigned questions: their role may answer, and they aren't removed.
+    pub(super) fn may_be_asked(&self, first_device: Device) -> bool {
+        self.may_answer(first_device)
+            && self.person_index(first_device).is_some_and(|it| self.people[it].removed.is_none())
     }
 }

@@ -1,6 +1,10 @@
 //! Second implementation of the rules: the closing that takes effect in a review, and the operations that it excludes.
 //!
-//! A [`Conclusion`] is a reveal or a closing.
+//! Facilitators may close a review concurrently. One closing takes effect, and operations that its author hadn't seen
+//! don't count, with the exceptions below. A [`Conclusion`] is a reveal or a closing.
+//!
+//! The history is read repeatedly. The closings are chosen from the result of one reading, and the last reading finds
+//! them in `self.assumed`. `self.knew(a, b)` means that the author of `a` had seen `b`.
 
 use std::{
     cmp::Reverse,
@@ -74,25 +78,31 @@ impl ReferenceFold<'_> {
 
     /// Returns the reveals that count although their authors didn't know the closing.
     ///
-    /// If the closing didn't know a reveal either, one such reveal counts: in a review with sealed answers the first one,
-    /// in an open review the first one that more people signed than the closing. If the closing knew a reveal, others only
-    /// count if the closing isn't signed, and if another closing knew them.
+    /// - The author of the closing had seen no reveal: at most one counts. In a blind or strict review it is the first
+    ///   one, so that the answers become readable. In a review without secrecy it is the first one with more signatures
+    ///   than the closing, so that the result with more signatures stays.
+    /// - The author had seen a reveal, and the result is unsigned: all reveals count that the author of any closing had
+    ///   seen. So if another facilitator also revealed and closed the review, answers that were in time there count.
+    /// - The author had seen a reveal, and the result is signed: none counts, because a signed result must not change.
     fn concurrent_reveals_that_count(
         &self,
         review: &Review,
         closing: Conclusion,
         rank: ClosingRank,
     ) -> Vec<OpIndex> {
+        // `rank.signer_count` only covers signatures made after the closing. Those made before it protect the result
+        // too, so the larger number is used.
         let signed_before = review.signed.iter().filter(|it| self.knew(closing.index, it.0));
-        let signer_count = rank.signer_count.max(signed_before.count());
+        let signature_count = rank.signer_count.max(signed_before.count());
         let reveals = self.reveals.iter().filter(|it| it.review == closing.review);
         let mut unaware = reveals.filter(|it| !self.knew(it.index, closing.index));
         if !rank.knows_reveal {
             let first = unaware.find(|it| {
-                review.secrecy != Secrecy::Open || self.count_signers(review, **it) > signer_count
+                review.secrecy != Secrecy::Open
+                    || self.count_signers(review, **it) > signature_count
             });
             first.map(|it| it.index).into_iter().collect()
-        } else if signer_count == 0 {
+        } else if signature_count == 0 {
             let is_known_to_closing = |reveal: &Conclusion| {
                 let mut closings = self.closings.iter().filter(|it| it.review == closing.review);
                 closings.any(|it| self.knew(it.index, reveal.index))
@@ -103,31 +113,31 @@ impl ReferenceFold<'_> {
         }
     }
 
-    /// Asks a new member to answer in the open reviews.
-    pub(super) fn ask_in_open_reviews(&mut self, index: OpIndex, device: Device) {
+    /// Assigns a new member, identified by their first device, to the open reviews. `index` is the admitting operation.
+    pub(super) fn ask_in_open_reviews(&mut self, index: OpIndex, member: Device) {
         for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
             if self.reviews[&review_index].is_open()
-                && !self.is_concurrent_with_closing(review_index, index)
+                && !self.is_excluded_by_closing(review_index, index)
             {
-                self.reviews.get_mut(&review_index).unwrap().asked.insert(device);
+                self.reviews.get_mut(&review_index).unwrap().assigned.insert(member);
             }
         }
     }
 
-    /// Asks a returning member to answer where they had been asked before.
-    pub(super) fn ask_again(&mut self, index: OpIndex, first: Device) {
+    /// Gives a returning member the assignments back that they had before their removal.
+    pub(super) fn ask_again(&mut self, index: OpIndex, member: Device) {
         for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
-            let is_excluded = self.is_concurrent_with_closing(review_index, index);
+            let is_excluded = self.is_excluded_by_closing(review_index, index);
             let review = self.reviews.get_mut(&review_index).unwrap();
-            if review.is_open() && !is_excluded && review.asked_before_removal.remove(&first) {
-                review.asked.insert(first);
+            if review.is_open() && !is_excluded && review.assigned_before_removal.remove(&member) {
+                review.assigned.insert(member);
             }
         }
     }
 
     /// Returns whether the operation is excluded from a closed review: it is an ancestor neither of the closing nor of
     /// an operation in `also_counting`.
-    pub(super) fn is_concurrent_with_closing(&self, review: OpIndex, index: OpIndex) -> bool {
+    pub(super) fn is_excluded_by_closing(&self, review: OpIndex, index: OpIndex) -> bool {
         self.assumed.closings.get(&review).is_some_and(|closing| {
             !self.knew(closing.index, index)
                 && !closing.also_counting.iter().any(|it| self.knew(*it, index))
@@ -142,6 +152,6 @@ impl ReferenceFold<'_> {
 
     /// Returns whether the operation comes in time to change the review.
     pub(super) fn may_change(&self, review: OpIndex, index: OpIndex) -> bool {
-        !self.knows_closing(review, index) && !self.is_concurrent_with_closing(review, index)
+        !self.knows_closing(review, index) && !self.is_excluded_by_closing(review, index)
     }
 }

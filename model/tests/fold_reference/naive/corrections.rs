@@ -1,4 +1,6 @@
 //! Second implementation of the rules: corrected names and due dates, and removed reviews.
+//!
+//! `index` is the operation being applied. A rule returns `None` if the operation has no effect.
 
 use muster_model::control::op::Role;
 
@@ -74,7 +76,7 @@ impl ReferenceFold<'_> {
         index: OpIndex,
         review: OpIndex,
     ) -> Option<&mut Review> {
-        let known = &self.known_before[index];
+        let known = &self.causal_pasts[index];
         let review = self.reviews.get_mut(&review)?;
         let is_known_as_removed = review.removed_by.is_some_and(|it| known.contains(&it));
         (!is_known_as_removed).then_some(review)

@@ -1,4 +1,8 @@
 //! Second implementation of the rules: invitations, and the people and devices that they admit.
+//!
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
+//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
+//! device it is.
 
 use muster_model::control::op::Role;
 
@@ -16,7 +20,7 @@ impl ReferenceFold<'_> {
             Operation::Invite { .. } => return self.invite(index, author, operation),
             Operation::RevokeInvite(ticket) => {
                 let invitation = self.tickets.get(&ticket)?.clone();
-                if self.people[author.person].first != invitation.by {
+                if self.people[author.person].first_device != invitation.by {
                     self.may_decide(author, invitation.member, invitation.role)?;
                 }
                 self.revoke_ticket(index, ticket);
@@ -24,7 +28,8 @@ impl ReferenceFold<'_> {
             }
             Operation::RenewInvite(ticket) => {
                 author.require(Role::Owner)?;
-                let (by, made_on) = (self.people[author.person].first, self.entries[index].by);
+                let (by, made_on) =
+                    (self.people[author.person].first_device, self.entries[index].by);
                 let invitation = self.tickets.get_mut(&ticket)?;
                 (invitation.revoked, invitation.by, invitation.made_on) = (false, by, made_on);
             }
@@ -78,7 +83,7 @@ impl ReferenceFold<'_> {
             until,
             auto_admit: auto_admit && member.is_none() && role <= Role::Respondent,
             revoked: false,
-            by: self.people[author.person].first,
+            by: self.people[author.person].first_device,
             made: index,
             made_on: self.entries[index].by,
             admitted: Vec::new(),
@@ -96,6 +101,8 @@ impl ReferenceFold<'_> {
         ticket: TicketNumber,
     ) -> Option<()> {
         let invitation = self.ticket_for(index, ticket, device)?;
+        // An author who could make a new invitation may also admit with a revoked or used-up one. Other members may
+        // only admit with an `auto_admit` ticket that is still usable.
         let decides = self.may_decide(author, invitation.member, invitation.role).is_some();
         let may_admit = decides || (invitation.auto_admit && !self.is_unusable(index, &invitation));
         if self.entries[index].at >= invitation.until || !may_admit {
@@ -128,11 +135,11 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    pub(super) fn add_person(&mut self, first: Device, role: Role) {
+    pub(super) fn add_person(&mut self, first_device: Device, role: Role) {
         self.people.push(Person {
-            first,
+            first_device,
             role,
-            devices: vec![first],
+            devices: vec![first_device],
             removed: None,
             first_role: role,
             later_roles: Vec::new(),
@@ -145,20 +152,20 @@ impl ReferenceFold<'_> {
         self.admissions.insert(device, Admission { by: index, order, recovery: None });
     }
 
-    /// Returns `None` if the author may not decide on an invitation. An owner decides on all of them, each member on those
-    /// for their own devices, and a facilitator on those for new respondents and observers.
+    /// Returns `None` if the author may not decide on an invitation. An owner decides on all of them, each member on
+    /// those for their own devices, and a facilitator on those for new respondents and observers.
     fn may_decide(&self, author: Author, member: Option<Device>, invited_role: Role) -> Option<()> {
         let may = author.role == Role::Owner
-            || member.is_some_and(|it| self.people[author.person].first == it)
+            || member.is_some_and(|it| self.people[author.person].first_device == it)
             || (author.role == Role::Facilitator
                 && member.is_none()
                 && invited_role <= Role::Respondent);
         may.then_some(())
     }
 
-    /// Revokes a ticket. It is exceeded if the author of the operation didn't know all devices that it admitted.
+    /// Revokes a ticket. Sets `exceeded` if a device had joined with it without the author of the operation knowing.
     pub(super) fn revoke_ticket(&mut self, index: OpIndex, ticket: TicketNumber) {
-        let known = &self.known_before[index];
+        let known = &self.causal_pasts[index];
         if let Some(invitation) = self.tickets.get_mut(&ticket) {
             invitation.revoked = true;
             let mut admissions = invitation.admitted.iter().map(|(_, admission)| admission);
@@ -182,14 +189,14 @@ impl ReferenceFold<'_> {
         let removes_maker = |revocation: OpIndex| match &self.entries[revocation].operation {
             Operation::Remove(target, _) => {
                 self.person_index(*target).is_some()
-                    && self.person_index(*target) == self.owner_of(maker)
+                    && self.person_index(*target) == self.person_of(maker)
                     && self.is_removed_with(maker, revocation)
             }
             Operation::Revoke(target, _) => *target == maker,
             _ => false,
         };
         let mut revocations = self.assumed.revocations.keys().copied();
-        revocations.any(|it| removes_maker(it) && !self.is_known_to(it, index))
+        revocations.any(|it| removes_maker(it) && !self.counts_as_before(it, index))
     }
 
     /// Returns `None` if `member` was removed concurrently, so that the author didn't know.
@@ -202,8 +209,8 @@ impl ReferenceFold<'_> {
         (!is_unknown).then_some(())
     }
 
-    /// Admits a device with a recovery code, as a device of the founder, who becomes an owner again. A present device stays
-    /// with its member.
+    /// Admits a device that presents a recovery code, and makes its person an owner. A new device becomes one of the
+    /// founder's; a known one stays with its person.
     pub(super) fn recover(
         &mut self,
         index: OpIndex,
@@ -220,12 +227,12 @@ impl ReferenceFold<'_> {
         if !self.is_present(device) {
             self.people[0].devices.push(device);
             self.people[0].removed = None;
-            self.ask_again(index, self.people[0].first);
+            self.ask_again(index, self.people[0].first_device);
             self.admit_device(index, device);
             self.waiting.remove(&device);
         }
         self.admissions.get_mut(&device)?.recovery = Some(index);
-        let person = self.owner_of(device)?;
+        let person = self.person_of(device)?;
         if self.people[person].role < Role::Owner {
             self.people[person].role = Role::Owner;
             self.people[person].later_roles.push((Role::Owner, Vec::new()));

@@ -1,4 +1,12 @@
 //! Second implementation of the rules: assessments, reviews, submitting and signatures.
+//!
+//! A `HeadSet` is a set of edits of a lane, as bits, so `|` unites two sets. A reveal or closing (a `Conclusion`) names
+//! the edits that should count in each lane, but can't leave out submitted ones. Submissions that a facilitator
+//! *confirmed* to have received before knowing of it count too.
+//!
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
+//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
+//! device it is.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +24,7 @@ impl ReferenceFold<'_> {
         author: Author,
         operation: Operation,
     ) -> Option<()> {
-        let me = self.people[author.person].first;
+        let me = self.people[author.person].first_device;
         match operation {
             Operation::OpenReview(assessment, secrecy, people) => {
                 author.require(Role::Facilitator)?;
@@ -31,9 +39,9 @@ impl ReferenceFold<'_> {
                 let may_change = self.may_change(review, index);
                 let review = self.review_unless_removed(index, review).filter(|_| may_change)?;
                 if is_asked {
-                    review.asked.insert(person)
+                    review.assigned.insert(person)
                 } else {
-                    review.asked.remove(&person)
+                    review.assigned.remove(&person)
                 };
                 Some(())
             }
@@ -46,7 +54,7 @@ impl ReferenceFold<'_> {
             Operation::PublishKey(review, key) => {
                 let review = self.reviews.get_mut(&review)?;
                 review.revealed?;
-                review.lanes.get_mut(&me)?.open.insert(published_key(key));
+                review.lanes.get_mut(&me)?.published_keys.insert(published_key(key));
                 Some(())
             }
             Operation::CloseReview(review, named) => {
@@ -66,9 +74,9 @@ impl ReferenceFold<'_> {
                     }
                 }
                 let review = self.review_unless_removed(index, review)?;
-                review.signers.retain(|it, _| !unwanted.contains(it));
+                review.asked_to_sign.retain(|it, _| !unwanted.contains(it));
                 for person in wanted {
-                    review.signers.entry(person).or_insert(me);
+                    review.asked_to_sign.entry(person).or_insert(me);
                 }
                 Some(())
             }
@@ -92,10 +100,10 @@ impl ReferenceFold<'_> {
             secrecy,
             closed: None,
             revealed: None,
-            asked: people.into_iter().filter(|it| self.may_be_asked(*it)).collect(),
-            asked_before_removal: BTreeSet::new(),
+            assigned: people.into_iter().filter(|it| self.may_be_asked(*it)).collect(),
+            assigned_before_removal: BTreeSet::new(),
             lanes: BTreeMap::new(),
-            signers: BTreeMap::new(),
+            asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
             due: 0,
             removed_by: None,
@@ -104,8 +112,8 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Hands the key of a person's answers to devices. Only the person may introduce a new key; others may pass on one that
-    /// is known.
+    /// Hands the key of a person's answers to devices. Only the person may introduce a new key; others may pass on one
+    /// that is known.
     fn hand_out_key(&mut self, index: OpIndex, me: Device, operation: Operation) -> Option<()> {
         let Operation::LaneKey { review, whose, key, openly, to } = operation else { return None };
         let by = self.entries[index].by;
@@ -113,7 +121,7 @@ impl ReferenceFold<'_> {
             whose == me && self.may_answer(whose) && !self.knows_closing(review, index);
         let is_removed =
             self.person_index(whose).is_some_and(|it| self.people[it].removed.is_some());
-        let is_excluded = self.is_concurrent_with_closing(review, index);
+        let is_excluded = self.is_excluded_by_closing(review, index);
         let review = self.reviews.get_mut(&review)?;
         let is_known = review.lanes.get(&whose).is_some_and(|it| it.keys.contains(&key));
         if !is_known && !may_introduce {
@@ -124,18 +132,19 @@ impl ReferenceFold<'_> {
         }
         let lane = review.lanes.entry(whose).or_default();
         if openly {
-            lane.open.insert(key);
+            lane.published_keys.insert(key);
         }
         lane.wraps.extend(to.into_iter().map(|it| (key, it, by)));
         if !is_known {
             lane.keys.push(key);
-            // A removed member with a lane stays among those who were asked.
+            // The removal ended the member's assignment, because no lane key was known then. The key shows that they
+            // had begun to answer, so the assignment is restored.
             if is_removed
                 && !is_excluded
                 && review.closed.is_none()
-                && review.asked_before_removal.remove(&whose)
+                && review.assigned_before_removal.remove(&whose)
             {
-                review.asked.insert(whose);
+                review.assigned.insert(whose);
             }
         }
         Some(())
@@ -159,12 +168,12 @@ impl ReferenceFold<'_> {
         let held: BTreeSet<KeyNumber> = held.map(|(key, _)| key).collect();
         let review = self.review_unless_removed(index, review).filter(|_| may_change)?;
         let has_key = review.lanes.get(&me).is_some_and(|it| !it.keys.is_empty());
-        if !review.asked.contains(&me) && !has_key {
+        if !review.assigned.contains(&me) && !has_key {
             return None;
         }
         let lane = review.lanes.entry(me).or_default();
         lane.submissions.push((index, heads));
-        lane.held.insert(index, held);
+        lane.keys_by_submission.insert(index, held);
         Some(())
     }
 
@@ -173,37 +182,39 @@ impl ReferenceFold<'_> {
     /// A second reveal only counts if both are concurrent: then every edit counts that was in time for one of them. A
     /// reveal after the closing keeps the edits that count, and adds those that were submitted.
     fn reveal(&mut self, reveal: Conclusion, mut named: Vec<(Device, HeadSet)>) -> Option<()> {
-        let (index, at) = (reveal.index, reveal.review);
+        let (index, review_index) = (reveal.index, reveal.review);
         named.retain(|(whose, _)| {
-            let has_lane = self.reviews.get(&at).is_some_and(|it| it.lanes.contains_key(whose));
+            let has_lane =
+                self.reviews.get(&review_index).is_some_and(|it| it.lanes.contains_key(whose));
             has_lane || self.may_answer(*whose)
         });
-        let is_closed = self.knows_closing(at, index);
-        let secrecy = self.review_unless_removed(index, at)?.secrecy;
+        let is_closed = self.knows_closing(review_index, index);
+        let secrecy = self.review_unless_removed(index, review_index)?.secrecy;
+        // After the closing, a review without secrecy has nothing left to reveal.
         let is_excluded = if is_closed {
             secrecy == Secrecy::Open
         } else {
-            self.is_concurrent_with_closing(at, index)
+            self.is_excluded_by_closing(review_index, index)
         };
         if is_excluded {
             return None;
         }
-        let mut earlier_reveals = self.reveals.iter().filter(|it| it.review == at);
+        let mut earlier_reveals = self.reveals.iter().filter(|it| it.review == review_index);
         let knows_reveal = earlier_reveals.any(|it| self.knew(index, it.index));
         self.reveals.push(reveal);
         let confirmed_past = self.confirmed_past(index);
-        let (entries, known_before) = (self.entries, self.known_before);
-        let review = self.reviews.get_mut(&at)?;
+        let (entries, causal_pasts) = (self.entries, self.causal_pasts);
+        let review = self.reviews.get_mut(&review_index)?;
         let is_first = review.revealed.is_none();
         if !is_first && (is_closed || knows_reveal) {
             return None;
         }
         review.revealed.get_or_insert(index);
         for (whose, heads) in &named {
-            review.lanes.entry(*whose).or_default().open.insert(revealed_key(*heads));
+            review.lanes.entry(*whose).or_default().published_keys.insert(revealed_key(*heads));
         }
         for (whose, lane) in &mut review.lanes {
-            let submitted = submitted_at(entries, known_before, lane, &known_before[index]);
+            let submitted = submitted_at(entries, causal_pasts, lane, &causal_pasts[index]);
             if is_closed {
                 lane.counted = with_submitted(lane.counted, submitted);
                 continue;
@@ -216,7 +227,7 @@ impl ReferenceFold<'_> {
             };
             let confirmed = confirmed_past
                 .as_ref()
-                .and_then(|it| submitted_at(entries, known_before, lane, it));
+                .and_then(|it| submitted_at(entries, causal_pasts, lane, it));
             lane.counted = with_submitted(lane.counted, confirmed);
         }
         Some(())
@@ -224,37 +235,38 @@ impl ReferenceFold<'_> {
 
     /// Closes a review. `named` are the edits that count of each person. They don't matter if the review is revealed.
     fn close_review(&mut self, closing: Conclusion, named: &[(Device, HeadSet)]) -> Option<()> {
-        let (index, at) = (closing.index, closing.review);
-        self.review_unless_removed(index, at)?;
-        if !self.may_change(at, index) {
+        let (index, review_index) = (closing.index, closing.review);
+        self.review_unless_removed(index, review_index)?;
+        if !self.may_change(review_index, index) {
             return None;
         }
         self.closings.push(closing);
         let confirmed_past = self.confirmed_past(index);
-        let (entries, known_before) = (self.entries, self.known_before);
-        let review = self.reviews.get_mut(&at).filter(|it| it.closed.is_none())?;
+        let (entries, causal_pasts) = (self.entries, self.causal_pasts);
+        let review = self.reviews.get_mut(&review_index).filter(|it| it.closed.is_none())?;
         review.closed = Some(index);
         if review.revealed.is_some() {
             return Some(());
         }
         for (whose, lane) in &mut review.lanes {
-            // In an open review, all edits count, not only submitted ones.
-            let submitted = submitted_at(entries, known_before, lane, &known_before[index])
+            // In a review without secrecy, answers count whether they were submitted or not, so the named edits are
+            // taken unchecked.
+            let submitted = submitted_at(entries, causal_pasts, lane, &causal_pasts[index])
                 .filter(|_| review.secrecy != Secrecy::Open);
             let named_heads = named.iter().rfind(|it| it.0 == *whose).map(|it| it.1);
             let confirmed = confirmed_past
                 .as_ref()
-                .and_then(|it| submitted_at(entries, known_before, lane, it));
+                .and_then(|it| submitted_at(entries, causal_pasts, lane, it));
             lane.counted = with_submitted(counted_edits(submitted, named_heads), confirmed);
         }
         Some(())
     }
 
-    /// Signs a revealed or open review. A facilitator may do so without being asked.
+    /// Signs a review that is revealed or has no secrecy. Facilitators and owners may sign without being asked.
     fn sign(&mut self, index: OpIndex, author: Author, review: OpIndex) -> Option<()> {
-        let me = self.people[author.person].first;
+        let me = self.people[author.person].first_device;
         let review = self.review_unless_removed(index, review)?;
-        if !review.signers.contains_key(&me) {
+        if !review.asked_to_sign.contains_key(&me) {
             author.require(Role::Facilitator)?;
         }
         if review.secrecy != Secrecy::Open {
@@ -283,7 +295,8 @@ impl ReferenceFold<'_> {
 
     /// Returns the keys of `lane` that its own person, `whose`, encrypted for devices, each with the receiving device.
     fn own_copies(&self, whose: Device, lane: &Lane) -> Vec<(KeyNumber, Device)> {
-        let is_own = |by| self.owner_of(by).is_some_and(|it| self.people[it].first == whose);
+        let is_own =
+            |by| self.person_of(by).is_some_and(|it| self.people[it].first_device == whose);
         let own = lane.wraps.iter().filter(|(_, _, sender)| is_own(*sender));
         own.map(|(key, receiver, _)| (*key, *receiver)).collect()
     }
@@ -297,21 +310,25 @@ impl ReferenceFold<'_> {
             receivers.peek().is_some() && !receivers.any(|it| self.is_present(it))
         };
         let all: BTreeSet<OpIndex> = (0..self.entries.len()).collect();
-        let submitted = || submitted_at(self.entries, self.known_before, lane, &all);
+        let submitted = || submitted_at(self.entries, self.causal_pasts, lane, &all);
         let counted = lane.counted.or_else(submitted).unwrap_or(0);
         let (mut lost, mut readable) = (0, 0);
-        for (at, heads) in &lane.submissions {
-            if lane.held[at].iter().any(is_lost) { lost |= heads } else { readable |= heads }
+        for (submission, heads) in &lane.submissions {
+            if lane.keys_by_submission[submission].iter().any(is_lost) {
+                lost |= heads
+            } else {
+                readable |= heads
+            }
         }
         counted & lost & !readable
     }
 }
 
-/// Returns the submitted edits of a lane, if only the operations in `seen` are known. Each submission replaces those that
-/// its author had seen; one that keeps earlier submissions replaces only those from the same device.
+/// Returns the submitted edits of a lane, if only the operations in `seen` are known. Each submission replaces those
+/// that its author had seen; one that keeps earlier submissions replaces only those from the same device.
 fn submitted_at(
     entries: &[HistoryEntry],
-    known_before: &[BTreeSet<OpIndex>],
+    causal_pasts: &[BTreeSet<OpIndex>],
     lane: &Lane,
     seen: &BTreeSet<OpIndex>,
 ) -> Option<HeadSet> {
@@ -319,7 +336,7 @@ fn submitted_at(
     let replaces = |later: OpIndex, earlier: OpIndex| {
         let keeps_earlier =
             matches!(entries[later].operation, Operation::Submit { keeps_earlier: true, .. });
-        let has_seen = later != earlier && known_before[later].contains(&earlier);
+        let has_seen = later != earlier && causal_pasts[later].contains(&earlier);
         has_seen && (!keeps_earlier || entries[later].by == entries[earlier].by)
     };
     let latest = known.iter().filter(|it| !known.iter().any(|other| replaces(other.0, it.0)));
@@ -332,8 +349,8 @@ fn with_submitted(counted: Option<HeadSet>, submitted: Option<HeadSet>) -> Optio
     Some(counted.unwrap_or(0) | submitted)
 }
 
-/// Returns the edits that count. They are those that a reveal or closing names, if these include all submitted ones; else
-/// the submitted ones.
+/// Returns the edits that count. They are those that a reveal or closing names, if these include all submitted ones;
+/// else the submitted ones.
 fn counted_edits(submitted: Option<HeadSet>, named: Option<HeadSet>) -> Option<HeadSet> {
     match (submitted, named) {
         (None, named) => named,

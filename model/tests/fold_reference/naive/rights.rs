@@ -1,4 +1,8 @@
 //! Second implementation of the rules: changed roles, removals and revoked devices.
+//!
+//! The history is read repeatedly, and `self.assumed` holds what the previous reading found. `index` is the operation
+//! being applied, and a rule returns `None` if it has no effect. A `Device` also identifies the person whose first
+//! device it is.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +34,7 @@ impl ReferenceFold<'_> {
             }
             Operation::Remove(target, cutoffs) => self.remove(index, author, target, &cutoffs),
             Operation::Revoke(device, heads) => {
-                if self.owner_of(device)? != author.person {
+                if self.person_of(device)? != author.person {
                     author.require(Role::Owner)?;
                 }
                 if self.former.get(&device).is_some_and(|it| self.knew(index, it.removed_by)) {
@@ -42,7 +46,7 @@ impl ReferenceFold<'_> {
             }
             Operation::ConfirmLogs(logs) => {
                 for (device, _) in &logs {
-                    if self.owner_of(*device)? != author.person {
+                    if self.person_of(*device)? != author.person {
                         author.require(Role::Facilitator)?;
                     }
                 }
@@ -53,7 +57,7 @@ impl ReferenceFold<'_> {
                 author.require(Role::Facilitator)?;
                 let person = self.person_index(target)?;
                 // It replaces the teams that its author knew. Concurrent ones stay as a conflict.
-                let known = &self.known_before[index];
+                let known = &self.causal_pasts[index];
                 let teams = &mut self.people[person].teams;
                 teams.retain(|(set_by, _)| !known.contains(set_by));
                 teams.push((index, team));
@@ -74,21 +78,25 @@ impl ReferenceFold<'_> {
         }))
     }
 
-    /// Returns the last operations of a person's devices in the confirmations that are read before an operation.
+    /// Returns the last operations of the person's devices that other members had received before they knew of the role
+    /// change `index`. They still count under the previous role.
     fn confirmed_cutoffs(&self, index: OpIndex, person: PersonIndex) -> Cutoffs {
         let mut cutoffs = Cutoffs::new();
         for confirmation in &self.confirmations {
             if let Operation::ConfirmLogs(logs) = &self.entries[confirmation.index].operation
                 && self.assumed.receipts.confirmed.contains(&(index, confirmation.index))
             {
-                let own = logs.iter().filter(|(device, _)| self.owner_of(*device) == Some(person));
+                let own = logs.iter().filter(|(device, _)| self.person_of(*device) == Some(person));
                 cutoffs.extend(own.cloned());
             }
         }
         cutoffs
     }
 
-    /// Notes that the revocation has an effect; `None` unless this reading assumes it.
+    /// Records the revocation, so that the next reading assumes it.
+    ///
+    /// Returns `None` unless this reading assumes it already: a revocation only takes effect in a reading that has also
+    /// voided the concurrent operations of its target.
     fn record_revocation(&mut self, index: OpIndex) -> Option<()> {
         let rank = self.rank(index)?;
         self.effective_revocations.insert(index, rank);
@@ -119,13 +127,14 @@ impl ReferenceFold<'_> {
                 self.remove_device(index, device, heads);
             }
         }
+        // For a device that an earlier operation had removed, this cutoff applies in addition.
         for (device, heads) in cutoffs {
-            if removed_before.contains(device) && self.owner_of(*device) == Some(person) {
+            if removed_before.contains(device) && self.person_of(*device) == Some(person) {
                 self.former.get_mut(device)?.cutoffs.push(heads.clone());
             }
         }
         if self.people[person].devices.is_empty() {
-            let by = self.people[author.person].first;
+            let by = self.people[author.person].first_device;
             self.people[person].removed.get_or_insert((index, by));
             self.revoke_tickets(index, |it| it.member == Some(target));
             self.ask_no_more(index, target);
@@ -134,17 +143,17 @@ impl ReferenceFold<'_> {
         Some(())
     }
 
-    /// Ends the assignments of a removed member in open reviews, unless there may be answers.
+    /// Ends the assignments of a removed member in the open reviews in which they have no lane yet.
     fn ask_no_more(&mut self, index: OpIndex, target: Device) {
-        for at in self.reviews.keys().copied().collect::<Vec<_>>() {
-            let is_excluded = self.is_concurrent_with_closing(at, index);
-            let review = self.reviews.get_mut(&at).unwrap();
+        for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
+            let is_excluded = self.is_excluded_by_closing(review_index, index);
+            let review = self.reviews.get_mut(&review_index).unwrap();
             if review.is_open()
                 && !is_excluded
                 && !review.lanes.contains_key(&target)
-                && review.asked.remove(&target)
+                && review.assigned.remove(&target)
             {
-                review.asked_before_removal.insert(target);
+                review.assigned_before_removal.insert(target);
             }
         }
     }

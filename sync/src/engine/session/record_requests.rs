@@ -1,4 +1,7 @@
 //! Receiving side of a sync session: the records to request from the peer, and received ones that aren't stored yet.
+//!
+//! The peer *offers* ids in `Have` messages. The missing ones are queued, and requested in batches with one `Want` at a
+//! time. The peer replies with `Data` messages, the last of which is marked [`MessagePart::Last`].
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -14,7 +17,7 @@ use crate::{
 const MAX_QUEUED: usize = 1 << 17;
 /// Fewest ids in a request, if as many are missing.
 const MIN_BATCH: usize = 64;
-/// Most ids remembered from one round to the next that the peer offered and didn't deliver.
+/// Limit of requested but undelivered ids at the end of a round. Above it they are all forgotten, to bound memory.
 const MAX_UNDELIVERED: usize = 4096;
 
 /// Envelopes that the peer has and this replica lacks.
@@ -26,7 +29,7 @@ pub(super) struct RecordRequests {
     rest: VecDeque<EnvelopeId>,
     /// Ids that the peer offered in this round and that were missing.
     offered: BTreeSet<EnvelopeId>,
-    /// Number of ids in the last request.
+    /// Most ids in one request; see [`Self::adapt_batch_size`].
     batch_size: usize,
     /// `true` once the batch size was adapted to the current request.
     is_adapted: bool,
@@ -35,9 +38,9 @@ pub(super) struct RecordRequests {
     /// Number of records that the current request may still bring; `None` without a request.
     expected_records: Option<usize>,
     /// Bytes of received records that aren't stored yet.
-    unstored: u64,
+    unstored_bytes: u64,
     /// Number of invalid records received.
-    invalid: usize,
+    invalid_count: usize,
 }
 
 impl RecordRequests {
@@ -50,18 +53,21 @@ impl RecordRequests {
     ) {
         let is_missing = |it: &EnvelopeId| !index.knows(it);
         let (old_control_len, old_rest_len) = (self.control.len(), self.rest.len());
-        // The control history is always requested in full. Without it, members' devices are unknown.
+        // The control history gets room first, however full `rest` is. Without it, members' devices are unknown.
         let room = MAX_QUEUED.saturating_sub(self.control.len());
         self.control.extend(control.into_iter().filter(is_missing).take(room));
         let room = MAX_QUEUED.saturating_sub(self.control.len() + self.rest.len());
         self.rest.extend(rest.into_iter().filter(is_missing).take(room));
-        let new =
+        let newly_queued =
             self.control.iter().skip(old_control_len).chain(self.rest.iter().skip(old_rest_len));
         let room = MAX_QUEUED.saturating_sub(self.offered.len());
-        self.offered.extend(new.take(room));
+        self.offered.extend(newly_queued.take(room));
     }
 
-    /// Returns the envelopes to request now: the control history first, the rest once the peer has listed everything.
+    /// Returns the ids for the next request; `None` while a request is unanswered, or if there is nothing to request.
+    ///
+    /// The control history comes first. Other envelopes wait until `offer_part` is `Last`, which means that the peer
+    /// has sent all its offers: until then, more of the control history may be offered.
     pub(super) fn next_request(
         &mut self,
         index: &EnvelopeIndex,
@@ -92,8 +98,9 @@ impl RecordRequests {
 
     /// Adapts the batch size when the reply to a request begins.
     ///
-    /// If other sessions have meanwhile delivered over a quarter of the requested envelopes, this session halves its
-    /// batches and continues at a random position of its queues, to avoid duplicates. Otherwise it doubles them.
+    /// Sessions with several peers may request the same envelopes at the same time. If other sessions have meanwhile
+    /// delivered over a quarter of the requested ones, this session halves its batch size and continues at a random
+    /// position of its queues, so that the sessions overlap less. Otherwise it doubles the batch size.
     pub(super) fn adapt_batch_size(&mut self, index: &EnvelopeIndex, rng: &mut SeededRng) {
         if self.is_adapted || self.expected_records.is_none() {
             return;
@@ -112,7 +119,7 @@ impl RecordRequests {
     }
 
     /// Counts records that arrived for the current request.
-    pub(super) fn accept_answer(
+    pub(super) fn accept_reply(
         &mut self,
         records: &[Vec<u8>],
         part: MessagePart,
@@ -125,13 +132,13 @@ impl RecordRequests {
             MessagePart::More => Some(left),
             MessagePart::Last => None,
         };
-        self.accept_pushed(records)
+        self.count_unstored(records)
     }
 
-    /// Counts received records that aren't stored yet.
-    pub(super) fn accept_pushed(&mut self, records: &[Vec<u8>]) -> Result<(), ProtocolViolation> {
-        self.unstored = self.unstored.saturating_add(total_length(records));
-        if self.unstored > MAX_UNSTORED { Err(ProtocolViolation::Flood) } else { Ok(()) }
+    /// Counts the bytes of received records until they are stored. Fails if the peer sends too much at once.
+    pub(super) fn count_unstored(&mut self, records: &[Vec<u8>]) -> Result<(), ProtocolViolation> {
+        self.unstored_bytes = self.unstored_bytes.saturating_add(total_length(records));
+        if self.unstored_bytes > MAX_UNSTORED { Err(ProtocolViolation::Flood) } else { Ok(()) }
     }
 
     /// Notes that records were stored, or found invalid.
@@ -141,15 +148,15 @@ impl RecordRequests {
         bytes: u64,
         invalid: usize,
     ) -> Result<(), ProtocolViolation> {
-        self.unstored = self.unstored.saturating_sub(bytes);
+        self.unstored_bytes = self.unstored_bytes.saturating_sub(bytes);
         for id in ids {
             self.requested.remove(id);
         }
-        self.invalid = self.invalid.saturating_add(invalid);
-        if self.invalid > MAX_INVALID { Err(ProtocolViolation::Forged) } else { Ok(()) }
+        self.invalid_count = self.invalid_count.saturating_add(invalid);
+        if self.invalid_count > MAX_INVALID { Err(ProtocolViolation::Forged) } else { Ok(()) }
     }
 
-    /// Returns whether the peer offered the envelope in this round.
+    /// Returns whether the peer offered the envelope in this round while it was missing here.
     pub(super) fn was_offered(&self, id: &EnvelopeId) -> bool {
         self.offered.contains(id)
     }
@@ -164,12 +171,12 @@ impl RecordRequests {
 
     /// Returns whether received records aren't stored yet.
     pub(super) fn is_storing(&self) -> bool {
-        self.unstored > 0
+        self.unstored_bytes > 0
     }
 
     /// Returns whether no records are missing, requested or waiting to be stored.
     pub(super) fn is_idle(&self) -> bool {
-        let queued = self.control.is_empty() && self.rest.is_empty();
-        queued && self.expected_records.is_none() && self.unstored == 0
+        let is_queue_empty = self.control.is_empty() && self.rest.is_empty();
+        is_queue_empty && self.expected_records.is_none() && self.unstored_bytes == 0
     }
 }

@@ -24,17 +24,18 @@ pub(super) struct RecordSender {
     /// `true` while a request of the peer is being answered.
     is_answering: bool,
     /// Envelopes that are new on this device. The peer gets them without a request.
-    new: VecDeque<EnvelopeId>,
-    reading: Option<PendingRead>,
+    to_push: VecDeque<EnvelopeId>,
+    /// Records that the caller is reading from disk. There is one read at a time.
+    pending_read: Option<PendingRead>,
     /// Bytes of sent records that the peer hasn't stored yet.
-    unacknowledged: u64,
+    unacknowledged_bytes: u64,
 }
 
 #[derive(Debug)]
 struct PendingRead {
     ids: Vec<EnvelopeId>,
     /// `true` if the peer requested the records, `false` if they are new.
-    requested: bool,
+    is_requested: bool,
 }
 
 impl RecordSender {
@@ -52,66 +53,78 @@ impl RecordSender {
 
     /// Queues envelopes that are new on this device.
     pub(super) fn add_new(&mut self, ids: &[EnvelopeId]) {
-        let room = MAX_QUEUED.saturating_sub(self.new.len());
-        self.new.extend(ids.iter().take(room));
+        let room = MAX_QUEUED.saturating_sub(self.to_push.len());
+        self.to_push.extend(ids.iter().take(room));
     }
 
-    /// Drops queued envelopes that the peer has.
-    pub(super) fn forget_known(&mut self, ids: &[EnvelopeId]) {
-        if !self.new.is_empty() {
+    /// Removes `ids` from the envelopes to push, because the peer has them.
+    pub(super) fn skip_pushing(&mut self, ids: &[EnvelopeId]) {
+        if !self.to_push.is_empty() {
             let ids: BTreeSet<&EnvelopeId> = ids.iter().collect();
-            self.new.retain(|it| !ids.contains(it));
+            self.to_push.retain(|it| !ids.contains(it));
         }
     }
 
     /// Notes that the peer stored `bytes` of the records sent.
     pub(super) fn accept_acknowledgement(&mut self, bytes: u64) -> Result<(), ProtocolViolation> {
-        let left = self.unacknowledged.checked_sub(bytes);
-        self.unacknowledged =
+        let left = self.unacknowledged_bytes.checked_sub(bytes);
+        self.unacknowledged_bytes =
             left.ok_or(ProtocolViolation::Unexpected("it acknowledged more than was sent"))?;
         Ok(())
     }
 
-    /// Returns the envelopes to read next. New ones come first, except those that the peer offered itself. `offers` is
-    /// `None` while the peer is still listing them; until then new envelopes wait.
-    pub(super) fn next_read(&mut self, offers: Option<&RecordRequests>) -> Option<Vec<EnvelopeId>> {
-        if self.reading.is_some() || self.unacknowledged >= WINDOW {
+    /// Returns the ids of the records to read and send next; `None` if there are none, a read is pending, or the window
+    /// is full.
+    ///
+    /// Envelopes to push come before requested ones. Those that the peer offered are dropped, since it has them.
+    /// `peer_offers` is `None` while the peer is still listing its offers; nothing is pushed until then.
+    pub(super) fn next_read(
+        &mut self,
+        peer_offers: Option<&RecordRequests>,
+    ) -> Option<Vec<EnvelopeId>> {
+        if self.pending_read.is_some() || self.unacknowledged_bytes >= WINDOW {
             return None;
         }
         let mut ids: Vec<EnvelopeId> = Vec::new();
-        while let Some(offers) = offers
+        while let Some(peer_offers) = peer_offers
             && ids.is_empty()
-            && !self.new.is_empty()
+            && !self.to_push.is_empty()
         {
-            let next = self.new.drain(..self.new.len().min(MAX_READ));
-            ids.extend(next.filter(|it| !offers.was_offered(it)));
+            let next = self.to_push.drain(..self.to_push.len().min(MAX_READ));
+            ids.extend(next.filter(|it| !peer_offers.was_offered(it)));
         }
-        let requested = ids.is_empty();
-        if requested && !self.is_answering {
+        let is_requested = ids.is_empty();
+        if is_requested && !self.is_answering {
             return None;
         }
-        if requested {
+        if is_requested {
             ids.extend(self.requested.drain(..self.requested.len().min(MAX_READ)));
         }
-        self.reading = Some(PendingRead { ids: ids.clone(), requested });
+        self.pending_read = Some(PendingRead { ids: ids.clone(), is_requested });
         Some(ids)
     }
 
-    /// Returns the messages that carry records which were read. `state` is the state of this replica.
+    /// Returns the messages that carry the `records` of the pending read. `state` is the state of this replica.
+    ///
+    /// Only the first `looked_up` ids of that read fitted into its byte budget. The others go back to the front of
+    /// their queue.
     pub(super) fn send_records(
         &mut self,
         records: Vec<Vec<u8>>,
         looked_up: usize,
         state: ReplicaState,
     ) -> Vec<SyncMessage> {
-        let Some(PendingRead { ids, requested }) = self.reading.take() else { return Vec::new() };
+        let Some(PendingRead { ids, is_requested }) = self.pending_read.take() else {
+            return Vec::new();
+        };
         // A read that looked up nothing counts as complete. Otherwise its ids would be queued again forever.
         let looked_up = if looked_up == 0 { ids.len() } else { looked_up };
-        let queue = if requested { &mut self.requested } else { &mut self.new };
+        let queue = if is_requested { &mut self.requested } else { &mut self.to_push };
         ids.into_iter().skip(looked_up).rev().for_each(|id| queue.push_front(id));
-        self.unacknowledged = self.unacknowledged.saturating_add(total_length(&records));
+        self.unacknowledged_bytes =
+            self.unacknowledged_bytes.saturating_add(total_length(&records));
         let batches = split_records(records);
-        if requested {
+        if is_requested {
             self.answer_messages(batches)
         } else {
             batches.into_iter().map(|records| SyncMessage::Push { records, state }).collect()
@@ -136,14 +149,14 @@ impl RecordSender {
     }
 
     /// Returns whether records are being read.
-    pub(super) fn is_fetching(&self) -> bool {
-        self.reading.is_some()
+    pub(super) fn is_reading(&self) -> bool {
+        self.pending_read.is_some()
     }
 
     /// Returns whether nothing waits to be sent or acknowledged.
     pub(super) fn is_idle(&self) -> bool {
-        let queued = self.is_answering || !self.new.is_empty();
-        !queued && self.reading.is_none() && self.unacknowledged == 0
+        let queued = self.is_answering || !self.to_push.is_empty();
+        !queued && self.pending_read.is_none() && self.unacknowledged_bytes == 0
     }
 }
 

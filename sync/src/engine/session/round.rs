@@ -1,8 +1,11 @@
 //! A round of comparison, by which two replicas find the envelopes that only one of them has.
 //!
 //! A group holds the envelopes of a device, and a bucket up to 64 of them (see [`index`](crate::engine::index)). First
-//! each side sends a digest of every group, then the digests of the buckets in groups that differ, then the ids of the
-//! envelopes in buckets that differ. Finally each side says that it has received what it lacked.
+//! each side sends a *summary* with a digest of every group, then the digests of the buckets in groups that differ,
+//! then its *offers*: the ids of the envelopes in buckets that differ. Finally each side says that it has received what
+//! it lacked.
+//!
+//! Long lists are split over several messages, each marked [`MessagePart::More`] or [`MessagePart::Last`].
 
 use std::collections::BTreeMap;
 
@@ -14,7 +17,7 @@ use crate::{
     wire::{BucketGroup, MAX_IDS, MessagePart, SyncMessage},
 };
 
-/// Bucket digests in one message, or those of one group if it has more.
+/// Most bucket digests in one message. A group is never split, so a single larger group exceeds this.
 const MAX_DIGESTS: usize = 4096;
 /// Most bucket digests of one group: a million envelopes, more than the quota of a device allows.
 const MAX_GROUP_DIGESTS: usize = 16_384;
@@ -30,7 +33,7 @@ pub(super) enum SyncRound {
     Comparing(Comparison),
 }
 
-/// Messages received in an open round, and whether this side is done.
+/// Progress of both sides in the current round.
 #[derive(Debug, Default)]
 pub(super) struct Comparison {
     /// `true` once the peer has sent the digests of its groups.
@@ -48,12 +51,16 @@ pub(super) struct Comparison {
 }
 
 impl SyncRound {
-    /// Returns the comparison under way. Without one, the peer's message is a violation.
-    fn comparison(&mut self, message: &'static str) -> Result<&mut Comparison, ProtocolViolation> {
+    /// Returns the comparison under way. If there is none, the peer's message came out of turn, and `violation`
+    /// describes it.
+    fn comparison(
+        &mut self,
+        violation: &'static str,
+    ) -> Result<&mut Comparison, ProtocolViolation> {
         match self {
             Self::Comparing(comparison) => Ok(comparison),
             Self::Idle { .. } | Self::HelloSent { .. } => {
-                Err(ProtocolViolation::Unexpected(message))
+                Err(ProtocolViolation::Unexpected(violation))
             }
         }
     }
@@ -85,7 +92,7 @@ impl SyncRound {
                 Some(_) => {}
             }
         }
-        send_ids(&ids, MessagePart::More, out);
+        send_offers(&ids, MessagePart::More, out);
         send_buckets(index, &differing, out);
         Ok(())
     }
@@ -105,7 +112,8 @@ impl SyncRound {
         comparison.buckets_part = part;
         let mut ids = Vec::new();
         for group in groups {
-            // Each group may be listed once, so that a short message can't cause many long ones.
+            // Groups must come in ascending order, so each is listed only once. Otherwise a peer could repeat a group
+            // in a short message and make this side send its long list of ids many times.
             if comparison.last_group >= Some(group.prefix) {
                 return Err(ProtocolViolation::Unexpected("disordered buckets"));
             }
@@ -117,11 +125,11 @@ impl SyncRound {
                 }
             }
         }
-        send_ids(&ids, part, out);
+        send_offers(&ids, part, out);
         Ok(())
     }
 
-    /// Handles a list of ids from the peer.
+    /// Checks that the peer may offer ids now, and notes whether this was its last offer. The caller queues the ids.
     pub(super) fn handle_offer(&mut self, part: MessagePart) -> Result<(), ProtocolViolation> {
         let comparison = self.comparison("ids out of turn")?;
         if !comparison.has_summary || comparison.offers_part == MessagePart::Last {
@@ -156,7 +164,8 @@ impl SyncRound {
         }
     }
 
-    /// Marks this side as done. Returns `false` if that isn't possible yet, or was done before.
+    /// Marks this side as done, provided that the peer has sent all its offers. Returns whether it became done by this
+    /// call.
     pub(super) fn mark_done(&mut self) -> bool {
         if let Self::Comparing(comparison) = self
             && comparison.offers_part == MessagePart::Last
@@ -176,7 +185,7 @@ impl SyncRound {
 
 /// Offers the envelopes `ids`. The flag of each says whether it belongs to the control history. `part` is `Last` if no
 /// more follow.
-fn send_ids(ids: &[(EnvelopeId, bool)], part: MessagePart, out: &mut Vec<SessionAction>) {
+fn send_offers(ids: &[(EnvelopeId, bool)], part: MessagePart, out: &mut Vec<SessionAction>) {
     let mut messages: Vec<&[_]> = ids.chunks(MAX_IDS).collect();
     if messages.is_empty() && part == MessagePart::Last {
         messages.push(&[]);

@@ -7,7 +7,8 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Imports a bundle, or previews the import. A bundle that answers a request of this device lets it join.
+    /// Imports a bundle, or previews the import. If the workspace isn't on this device yet and the bundle answers this
+    /// device's request file, the device joins first.
     pub(super) fn import_bundle(
         &mut self,
         bytes: &[u8],
@@ -23,6 +24,7 @@ impl NodeActor {
         }
         let open = self.open_workspace(workspace)?;
         let opened = match open.replica.open_bundle(bytes, passphrase) {
+            // A removed device can't decrypt the bundle, but a separate notice in it tells the device of its removal.
             Err(BundleError::NotForUs) if open.note_removal(bytes) => {
                 return Err(BundleError::DeviceRemoved.into());
             }

@@ -34,12 +34,13 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Executes a command and replies: once the new state is published, or when devices have answered.
+    /// Executes a command and sends its reply. Joining and syncing reply later, when other devices have responded. All
+    /// other commands reply as soon as the new state is published.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all other commands are executed at once")]
     pub(super) async fn execute_command(&mut self, command: Command, reply_sender: ReplySender) {
         // Drafts are stored in a file of their own. All other commands need the logs to be read.
         if !matches!(command, Command::SaveDraft { .. } | Command::ReadDraft { .. }) {
-            self.read_cached_workspaces();
+            self.open_cached_workspaces();
         }
         match command {
             Command::PreviewTicket { ticket, mode } => {
@@ -89,6 +90,7 @@ impl NodeActor {
             }
             Command::JoinByFile(step) => return self.join_by_file(step),
             Command::InviteBack { workspace, member, valid_ms } => {
+                // The role is a placeholder: a further device has the role of its member.
                 let ticket = TicketOptions {
                     role: Role::Observer,
                     own_device: false,
@@ -99,6 +101,7 @@ impl NodeActor {
                 };
                 return self.make_ticket(workspace, Some(member), ticket);
             }
+            // Without a host: this device is already in the workspace. `execute_command` handles the other case.
             Command::Recover { workspace, code, .. } => {
                 let open = self.open_workspace(workspace)?;
                 let envelopes = open.write(|it| it.recover_ownership(&code, clock::now()))?;
@@ -211,7 +214,7 @@ impl NodeActor {
                 CommandReply::Draft { workspace, draft: draft::read_draft(&dir, &key) }
             }
             Command::Refresh => {
-                self.open_workspaces(&BTreeMap::new())?;
+                self.load_workspaces(&BTreeMap::new())?;
                 for open in self.open_workspaces.values_mut() {
                     open.read_external_changes().await;
                 }
@@ -231,12 +234,13 @@ impl NodeActor {
         Ok(reply)
     }
 
+    /// Looks up a workspace that is already open. If it failed to open, the error gives the reason.
     pub(super) fn open_workspace(
         &mut self,
         id: WorkspaceId,
     ) -> Result<&mut OpenWorkspace, CommandError> {
         let folder = WorkspaceDir::new(&self.context.options.data_dir, id).folder().to_owned();
-        let unopened = self.unopened.iter().find(|it| it.path == folder);
+        let unopened = self.failed_to_open.iter().find(|it| it.path == folder);
         let reason = unopened.map(|it| CommandError::Unopened(it.sentence.clone()));
         self.open_workspaces.get_mut(&id).ok_or(reason.unwrap_or(CommandError::NoWorkspace))
     }
@@ -287,6 +291,8 @@ impl NodeActor {
     ) -> CommandResult {
         let expires = clock::now().plus_millis(options.valid_ms);
         let ticket = Ticket { expires: Some(expires), ..self.open_workspace(id)?.new_ticket()? };
+        // Only low-risk tickets admit a device without a member's approval: one for the user's own further device, or a
+        // single-use one for a respondent or observer.
         let auto_admit = match member {
             Some(_) => options.own_device,
             None => options.uses == 1 && options.role <= Role::Respondent,
@@ -310,14 +316,14 @@ impl NodeActor {
         id: WorkspaceId,
         passphrase: &Passphrase,
     ) -> Result<(), CommandError> {
-        if !self.unopened.iter().any(|it| it.locked == Some(id)) {
+        if !self.failed_to_open.iter().any(|it| it.locked == Some(id)) {
             return self.open_workspace(id).map(drop);
         }
         let dir = WorkspaceDir::new(&self.context.options.data_dir, id);
         let identity = Identity::load_protected(&dir.key_path(), passphrase)?;
         let opened = opening::open_workspace(&dir, identity, None)?;
         self.open_workspaces.insert(id, OpenWorkspace::new(dir, opened, self.context.clone())?);
-        self.unopened.retain(|it| it.locked != Some(id));
+        self.failed_to_open.retain(|it| it.locked != Some(id));
         self.remove_joining_keys();
         self.start_networks().await;
         Ok(())
@@ -328,7 +334,7 @@ impl NodeActor {
         if let Some(open) = self.open_workspaces.get(&id) {
             return Ok((open.dir.clone(), open.replica.identity().local_key()));
         }
-        let cached = self.cached.get(&id).ok_or(CommandError::NoWorkspace)?;
+        let cached = self.cached_workspaces.get(&id).ok_or(CommandError::NoWorkspace)?;
         Ok((cached.dir.clone(), cached.key.clone()))
     }
 

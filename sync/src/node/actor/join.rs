@@ -1,4 +1,9 @@
 //! Preview of a ticket, and joining with it, on the new device.
+//!
+//! A ticket names *hosts*: members' devices that can answer a join request. The new device creates its keys, keeps them
+//! in the *joining folder* of the data directory, and sends the request in a background task. If it is admitted, the
+//! reply carries the *genesis*, the first envelope of the workspace. The device creates the workspace from it, and
+//! fetches the rest by a normal sync.
 
 use std::{
     collections::{BTreeSet, btree_map::Entry},
@@ -10,7 +15,7 @@ use std::{
 use muster_model::ids::{DeviceId, WorkspaceId};
 use n0_future::{FuturesUnordered, StreamExt as _};
 
-use super::{NodeActor, request_files::TICKET};
+use super::{NodeActor, request_files::TICKET_EXTENSION};
 use crate::{
     engine::peers::PeerInput,
     envelope::{SealedEnvelope, VerifiedEnvelope},
@@ -61,7 +66,8 @@ pub(super) fn recovery_ticket(
     code: &RecoverySecret,
     host: DeviceAddress,
 ) -> Ticket {
-    // The secret only names the key made for joining, so that a second attempt uses the same device.
+    // This is no real invitation, and the secret proves nothing. It only determines the name of the key file in the
+    // joining folder. Deriving it from the code makes a second attempt reuse the same keys.
     let mut secret = [0; 16];
     secret.iter_mut().zip(code.device_id().as_bytes()).for_each(|(to, from)| *to = *from);
     Ticket { workspace, secret, hosts: vec![host], relay: None, expires: None }
@@ -116,7 +122,7 @@ impl NodeActor {
     /// Returns this device's identity for joining with `ticket`. It is saved in the joining folder, so that every
     /// attempt with that ticket uses the same one.
     pub(super) fn joining_identity(&self, ticket: &Ticket) -> Result<Identity, CommandError> {
-        // Joining was interrupted after this device was admitted.
+        // The workspace exists if an earlier attempt was admitted, but interrupted before the content arrived.
         if let Some(open) = self.open_workspaces.get(&ticket.workspace) {
             return Ok(open.replica.identity().clone());
         }
@@ -147,7 +153,7 @@ impl NodeActor {
             if !Identity::load(&path).is_ok_and(|it| devices.contains(&it.device_id())) {
                 continue;
             }
-            for path in [path.with_extension(TICKET), path] {
+            for path in [path.with_extension(TICKET_EXTENSION), path] {
                 if let Err(err) = folder::remove_if_exists(&path) {
                     tracing::warn!(path = %path.display(), %err, "a joining key could not be removed");
                 }
@@ -192,7 +198,8 @@ impl NodeActor {
         self.tasks.spawn(async move { net.close(net::MAX_ROUND_TRIP).await });
     }
 
-    /// Creates the joined workspace on this device, which begins with `genesis`.
+    /// Checks that `genesis` is the first envelope of the ticket's workspace, and creates that workspace on this
+    /// device.
     fn verify_and_create(
         &mut self,
         attempt: &JoinAttempt,
@@ -233,7 +240,7 @@ impl NodeActor {
         ticket.hosts.iter().try_for_each(|host| open.add_address(host.clone()))
     }
 
-    /// Connects a joined workspace, which fetches its content.
+    /// Hands `net` over to the workspace that was just joined, and dials the ticket's hosts to fetch its content.
     fn connect_joined(
         &mut self,
         attempt: &JoinAttempt,
@@ -267,8 +274,8 @@ async fn send_join_request(
 ) -> Result<(NetworkEndpoint, JoinAnswer), CommandError> {
     let JoinAttempt { ticket, mode, identity, request } = attempt;
     let policy = NetworkPolicy { mode: *mode, relay: ticket.relay.clone() };
-    // Hosts also announce themselves by mDNS under a name derived from the ticket, because their addresses may have
-    // changed since.
+    // The addresses in the ticket may be outdated, so hosts are also searched by mDNS. While an invitation is open,
+    // they announce themselves under a name derived from the workspace's id.
     let service = net::service_name(ticket.workspace.as_bytes());
     let bound = NetworkEndpoint::bind(identity.endpoint_secret(), policy, Some(service)).await;
     let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;

@@ -1,4 +1,8 @@
 //! Joining by file: request files, the members' answers to them, and the bundles that let a device in.
+//!
+//! 1. The new device writes a request file, and keeps its new keys in the joining folder.
+//! 2. A member's device answers that file: it admits the device and packs a bundle for it.
+//! 3. The new device imports the bundle with the keys from step 1, which creates the workspace.
 
 use muster_model::{edit::Edit, ids::WorkspaceId};
 
@@ -21,7 +25,7 @@ use crate::{
 
 /// Extension of the file that holds a ticket without its secret. It lies beside the key file that was made for joining
 /// with that ticket.
-pub(super) const TICKET: &str = "ticket";
+pub(super) const TICKET_EXTENSION: &str = "ticket";
 
 impl NodeActor {
     /// Takes one step of joining by file.
@@ -41,7 +45,8 @@ impl NodeActor {
         let identity = self.joining_identity(ticket)?;
         let card = identity.device_card(device);
         let request = JoinRequest::to_join(ticket, card, name, identity.signer());
-        // Only the inviter's device knows whether the ticket is for a new member, who needs a name.
+        // An empty name passes here: a member's further device needs none, and only the inviter knows which kind of
+        // ticket this is.
         if !name.trim().is_empty() {
             request.check_name()?;
         }
@@ -49,7 +54,7 @@ impl NodeActor {
         let bytes = RequestFile::seal(&request, nonce).encode();
         if !self.open_workspaces.contains_key(&ticket.workspace) {
             let path = self.joining_folder().join(ticket.invite_id().to_string());
-            let path = path.with_extension(TICKET);
+            let path = path.with_extension(TICKET_EXTENSION);
             // The ticket is saved without its secret, which isn't needed any more.
             let without_secret = Ticket { secret: [0; 16], ..ticket.clone() };
             folder::write_durably(&path, without_secret.to_string().as_bytes())
@@ -90,10 +95,11 @@ impl NodeActor {
         Ok(CommandReply::JoinFile(JoinFile { workspace, device, name, bytes }))
     }
 
-    /// Joins the workspace of a bundle that answers a request file of this device. The content is imported afterwards,
-    /// like that of any bundle.
+    /// Joins the workspace of a bundle that answers a request file of this device. The caller imports the content
+    /// afterwards, like that of any bundle.
     ///
-    /// The import is first tried in memory: a bundle that doesn't admit this device leaves nothing behind.
+    /// This device may have written several requests, each with keys of its own, so all are tried. The import is first
+    /// done in memory: a bundle that doesn't admit this device leaves nothing behind.
     pub(super) fn join_with_bundle(
         &mut self,
         workspace: WorkspaceId,
@@ -130,7 +136,7 @@ impl NodeActor {
     fn requests_to(&self, workspace: WorkspaceId) -> Vec<(Ticket, Identity)> {
         let Ok(entries) = std::fs::read_dir(self.joining_folder()) else { return Vec::new() };
         let paths = entries.filter_map(|it| Some(it.ok()?.path()));
-        let tickets = paths.filter(|it| it.extension().is_some_and(|it| it == TICKET));
+        let tickets = paths.filter(|it| it.extension().is_some_and(|it| it == TICKET_EXTENSION));
         let requests = tickets.filter_map(|path| {
             let ticket: Ticket = std::fs::read_to_string(&path).ok()?.parse().ok()?;
             let is_for_workspace = ticket.workspace == workspace;

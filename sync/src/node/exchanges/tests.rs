@@ -89,8 +89,8 @@ fn a_rejection_is_logged_once_an_hour() {
         log.end(Some(ExchangeRecord::new(at(secs))), at(secs), &removed);
     }
     let outcomes = log.0.iter().map(|it| (it.ended, &it.outcome));
-    let rejection = ExchangeOutcome::TurnedAway(DisconnectReason::Removed);
+    let rejection = ExchangeOutcome::RefusedByPeer(DisconnectReason::Removed);
     assert!(outcomes.eq([(at(3_700), &rejection), (at(1), &rejection)]));
     log.end(None, at(3_701), &ConnectionEnd::Ours(DisconnectReason::Flood));
-    assert_eq!(log.0[0].outcome, ExchangeOutcome::CutOff(DisconnectReason::Flood));
+    assert_eq!(log.0[0].outcome, ExchangeOutcome::RefusedHere(DisconnectReason::Flood));
 }

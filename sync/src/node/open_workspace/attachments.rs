@@ -37,8 +37,9 @@ impl OpenWorkspace {
     /// Serves file requests of a peer while little else waits to be sent, so that files never delay envelopes.
     pub(super) fn serve_files(&mut self, link_id: LinkId) {
         let Some(link) = self.links.get(&link_id) else { return };
-        let waiting = MAX_QUEUED_FRAMES.saturating_sub(link.frames.capacity());
-        if self.files.serve_requests(link_id, MAX_REQUESTS.saturating_sub(waiting)) > 0 {
+        // `capacity` is the free room in the send queue. Each queued frame lowers the number of requests served now.
+        let queued_frames = MAX_QUEUED_FRAMES.saturating_sub(link.frames.capacity());
+        if self.files.serve_requests(link_id, MAX_REQUESTS.saturating_sub(queued_frames)) > 0 {
             let now = self.context.now();
             self.pending_replies.note_transfer(now, 0, 0);
             let tasks = self.files.take_tasks(now);
@@ -108,7 +109,8 @@ impl OpenWorkspace {
         Ok(answer.cloned().ok_or(EditRefusal::NoAnswerToProve)?)
     }
 
-    /// Returns the file of `answer` that has the same content as `wanted`, if there is one.
+    /// Returns the file that `answer` already has with the same bytes, kind of evidence and date as `wanted`, if there
+    /// is one.
     fn find_attached(&mut self, answer: &Answer, wanted: &AttachedFile) -> Option<FileId> {
         let size = u64::try_from(wanted.bytes.len()).ok();
         let candidates = answer

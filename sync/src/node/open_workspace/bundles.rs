@@ -56,8 +56,11 @@ impl OpenWorkspace {
         Ok(CommandReply::FileCreated { bytes: need.encode()?, envelopes, files: 0, left_out: 0 })
     }
 
-    /// Remembers that this device was removed, if the removal notice in `bundle` proves that. Returns whether this
-    /// device is known to be removed.
+    /// Remembers that this device was removed, if `bundle` proves that. Returns whether this device is known to be
+    /// removed.
+    ///
+    /// A removed device can't decrypt a bundle, so bundles carry a separate *removal notice* that it can. The removal
+    /// is recorded as if the remover's device had given it as the reason for closing a connection.
     pub(in crate::node) fn note_removal(&mut self, bundle: &[u8]) -> bool {
         if let Some(endpoint) = self.replica.removal_proof(bundle) {
             self.note_disconnect_reason(endpoint, Some(DisconnectReason::Removed));

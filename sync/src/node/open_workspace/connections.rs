@@ -1,4 +1,8 @@
 //! Connections to other devices: dialling, sync sessions and their end.
+//!
+//! A *link* is an open connection, and an *endpoint* a device's network key. The decisions are made by three state
+//! machines in [`engine`](crate::engine): the peer table (which devices to dial), one sync session per link, and the
+//! file exchange. This module passes network events to them and performs the actions that they return.
 
 use std::{collections::VecDeque, sync::Arc};
 
@@ -34,10 +38,11 @@ pub(in crate::node) type LinkId = u64;
 pub(super) struct PeerLink {
     pub(super) endpoint: [u8; 32],
     pub(super) session: SyncSession,
+    /// Queue of encoded messages, which [`forward_frames`] sends.
     pub(super) frames: mpsc::Sender<Vec<u8>>,
     pub(super) path: ConnectionPath,
-    /// Whether a round has finished.
-    pub(super) synced: bool,
+    /// Whether at least one sync round has finished on this connection.
+    pub(super) has_finished_round: bool,
     /// Current exchange, which isn't in the log of exchanges yet.
     pub(super) exchange: Option<ExchangeRecord>,
     /// Tells the task of the connection to close it, with the reason.
@@ -47,7 +52,7 @@ pub(super) struct PeerLink {
 impl PeerLink {
     /// Returns whether a round has finished and nothing is left to exchange.
     pub(super) fn is_idle(&self) -> bool {
-        self.synced && self.session.is_idle()
+        self.has_finished_round && self.session.is_idle()
     }
 
     /// Counts envelopes that were sent or received.
@@ -76,7 +81,7 @@ impl OpenWorkspace {
             }
             NetworkEvent::Dialled(endpoint, Err(err)) => {
                 tracing::debug!(%err, "a device was not reached");
-                // Other failures mean that the device is merely offline.
+                // Only a refusal is recorded. Any other failure just means that the device is offline.
                 if let NetError::Refused(reason) = err {
                     self.note_disconnect_reason(endpoint, Some(reason));
                     self.has_changed = true;
@@ -99,10 +104,10 @@ impl OpenWorkspace {
     /// Adds an open connection, if the peer table keeps it.
     fn add_connection(&mut self, connection: PeerConnection, by: DialledBy) {
         let endpoint = connection.remote_key();
-        // A new device doesn't know the members yet, and dials only devices that its ticket names.
-        if !self.is_member_endpoint(&endpoint)
-            && (by == DialledBy::Them || self.workspace.me.is_some())
-        {
+        // Only members' devices may connect. The exception is a device that is still joining: it doesn't know the
+        // members yet, so it trusts the devices that it dials, which its ticket names.
+        let is_ticket_host = by == DialledBy::Us && self.workspace.me.is_none();
+        if !self.is_member_endpoint(&endpoint) && !is_ticket_host {
             self.warn("a device that is no member's tried to connect and was turned away");
             connection.close(&DisconnectReason::Stranger);
             return self.handle_peer_input(PeerInput::DialFailed(endpoint));
@@ -135,7 +140,7 @@ impl OpenWorkspace {
             session: SyncSession::new(&device, randomness::random_seed(), now),
             frames,
             path: connection.connection_path(),
-            synced: false,
+            has_finished_round: false,
             exchange: Some(ExchangeRecord::new(clock::now())),
             close_reason,
         };
@@ -189,6 +194,7 @@ impl OpenWorkspace {
             ConnectionEnd::Theirs(None) => {}
             ConnectionEnd::Theirs(Some(reason)) => {
                 if !reason.is_ordinary() {
+                    // The peer refused this device, so `muster sync` must not wait for a round with it.
                     self.pending_replies.note_round_end(self.context.now());
                     if self.disconnects.get(&endpoint) != Some(reason) {
                         self.warn(format!("another device hung up: {reason}"));
@@ -207,10 +213,11 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
-    /// Records an unusual reason why the peer at `endpoint` disconnected. `None` or an ordinary reason clears it.
+    /// Records why the peer at `endpoint` refused or closed a connection. `None`, or a routine reason such as leaving,
+    /// clears the entry.
     ///
-    /// Reports that this device was removed are also stored on disk: peers no longer send it the log, so it can't learn
-    /// of the removal there. A bundle's removal notice is recorded in the same way.
+    /// The reason `Removed` is also stored on disk. Peers don't sync with a removed device, so its own log never shows
+    /// the removal, and it would forget it at the next start.
     pub(super) fn note_disconnect_reason(
         &mut self,
         endpoint: [u8; 32],
@@ -222,6 +229,7 @@ impl OpenWorkspace {
             Some(reason) => self.disconnects.insert(endpoint, reason),
             None => self.disconnects.remove(&endpoint),
         };
+        // The list on disk only changes if this peer begins or ceases to report the removal.
         if says_removed == (previous == Some(DisconnectReason::Removed)) {
             return;
         }
@@ -329,14 +337,14 @@ impl OpenWorkspace {
                 }
             }
             SessionAction::StoreRecords(records) => {
-                self.received.extend(records.into_iter().map(|it| (link_id, it)));
+                self.unstored_records.extend(records.into_iter().map(|it| (link_id, it)));
             }
             SessionAction::PeerProgressed(progress) => {
                 if let Some(exchange) = &mut link.exchange {
                     exchange.outcome = if progress.has_everything {
                         ExchangeOutcome::Equal
                     } else {
-                        ExchangeOutcome::Partly
+                        ExchangeOutcome::Incomplete
                     };
                 }
                 let endpoint = link.endpoint;
@@ -345,7 +353,7 @@ impl OpenWorkspace {
             }
             SessionAction::Synced { equal } => {
                 tracing::debug!(equal, "a round is over");
-                let is_first = !std::mem::replace(&mut link.synced, true);
+                let is_first = !std::mem::replace(&mut link.has_finished_round, true);
                 let endpoint = link.endpoint;
                 self.note_disconnect_reason(endpoint, None);
                 self.pending_replies.note_round_end(now);

@@ -38,8 +38,8 @@ pub(in crate::node) struct NetworkState {
     pub(in crate::node) peers: PeerTable,
     /// The latest dial to each device, whether under way or over.
     pub(super) dials: BTreeMap<[u8; 32], AbortHandle>,
-    /// Names under which this device is announced on this network.
-    names: BTreeSet<String>,
+    /// The mDNS service names under which this device is announced on the local network.
+    discovery_names: BTreeSet<String>,
     /// Address that was last announced.
     address: DeviceAddress,
     /// Network problem that was last reported.
@@ -105,7 +105,7 @@ impl OpenWorkspace {
             net,
             peers: PeerTable::new(address.endpoint, randomness::random_seed()),
             dials: BTreeMap::new(),
-            names: BTreeSet::new(),
+            discovery_names: BTreeSet::new(),
             address,
             problem: None,
             tasks,
@@ -126,19 +126,21 @@ impl OpenWorkspace {
         network.net.close(round_trip).await;
     }
 
-    /// Lets the devices of current members connect, dials them, and announces this device to them and to those with a
-    /// ticket.
+    /// Brings the network in line with the current members and invitations: which devices may connect, under which mDNS
+    /// names this device is announced, and which devices are dialled.
     pub(super) fn update_access(&mut self) {
         let members = self.member_endpoints();
         let Some(network) = &mut self.network else { return };
         network.net.refuse_former_members(self.replica.former_endpoints());
         network.net.allow_members(members.keys().copied().collect());
-        // Every ticket contains the id of the workspace, so one name serves all invitations.
+        // Members find each other under a name derived from a secret that they share. Joining devices don't have that
+        // secret, so while an invitation is open, a second name is derived from the workspace's id, which every ticket
+        // contains.
         let for_tickets =
             self.replica.has_open_invite(clock::now()).then(|| *self.workspace.id.as_bytes());
         for secret in self.replica.shared_secret().into_iter().chain(for_tickets) {
             let name = net::service_name(&secret);
-            if network.names.insert(name.clone()) {
+            if network.discovery_names.insert(name.clone()) {
                 let net = Arc::clone(&network.net);
                 network.tasks.spawn(async move { net.start_discovery(name).await });
             }
@@ -157,7 +159,7 @@ impl OpenWorkspace {
         }
     }
 
-    /// Answers a join request. Dropping `reply` rejects it.
+    /// Answers a join request through `reply`. A malformed or rate-limited request gets no answer: `reply` is dropped.
     pub(super) fn answer_join_request(
         &mut self,
         remote: &[u8; 32],
@@ -216,7 +218,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Reacts to a new network problem or address of this device: informs peers, and dials lost ones again.
+    /// Warns of a new network problem. If this device's address changed, stores it, tells connected peers, and dials
+    /// disconnected ones again.
     pub(super) fn address_changed(&mut self) {
         self.has_changed = true;
         let Some(network) = &mut self.network else { return };

@@ -17,7 +17,7 @@ use crate::{
 /// Received records, each with its connection.
 pub(super) type ReceivedRecords = Vec<(LinkId, Vec<u8>)>;
 
-/// Envelopes that were received and stored, by connection.
+/// Ids of the envelopes that were just stored, by the connection that delivered them.
 type StoredEnvelopes = BTreeMap<LinkId, BTreeSet<EnvelopeId>>;
 
 /// Result of storing the records of one connection.
@@ -38,7 +38,7 @@ impl OpenWorkspace {
             let tasks = self.files.take_tasks(self.context.now());
             self.perform_file_tasks(tasks);
             // Sessions react to stored records and may deliver more.
-            if !std::mem::take(&mut self.has_changed) && self.received.is_empty() {
+            if !std::mem::take(&mut self.has_changed) && self.unstored_records.is_empty() {
                 break;
             }
             was_changed = true;
@@ -56,7 +56,7 @@ impl OpenWorkspace {
 
     /// Stores the received records and reports the results to the sessions.
     fn store_records(&mut self) -> StoredEnvelopes {
-        let received = std::mem::take(&mut self.received);
+        let received = std::mem::take(&mut self.unstored_records);
         if received.is_empty() {
             return StoredEnvelopes::new();
         }
@@ -100,6 +100,7 @@ impl OpenWorkspace {
                 author.short()
             ));
             let endpoint = self.links.get(&link).map(|it| it.endpoint);
+            // Only the author is disconnected, not a peer that merely forwards the author's records.
             if endpoint.and_then(|it| self.member_device(&it)) == Some(author) {
                 self.disconnect(link, DisconnectReason::Quota);
             }
@@ -107,8 +108,8 @@ impl OpenWorkspace {
         stored
     }
 
-    /// Writes pending automatic operations, then announces new envelopes to all peers except the one that delivered
-    /// them.
+    /// Writes pending automatic operations, such as keys for other members. Then passes each new envelope to all
+    /// sessions except the one that delivered it, where it is counted as received.
     fn announce_new_envelopes(&mut self, stored: &StoredEnvelopes) {
         if self.check_writable().is_ok()
             && let Err(err) = self.replica.write_due_operations(clock::now())
@@ -121,9 +122,11 @@ impl OpenWorkspace {
         }
         for link in self.links.keys().copied().collect::<Vec<_>>() {
             let delivered = stored.get(&link);
-            let is_unknown = |it: &EnvelopeId| !delivered.is_some_and(|ids| ids.contains(it));
-            let unknown: Vec<EnvelopeId> = new_ids.iter().copied().filter(is_unknown).collect();
-            let received = new_ids.len().saturating_sub(unknown.len());
+            let is_from_elsewhere =
+                |it: &EnvelopeId| !delivered.is_some_and(|ids| ids.contains(it));
+            let to_push: Vec<EnvelopeId> =
+                new_ids.iter().copied().filter(is_from_elsewhere).collect();
+            let received = new_ids.len().saturating_sub(to_push.len());
             if received > 0
                 && let Some(peer_link) = self.links.get_mut(&link)
             {
@@ -135,17 +138,17 @@ impl OpenWorkspace {
                     self.context.send_event(event);
                 }
             }
-            if !unknown.is_empty() {
-                self.handle_session_input(link, SessionInput::NewEnvelopes(unknown));
+            if !to_push.is_empty() {
+                self.handle_session_input(link, SessionInput::NewEnvelopes(to_push));
             }
         }
     }
 
     /// Updates the snapshot, and everything that follows from it.
     fn update_workspace(&mut self) {
-        let destroyed = self.workspace.destroyed.len();
+        let destroyed_before = self.workspace.destroyed.len();
         self.update_snapshot();
-        if self.workspace.destroyed.len() > destroyed {
+        if self.workspace.destroyed.len() > destroyed_before {
             // Another process may have cached a snapshot before it learned of the destruction.
             snapshot_cache::remove_file(&self.dir);
             if let Err(err) = self.dir.remove_copies() {
@@ -168,7 +171,8 @@ impl OpenWorkspace {
         }
     }
 
-    /// Deletes files that only destroyed content referred to. After a failure, the next update tries again.
+    /// Deletes the attached files of destroyed assessments, if that is still pending. After a failure, the next update
+    /// tries again.
     pub(super) fn delete_destroyed_files(&mut self) {
         if self.workspace.destroyed.is_empty()
             || !self.replica.has_unreferenced_files().unwrap_or(false)

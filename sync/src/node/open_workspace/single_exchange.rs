@@ -1,4 +1,7 @@
 //! A single exchange with all reachable devices, as `muster sync` requests it, and the replies that wait for its end.
+//!
+//! All known devices are dialled. [`PendingReplies`](crate::node::pending_replies::PendingReplies) decides when the
+//! exchange is over, from the [`SyncProgress`] that this module reports to it.
 
 use std::time::Duration;
 
@@ -13,11 +16,11 @@ use crate::{
     },
 };
 
-/// Time to search for devices on this network.
+/// Shortest time to search on the local network before reporting that no device was reached.
 const SEARCH_LAN: Duration = Duration::from_secs(4);
-/// Time to search for devices through a relay.
+/// Like [`SEARCH_LAN`], with a relay.
 const SEARCH_RELAY: Duration = Duration::from_secs(12);
-/// Time to wait for devices on this machine.
+/// Like [`SEARCH_LAN`], for devices on this machine.
 const SEARCH_LOCAL: Duration = Duration::from_millis(1_500);
 
 impl OpenWorkspace {
@@ -42,21 +45,21 @@ impl OpenWorkspace {
         time_limit: Duration,
         reply_sender: ReplySender,
     ) {
-        let order = self.by_last_reached();
+        let order = self.endpoints_by_last_seen();
         let now = self.context.now();
         let Some(network) = &mut self.network else {
             return send_reply(reply_sender, Err(self.reason_offline()));
         };
-        let search = match self.mode {
+        let min_search_time = match self.mode {
             NetworkMode::Relay | NetworkMode::Public => SEARCH_RELAY,
             NetworkMode::Lan => SEARCH_LAN,
             NetworkMode::Off | NetworkMode::Loopback => SEARCH_LOCAL,
         };
         let actions = network.peers.begin_dialling_all(now, &order);
-        self.pending_replies.wait_for_idle(reply_sender, now, time_limit, search);
+        self.pending_replies.wait_for_idle(reply_sender, now, time_limit, min_search_time);
         self.note_connected_members();
         // A round may have finished before the command arrived.
-        if self.links.values().any(|it| it.synced) {
+        if self.links.values().any(|it| it.has_finished_round) {
             self.pending_replies.note_round_end(now);
         }
         self.handle_session_inputs(&SessionInput::Refresh);
@@ -64,7 +67,8 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
-    /// Returns the reason why the network doesn't run.
+    /// Returns the reason why the network doesn't run: it is switched off, it failed to start, or another process runs
+    /// it.
     fn reason_offline(&self) -> CommandError {
         match &self.network_problem {
             _ if self.mode == NetworkMode::Off => CommandError::NetworkOff,
@@ -87,16 +91,16 @@ impl OpenWorkspace {
     }
 
     /// Sends pending replies that are due. Returns the time after which the next one may be due.
-    pub(in crate::node) fn answer_pending(&mut self) -> Option<Duration> {
+    pub(in crate::node) fn send_due_replies(&mut self) -> Option<Duration> {
         if !self.pending_replies.is_waiting() {
             return None;
         }
         let now = self.context.now();
-        self.pending_replies.answer_due(SyncProgress {
+        self.pending_replies.send_due(SyncProgress {
             now,
             idle: self.files.is_idle() && self.links.values().all(PeerLink::is_idle),
-            expecting: self.is_awaiting_reply(now),
-            searching: self.is_searching(now),
+            expects_connection: self.expects_connection(now),
+            has_pending_dials: self.has_pending_dials(now),
             is_admitted: self.workspace.me.is_some(),
             workspace: self.id(),
             round_trip: self.round_trip(),
@@ -110,9 +114,11 @@ impl OpenWorkspace {
         self.pending_replies.time_until_idle(now, self.round_trip())
     }
 
-    /// Returns whether an awaited device may answer at any moment: one of the requested ones, or any if none was
-    /// requested.
-    fn is_awaiting_reply(&self, now: Duration) -> bool {
+    /// Returns whether a further device is likely to connect soon.
+    ///
+    /// If the user named devices, only these count, for as long as their dials take. Otherwise any device counts, but
+    /// only within the time in which an online device normally responds.
+    fn expects_connection(&self, now: Duration) -> bool {
         let Some(network) = &self.network else { return false };
         if self.requested_devices.is_empty() {
             network.peers.any_may_answer(now, self.mode.response_time())
@@ -121,13 +127,13 @@ impl OpenWorkspace {
         }
     }
 
-    /// Returns whether there is a known device that hasn't answered yet and whose dial hasn't failed.
-    fn is_searching(&self, now: Duration) -> bool {
+    /// Returns whether a known device is neither connected nor has failed to connect, however long its dial has taken.
+    fn has_pending_dials(&self, now: Duration) -> bool {
         self.network.as_ref().is_some_and(|it| it.peers.any_may_answer(now, Duration::MAX))
     }
 
     /// Returns the endpoints of all members' devices that were ever reached, the last reached first.
-    fn by_last_reached(&self) -> Vec<[u8; 32]> {
+    fn endpoints_by_last_seen(&self) -> Vec<[u8; 32]> {
         let at = |device: &DeviceId| self.last_seen.get(device).map(|it| it.at);
         let endpoints = self.member_endpoints().into_iter();
         let mut reached: Vec<(Timestamp, [u8; 32])> =

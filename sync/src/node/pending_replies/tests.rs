@@ -19,13 +19,13 @@ fn reply_time(reached: &[u8], checks: &[(u64, bool)]) -> Option<u64> {
         replies.note_round_end(ms(20));
     }
     let workspace = WorkspaceId::from_bytes([7; 32]);
-    let ended = checks.iter().find(|(now, searching)| {
-        let searching = *searching;
-        replies.answer_due(SyncProgress {
+    let ended = checks.iter().find(|(now, has_pending_dials)| {
+        let has_pending_dials = *has_pending_dials;
+        replies.send_due(SyncProgress {
             now: ms(*now),
             idle: true,
-            expecting: searching,
-            searching,
+            expects_connection: has_pending_dials,
+            has_pending_dials,
             is_admitted: true,
             workspace,
             round_trip: ms(0),
@@ -61,12 +61,12 @@ fn a_slow_connection_must_be_quiet_for_longer() {
     let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut is_answered = |now| {
         let (now, round_trip) = (ms(now), ms(300));
-        let (idle, expecting, searching, is_admitted) = (true, false, false, true);
-        replies.answer_due(SyncProgress {
+        let (idle, expects_connection, has_pending_dials, is_admitted) = (true, false, false, true);
+        replies.send_due(SyncProgress {
             now,
             idle,
-            expecting,
-            searching,
+            expects_connection,
+            has_pending_dials,
             is_admitted,
             workspace,
             round_trip,
@@ -93,12 +93,13 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
                 replies.note_round_end(ms(now));
             }
             let (now, round_trip) = (ms(now), ms(0));
-            let (idle, expecting, searching, is_admitted) = (true, false, false, true);
-            replies.answer_due(SyncProgress {
+            let (idle, expects_connection, has_pending_dials, is_admitted) =
+                (true, false, false, true);
+            replies.send_due(SyncProgress {
                 now,
                 idle,
-                expecting,
-                searching,
+                expects_connection,
+                has_pending_dials,
                 is_admitted,
                 workspace,
                 round_trip,
@@ -122,11 +123,11 @@ fn an_incomplete_sync_does_not_count_as_done() {
     let workspace = WorkspaceId::from_bytes([7; 32]);
     let mut check = |replies: &mut PendingReplies, now| {
         let now = ms(now);
-        replies.answer_due(SyncProgress {
+        replies.send_due(SyncProgress {
             now,
             idle: true,
-            expecting: false,
-            searching: false,
+            expects_connection: false,
+            has_pending_dials: false,
             is_admitted: true,
             workspace,
             round_trip: ms(0),
@@ -150,11 +151,11 @@ fn transfers_just_before_a_wait_are_counted() {
         let (reply_sender, mut receiver) = oneshot::channel();
         replies.wait_for_idle(reply_sender, ms(waiting_from), ms(0), ms(0));
         let workspace = WorkspaceId::from_bytes([1; 32]);
-        replies.answer_due(SyncProgress {
+        replies.send_due(SyncProgress {
             now: ms(waiting_from),
             idle: true,
-            expecting: false,
-            searching: false,
+            expects_connection: false,
+            has_pending_dials: false,
             is_admitted: true,
             workspace,
             round_trip: ms(0),
@@ -176,11 +177,11 @@ fn joining_a_large_workspace_may_take_long_while_envelopes_arrive() {
         replies.wait_for_admission(reply_sender, ms(0), ms(60_000));
         (0..=last_transfer).step_by(50_000).for_each(|now| replies.note_transfer(ms(now), 1, 0));
         let ended = (1..100).map(|it| it * 10_000).find_map(|now| {
-            replies.answer_due(SyncProgress {
+            replies.send_due(SyncProgress {
                 now: ms(now),
                 idle: false,
-                expecting: false,
-                searching: false,
+                expects_connection: false,
+                has_pending_dials: false,
                 is_admitted: true,
                 workspace: WorkspaceId::from_bytes([7; 32]),
                 round_trip: ms(0),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::workspace::{LaneView, ReviewAlarm, SealedAnswers, conflict::Conflict};
+use muster_model::workspace::{LaneView, OwnAnswersAccess, ReviewAlarm, conflict::Conflict};
 
 use super::*;
 use crate::identity::RecoverySecret;
@@ -193,7 +193,10 @@ impl DeviceReplacement {
     }
 
     fn answer_again(mut self) -> Self {
-        assert_eq!(self.new.snapshot().sealed_own[&self.review], SealedAnswers::OnOtherDevice);
+        assert_eq!(
+            self.new.snapshot().own_sealed_answers[&self.review],
+            OwnAnswersAccess::OnOtherDevice
+        );
         answer(&mut self.new, self.review, 5, &[(0, 4)]);
         self.new.commit_edit(Edit::Submit(self.review), NOW).unwrap();
         sync(&mut self.new, &mut self.other);
@@ -249,7 +252,7 @@ fn answers_submitted_on_an_old_device_count_once_it_returns() {
         for state in [ReviewState::Open, ReviewState::Revealed, ReviewState::Closed] {
             let mut devices = set_up();
             let absent = BTreeMap::from([(devices.review, BTreeSet::from([devices.member]))]);
-            assert_eq!(devices.other.snapshot().absent_answers, absent);
+            assert_eq!(devices.other.snapshot().answers_only_on_old_device, absent);
             if state >= ReviewState::Revealed {
                 devices.owner_edits(Edit::Reveal(devices.review));
             }
@@ -262,7 +265,7 @@ fn answers_submitted_on_an_old_device_count_once_it_returns() {
                 assert!(only_review(&devices.other.snapshot()).sealed, "{state:?}");
             }
             devices.sync_old_device();
-            assert_eq!(devices.other.snapshot().absent_answers, BTreeMap::new());
+            assert_eq!(devices.other.snapshot().answers_only_on_old_device, BTreeMap::new());
             if state == ReviewState::Open {
                 devices.owner_edits(Edit::Reveal(devices.review));
                 devices.sync_old_device();
@@ -326,7 +329,10 @@ fn answers_readable_only_by_a_revoked_device_are_reported_as_lost() {
 
         let mut devices = set_up();
         devices.revoke_old();
-        assert_eq!(devices.new.snapshot().sealed_own[&devices.review], SealedAnswers::Lost);
+        assert_eq!(
+            devices.new.snapshot().own_sealed_answers[&devices.review],
+            OwnAnswersAccess::Lost
+        );
         let alarm = lane(&mut devices.other, devices.member).alarm;
         assert_eq!(alarm, Some(ReviewAlarm::Unreadable), "before the reveal");
         let mut revealed = set_up();
@@ -335,7 +341,7 @@ fn answers_readable_only_by_a_revoked_device_are_reported_as_lost() {
         revealed.check_lost();
         // Once everything is answered again, nothing is missing.
         answer_all(&mut devices.new, devices.review, 2);
-        assert!(devices.new.snapshot().sealed_own.is_empty());
+        assert!(devices.new.snapshot().own_sealed_answers.is_empty());
         sync(&mut devices.new, &mut devices.other);
         devices.owner_edits(Edit::Reveal(devices.review));
         let all = counted_levels(&mut devices.other, devices.member);
@@ -358,7 +364,7 @@ fn a_facilitator_gives_a_new_device_the_key_of_earlier_answers() {
         sync(&mut ana, &mut ben);
         // Ben can't read the answers. Ana's new device syncs with Dora's only later.
         let mut new = recover_on_new_device(&mut ben, &code);
-        assert_eq!(new.snapshot().sealed_own[&review], SealedAnswers::ReadByOthers);
+        assert_eq!(new.snapshot().own_sealed_answers[&review], OwnAnswersAccess::ReadByOthers);
         answer(&mut new, review, 5, &[(0, 4)]);
         if is_revealed {
             new.commit_edit(Edit::Reveal(review), NOW).unwrap();
@@ -367,7 +373,7 @@ fn a_facilitator_gives_a_new_device_the_key_of_earlier_answers() {
             sync(&mut new, &mut dora);
             sync(&mut new, &mut ben);
         }
-        assert!(new.snapshot().sealed_own.is_empty());
+        assert!(new.snapshot().own_sealed_answers.is_empty());
         for device in [&mut new, &mut dora] {
             assert_eq!(counted_levels(device, ana_id), [4, 3, 3], "revealed: {is_revealed}");
         }

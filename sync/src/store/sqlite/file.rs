@@ -60,7 +60,7 @@ pub(super) fn create_log(path: &Path) -> Result<(), StoreError> {
     let new = fill_log(path, |_| Ok(()))?;
     match folder::rename_finished(&new, path) {
         Err(err) if err.kind() == io::ErrorKind::AlreadyExists => Ok(()),
-        published => Ok(published?),
+        renamed => Ok(renamed?),
     }
 }
 
@@ -108,6 +108,7 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
             tracing::warn!(path = %file.display(), %err, "other users may be able to read the log");
         }
     }
+    // Reports a missing or unreadable file as an I/O error. SQLite's own error would be taken for `NotWritable`.
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     check_format(path, &db)?;
@@ -123,7 +124,8 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     match check_format(path, &db) {
-        // A read-only medium with a log that was closed properly: the file can't change while it is open.
+        // Even for reading, SQLite creates companion files, which fails on a read-only or full disk. `immutable=1`
+        // avoids them. That is safe only if no write-ahead log holds further changes.
         Err(StoreError::NotWritable | StoreError::Full) if !has_write_ahead_log(path) => {
             let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
             let db =
@@ -135,8 +137,8 @@ pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
     }
 }
 
-/// Takes a shared lock on the log at `path`, which [`lock_exclusive`] respects, until the returned file is dropped.
-/// `None` if the file system has no locks.
+/// Takes a shared lock on the log at `path` until the returned file is dropped. It keeps a repair, which needs
+/// [`lock_exclusive`], from replacing a log in use. `None` if locking isn't possible here.
 pub(super) fn lock_shared(path: &Path) -> Result<Option<File>, StoreError> {
     let Ok(file) = open_lock_file(path) else { return Ok(None) };
     match file.try_lock_shared() {
@@ -269,7 +271,7 @@ impl From<rusqlite::Error> for StoreError {
         use rusqlite::Error;
 
         let damaged = |what: &str| Self::Damaged { what: what.to_owned() };
-        let refusal = match err.sqlite_error_code() {
+        let store_error = match err.sqlite_error_code() {
             Some(_)
                 if err.sqlite_error().is_some_and(|it| it.extended_code == SHARED_MEMORY_FULL) =>
             {
@@ -292,6 +294,6 @@ impl From<rusqlite::Error> for StoreError {
             None => damaged("a row is not as it was written"),
         };
         tracing::info!(%err, "SQLite failed");
-        refusal
+        store_error
     }
 }

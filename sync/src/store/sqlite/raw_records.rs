@@ -2,6 +2,8 @@
 //!
 //! Implements only the necessary parts of `SQLite`'s file format: pages, frames of the write-ahead log, and rows that
 //! continue in other pages. Source: <https://www.sqlite.org/fileformat2.html>.
+//!
+//! Each row holds a 32-byte envelope id, an optional 32-byte *mark* (this device's MAC of the record), and the record.
 
 use std::collections::BTreeMap;
 
@@ -26,11 +28,11 @@ pub(super) fn find_records(file: &[u8], wal: &[u8], on_record: &mut dyn FnMut(&[
 
     let numbered = (1..).zip(file.chunks(PAGE));
     // The write-ahead log has the newer pages, so its pages come last and win.
-    let by_number: BTreeMap<u32, &[u8]> = numbered.chain(frames.iter().copied()).collect();
+    let pages_by_number: BTreeMap<u32, &[u8]> = numbered.chain(frames.iter().copied()).collect();
 
     // Every page is looked at, also those that a newer one replaces: it may be the newer one that is damaged.
     let mut scan =
-        PageScan { by_number, hash_budget: hash_budget(file.len() + wal.len()), on_record };
+        PageScan { pages_by_number, hash_budget: hash_budget(file.len() + wal.len()), on_record };
     for page in file.chunks(PAGE).chain(frames.iter().map(|(_, page)| *page)) {
         scan.scan_page(page);
     }
@@ -42,8 +44,10 @@ fn hash_budget(len: usize) -> usize {
     len.saturating_mul(64).saturating_add(64 * 1024 * 1024)
 }
 
+/// State of a search through all pages.
 struct PageScan<'a> {
-    by_number: BTreeMap<u32, &'a [u8]>,
+    /// Latest version of each page, for following chains of overflow pages.
+    pages_by_number: BTreeMap<u32, &'a [u8]>,
     hash_budget: usize,
     on_record: &'a mut dyn FnMut(&[u8]),
 }
@@ -72,8 +76,8 @@ impl PageScan<'_> {
         [0, 32].into_iter().find_map(|mark_length| self.long_record(rest, len, mark_length))
     }
 
-    /// Assembles a record of `len` bytes that begins at `rest` and continues in other pages. The row has a mark of
-    /// `mark_length` bytes.
+    /// Assembles a record of `len` bytes that begins at `rest` and continues in overflow pages, assuming that its row
+    /// has a mark of `mark_length` bytes. Returns its length within the first page.
     fn long_record(&mut self, rest: &[u8], len: usize, mark_length: usize) -> Option<usize> {
         self.hash_budget = self.hash_budget.checked_sub(len)?;
         let in_page = bytes_in_page(len, mark_length)?;
@@ -82,7 +86,7 @@ impl PageScan<'_> {
         record.extend_from_slice(begin);
         let mut next = read_number(after)?;
         while record.len() < len {
-            let page = self.by_number.get(&next)?;
+            let page = self.pages_by_number.get(&next)?;
             let content = page.get(4..)?;
             record.extend_from_slice(content.get(..content.len().min(len - record.len()))?);
             next = read_number(page).filter(|_| content.len() == OVERFLOW_CONTENT)?;
@@ -95,11 +99,12 @@ impl PageScan<'_> {
     }
 }
 
-/// Returns the number of bytes of a record in the page of its row; `None` if the record of `len` bytes fits completely. The
-/// numbers and formulas are those of section 1.6 of the file format.
+/// Returns how many bytes of a record of `len` bytes are stored in its row's own page; `None` if it needs no overflow
+/// page. The numbers and formulas are those of section 1.6 of the file format.
 fn bytes_in_page(len: usize, mark_length: usize) -> Option<usize> {
     // A row begins with a header: one byte each for the header's length and the types of `row`, `id` and `mark`, and
     // two or three for the type of `record`. The 32-byte id, the mark and the record follow.
+    // The type of a blob is `12 + 2 * len`, stored as a varint with seven bits in each byte.
     let record_type_length = if 12 + 2 * len < 1 << 14 { 2 } else { 3 };
     let record_offset = 4 + record_type_length + 32 + mark_length;
     let row = record_offset + len;

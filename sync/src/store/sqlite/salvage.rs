@@ -82,6 +82,7 @@ pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, St
 #[derive(Debug, Default)]
 struct SalvageProgress {
     records: Vec<Vec<u8>>,
+    /// Hashes of `records`, to skip duplicates: most records are found several times.
     hashes: BTreeSet<[u8; 32]>,
     local_values: Vec<(String, Vec<u8>)>,
     /// Whether a part of the log could not be read.
@@ -120,6 +121,7 @@ impl SalvageProgress {
         last
     }
 
+    /// Estimates the loss. Rows are numbered from 1 without gaps, so at least `last_row` records had been written.
     fn finish(self, last_row: Option<i64>) -> SalvagedLog {
         let read = self.records.len();
         let written = last_row.and_then(|it| usize::try_from(it).ok());

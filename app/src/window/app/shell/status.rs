@@ -29,7 +29,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 fn draw_sync_status(ui: &mut Ui, cx: &PageContext<'_>) {
     let Some(workspace) = cx.state.synced_workspace(cx.node_state) else {
         // The text says that no member is invited yet. That may be false while workspaces are still loading.
-        if cx.node_state.reading == 0 {
+        if cx.node_state.loading_count == 0 {
             text::icon(ui, icon::LAPTOP);
             text::small_line(ui, tr!("shell-stays-here"));
         }

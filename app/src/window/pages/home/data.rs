@@ -107,7 +107,7 @@ impl HomePage {
         let damaged = damaged.map(|it| (it.path.clone(), it.sentence.clone())).collect();
         let locked =
             node_state.unopened.iter().filter_map(|it| Some((it.locked?, it.path.clone())));
-        Self { workspaces, damaged, locked: locked.collect(), reading: node_state.reading }
+        Self { workspaces, damaged, locked: locked.collect(), reading: node_state.loading_count }
     }
 
     /// Returns whether there is nothing on this device.

@@ -8,7 +8,7 @@ use muster_model::{
     framework::{Framework, Node},
     ids::{MemberId, NodeId, ReviewId},
     time::Date,
-    workspace::{Review, ReviewState, SealedAnswers, Workspace},
+    workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
 };
 use muster_sync::ticket::verification_words;
 
@@ -290,7 +290,9 @@ impl ReviewControls {
             can_close: is_facilitator
                 && matches!(state, Some(ReviewState::Open | ReviewState::Revealed)),
             missing: names(missing.collect()),
-            with_conflicts: names(open_review.map(Review::undecided_members).unwrap_or_default()),
+            with_conflicts: names(
+                open_review.map(Review::members_with_conflicts).unwrap_or_default(),
+            ),
             unavailable: names(
                 review
                     .map(|it| members_with_unavailable_answers(workspace, it))
@@ -453,8 +455,8 @@ fn own_step(
         return Some(next_page_step(&headline, sentence, tr!("overview-choose"), Screen::Answer));
     }
     // A respondent who submitted is done, even with unanswered questions, unless their answers were lost with a device.
-    let has_lost =
-        context.workspace.sealed_own.get(&context.review.id) == Some(&SealedAnswers::Lost);
+    let has_lost = context.workspace.own_sealed_answers.get(&context.review.id)
+        == Some(&OwnAnswersAccess::Lost);
     if !has_lost && context.lane().is_some_and(|it| it.submitted.is_some()) {
         return None;
     }

@@ -545,11 +545,11 @@ impl ExchangeLine {
         let outcome = match &exchange.outcome {
             ExchangeOutcome::Equal if exchange.device.is_none() => None,
             ExchangeOutcome::Equal => Some(tr!("people-exchange-equal").to_owned()),
-            ExchangeOutcome::Partly => Some(tr!("people-exchange-partly").to_owned()),
-            ExchangeOutcome::TurnedAway(cut) => {
+            ExchangeOutcome::Incomplete => Some(tr!("people-exchange-partly").to_owned()),
+            ExchangeOutcome::RefusedByPeer(cut) => {
                 Some(advice::on_disconnect(tr!("people-exchange-other"), cut).headline)
             }
-            ExchangeOutcome::CutOff(cut) => Some(tr!(
+            ExchangeOutcome::RefusedHere(cut) => Some(tr!(
                 "people-exchange-hung-up",
                 why = advice::headlines::disconnect_headline(cut)
             )),

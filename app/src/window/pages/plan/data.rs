@@ -368,7 +368,7 @@ fn describe_conflicts(context: &PlanContext<'_>, action: &Action) -> Vec<String>
     let sentence = |(field, values): (&ActionField, &Vec<AuthoredEntry>)| {
         let values: Vec<String> = values.iter().map(|it| describe_value(context, it)).collect();
         tr!(
-            "plan-torn-field",
+            "plan-conflict-field",
             field = labels::action_field(*field),
             title = &action.title,
             values = values.join(", ")

@@ -1,5 +1,9 @@
 //! The form of an action with its comments and history. After an action is closed, a second dialog asks whether the
 //! answer that it was about has changed.
+//!
+//! Rights come in three steps. Facilitators and owners edit the whole plan, the owner of an action can set its status,
+//! and every member can comment unless the workspace is read-only. Each `why_not_*` holds the reason why the user can't
+//! do something, or `None` if they can.
 
 use egui::{ComboBox, ScrollArea, Ui};
 use muster_model::{
@@ -58,14 +62,16 @@ fn draw_form_dialog(
 ) {
     let Some(mut form) = cx.drafts.plan.forms.remove(&context.workspace.id) else { return };
     let action = form.id.and_then(|it| context.action(it));
-    let PlanRights { read_only, why_not } = rights;
-    let why_not_status = rights.why_not_status(context, action);
-    let problem = form.why_not(context.framework, context.today);
-    let problem = why_not_status.map(str::to_owned).or(problem).or(comment_problem(&form));
+    let PlanRights { read_only, why_not: why_not_edit_plan } = rights;
+    let can_edit = why_not_edit_plan.is_none();
+    let why_not_set_status = rights.why_not_status(context, action);
+    let invalid_field = form.why_not(context.framework, context.today);
+    let why_not_save =
+        why_not_set_status.map(str::to_owned).or(invalid_field).or(comment_problem(&form));
     let title = if form.id.is_some() { tr!("plan-action") } else { tr!("plan-action-new") };
     let result = dialog::show(ui, title, 600.0, |ui| {
         dialog::head(ui, title, &describe_origin(context, &form));
-        draw_reason(ui, why_not, why_not_status);
+        draw_reason(ui, why_not_edit_plan, why_not_set_status);
         let (mut kept_value, mut new_comment) = (None, None);
         let height = (ui.ctx().content_rect().height() - 260.0).max(140.0);
         ScrollArea::vertical()
@@ -74,12 +80,12 @@ fn draw_form_dialog(
             .auto_shrink([false, true])
             .show(ui, |ui| {
                 ui.set_width(ui.available_width() - theme::M);
-                ui.add_enabled_ui(why_not.is_none(), |ui| draw_fields(ui, context, &mut form));
-                ui.add_enabled_ui(why_not_status.is_none(), |ui| {
-                    draw_status(ui, why_not, &mut form);
+                ui.add_enabled_ui(can_edit, |ui| draw_fields(ui, context, &mut form));
+                ui.add_enabled_ui(why_not_set_status.is_none(), |ui| {
+                    draw_status(ui, why_not_edit_plan, &mut form);
                 });
                 if let Some(action) = action {
-                    kept_value = draw_conflicts(ui, context, action, why_not);
+                    kept_value = draw_conflicts(ui, context, action, why_not_edit_plan);
                     new_comment = comments::ui(ui, context, action, &mut form.comment, read_only);
                     draw_history(ui, context, action);
                 }
@@ -87,7 +93,7 @@ fn draw_form_dialog(
         if form.is_changed() {
             dialog::mark_unsaved_text(ui);
         }
-        let pressed = draw_buttons(ui, problem.as_deref(), action.filter(|_| why_not.is_none()));
+        let pressed = draw_buttons(ui, why_not_save.as_deref(), action.filter(|_| can_edit));
         pressed
             .or(kept_value.map(ActionFormButton::KeepValue))
             .or(new_comment.map(ActionFormButton::AddComment))
@@ -111,9 +117,7 @@ fn draw_form_dialog(
         DialogResult::With(ActionFormButton::Save) => {
             request_save(&form, action, super::form_context(context, cx.now), requests);
             // The owner of an action may set its status without the right to plan.
-            let is_allowed =
-                |it: &ActionEntry| why_not.is_none() || matches!(it, ActionEntry::Status(_));
-            requests.entries.retain(|(_, it)| is_allowed(it));
+            requests.entries.retain(|(_, it)| can_edit || matches!(it, ActionEntry::Status(_)));
         }
     }
 }
@@ -156,13 +160,13 @@ fn describe_origin(context: &PlanContext<'_>, form: &ActionForm) -> String {
 /// Draws the buttons of the form. `removable` is the saved action, if the user can remove it.
 fn draw_buttons(
     ui: &mut Ui,
-    problem: Option<&str>,
+    why_not_save: Option<&str>,
     removable: Option<&Action>,
 ) -> Option<ActionFormButton> {
     dialog::buttons(ui, |ui| {
         let save =
             Button::primary(tr!("plan-save")).icon(icon::CHECK).key(tr!("help-key-ctrl-enter"));
-        if save.why_not(problem).ui(ui).clicked() {
+        if save.why_not(why_not_save).ui(ui).clicked() {
             return Some(ActionFormButton::Save);
         }
         if Button::secondary(tr!("plan-leave")).ui(ui).clicked() {
@@ -204,9 +208,9 @@ fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
 }
 
 /// Draws the reason why the user can't change the action, or can change only its status.
-fn draw_reason(ui: &mut Ui, why_not: Option<&str>, why_not_status: Option<&str>) {
-    if let Some(reason) = why_not {
-        let is_mine = why_not_status.is_none();
+fn draw_reason(ui: &mut Ui, why_not_edit_plan: Option<&str>, why_not_set_status: Option<&str>) {
+    if let Some(reason) = why_not_edit_plan {
+        let is_mine = why_not_set_status.is_none();
         let title = if is_mine { tr!("plan-status-only") } else { tr!("plan-look-only") };
         feedback::note_card(ui, title, reason);
         ui.add_space(theme::S);
@@ -214,11 +218,12 @@ fn draw_reason(ui: &mut Ui, why_not: Option<&str>, why_not_status: Option<&str>)
 }
 
 /// Draws the choice of the status. Only those who can change the whole plan can drop an action.
-fn draw_status(ui: &mut Ui, why_not_plan: Option<&str>, form: &mut ActionForm) {
+fn draw_status(ui: &mut Ui, why_not_edit_plan: Option<&str>, form: &mut ActionForm) {
     text::caption(ui, tr!("plan-status"));
     let mut statuses = FormStatus::ALL.to_vec();
     let is_current = |it: &FormStatus| form.status == *it;
-    statuses.retain(|it| why_not_plan.is_none() || *it != FormStatus::Dropped || is_current(it));
+    statuses
+        .retain(|it| why_not_edit_plan.is_none() || *it != FormStatus::Dropped || is_current(it));
     let names: Vec<&str> = statuses.iter().map(|it| it.label()).collect();
     let chosen = statuses.iter().position(|it| *it == form.status);
     let pressed = picker::segmented(ui, tr!("plan-status"), &names, chosen);
@@ -300,23 +305,24 @@ fn draw_history(ui: &mut Ui, context: &PlanContext<'_>, action: &Action) {
     }
 }
 
-/// Draws the conflicting values of an action. Returns the value that the user keeps, if they choose one.
+/// Draws the conflicting values of an action, and a note if it has fields that only a newer version of Muster can read.
+/// Returns the value that the user keeps, if they choose one.
 fn draw_conflicts(
     ui: &mut Ui,
     context: &PlanContext<'_>,
     action: &Action,
-    why_not: Option<&str>,
+    why_not_edit_plan: Option<&str>,
 ) -> Option<ActionEntry> {
     ui.add_space(theme::S);
     let mut kept_value = None;
     for (field, values) in &action.conflicts {
         let field = labels::action_field(*field);
-        let sentence = tr!("plan-torn-about");
-        feedback::warning_card(ui, &tr!("plan-torn-one", field = field), sentence);
+        let sentence = tr!("plan-conflict-text");
+        feedback::warning_card(ui, &tr!("plan-conflict-title", field = field), sentence);
         ui.horizontal_wrapped(|ui| {
             for value in values {
                 let label = tr!("plan-keep", value = data::describe_value(context, value));
-                if Button::secondary(&label).why_not(why_not).ui(ui).clicked() {
+                if Button::secondary(&label).why_not(why_not_edit_plan).ui(ui).clicked() {
                     kept_value = Some(value.entry.clone());
                 }
             }

@@ -152,7 +152,7 @@ impl TargetsPage {
     pub fn new(workspace: &Workspace, review: &Review, framework: &Framework, gaps: &Gaps) -> Self {
         let why_not = why_not(workspace);
         let closed = (review.state == ReviewState::Closed).then_some(tr!("targets-closed"));
-        let targets_fixed = closed.filter(|_| workspace.fixes_targets(review));
+        let targets_fixed = closed.filter(|_| workspace.has_frozen_targets(review));
         let settings = &review.settings;
         let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
         let fact = |id: Name| {

@@ -11,8 +11,10 @@ use crate::{
 };
 
 impl PendingOperation<'_> {
-    /// Corrects a name. Members rename themselves and their devices; facilitators rename all but devices and the
-    /// workspace.
+    /// Corrects a name.
+    ///
+    /// Members may rename themselves and their own devices. Facilitators may also rename other members, assessments and
+    /// reviews. Only owners may rename the workspace.
     pub(super) fn apply_rename(
         &mut self,
         author: OperationAuthor,
@@ -60,12 +62,12 @@ impl PendingOperation<'_> {
         id: DeviceId,
         name: &str,
     ) -> Result<(), RejectReason> {
-        let owner = self.control.devices.get(&id).ok_or(RejectReason::NoSuchDevice)?;
-        if author.member != *owner {
+        let member = self.control.devices.get(&id).ok_or(RejectReason::NoSuchDevice)?;
+        if author.member != *member {
             return Err(RejectReason::NotTheirDevice);
         }
-        let owner = self.control.members.get_mut(owner).ok_or(RejectReason::NoSuchMember)?;
-        let card = owner.devices.iter_mut().find(|it| it.device == id);
+        let member = self.control.members.get_mut(member).ok_or(RejectReason::NoSuchMember)?;
+        let card = member.devices.iter_mut().find(|it| it.device == id);
         card.ok_or(RejectReason::NoSuchDevice)?.name = single_line(name);
         Ok(())
     }
@@ -76,6 +78,7 @@ impl PendingOperation<'_> {
         id: AssessmentId,
     ) -> Result<&mut Assessment, RejectReason> {
         author.require_facilitator()?;
+        // This tells a destroyed assessment from an unknown one.
         self.assessment(id)?;
         self.control.assessments.get_mut(&id).ok_or(RejectReason::NoSuchAssessment)
     }
@@ -89,11 +92,11 @@ impl PendingOperation<'_> {
     ) -> Result<(), RejectReason> {
         author.require_facilitator()?;
         self.changeable_review(review)?.due = due;
-        self.note_effect(review);
+        self.record_result_change(review);
         Ok(())
     }
 
-    /// Removes a review. Once it is revealed or closed, only an owner can; once it is signed, it stays.
+    /// Removes a review. A revealed or closed review can only be removed by an owner, and a signed one not at all.
     pub(super) fn remove_review(
         &mut self,
         author: OperationAuthor,
@@ -115,7 +118,7 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Brings a removed review back, by the same right as its removal.
+    /// Brings a removed review back. If it is revealed or closed, only an owner may do so.
     pub(super) fn restore_review(
         &mut self,
         author: OperationAuthor,

@@ -5,8 +5,8 @@
 //!
 //! - If the author has the right to invite for that role, the admission counts. The author gains nothing by this,
 //!   because they could as well have made a new invitation.
-//! - Any other member only passes on an `auto_admit` ticket. That admission counts only if the invitation is still
-//!   usable at its point in the order of the history.
+//! - Any other member may only admit with an `auto_admit` invitation. That admission counts only if no operation
+//!   that is read before it has revoked or used up the invitation.
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
@@ -27,8 +27,9 @@ impl PendingOperation<'_> {
         else {
             return Ok(());
         };
-        let first = EnvelopeId::from_bytes(*self.context.workspace.as_bytes()) == self.id;
-        if !first || !self.entry.body.parents.is_empty() {
+        // The id of a workspace is the id of its genesis operation.
+        let is_workspace_id = EnvelopeId::from_bytes(*self.context.workspace.as_bytes()) == self.id;
+        if !is_workspace_id || !self.entry.body.parents.is_empty() {
             return Err(RejectReason::AlreadyFounded);
         }
         if card.device != self.entry.author {
@@ -95,7 +96,8 @@ impl PendingOperation<'_> {
             dimensions: dimensions.clone(),
             uses_left: *uses,
             expires: *expires,
-            // Higher roles wait for an owner who compares the verification words with the joining person.
+            // Higher roles and further devices are never admitted automatically: an authorised member first compares
+            // the verification words with the joining person.
             auto_admit: *auto_admit && member.is_none() && role <= Role::Respondent,
             revoked: false,
             joined: Vec::new(),
@@ -125,7 +127,7 @@ impl PendingOperation<'_> {
         let ControlOp::Request { invite, card, name, proof } = &self.entry.body.op else {
             return Ok(());
         };
-        self.check_limits(self.invite_for(*invite, card.device)?)?;
+        self.check_invite_usable(self.invite_for(*invite, card.device)?)?;
         if self.control.refused.contains(&(*invite, card.device)) {
             return Err(RejectReason::Refused);
         }
@@ -138,8 +140,8 @@ impl PendingOperation<'_> {
             at: self.timestamp(),
         };
         let waiting = self.control.requests.values().filter(|it| it.invite == *invite).count();
-        let known = self.control.requests.contains_key(&card.device);
-        if !known && waiting >= MAX_WAITING {
+        let is_waiting = self.control.requests.contains_key(&card.device);
+        if !is_waiting && waiting >= MAX_WAITING {
             return Err(RejectReason::TooManyWaiting);
         }
         // Several members may forward the same request. The first copy is kept.
@@ -154,7 +156,7 @@ impl PendingOperation<'_> {
         let invite = self.invite_for(*id, card.device)?.clone();
         let right_to_decide = self.check_may_decide(author, invite.member, invite.role);
         if right_to_decide.is_err() {
-            self.check_limits(&invite)?;
+            self.check_invite_usable(&invite)?;
         }
         if self.timestamp() >= invite.expires {
             return Err(RejectReason::TicketExpired);
@@ -162,6 +164,7 @@ impl PendingOperation<'_> {
         if !invite.auto_admit {
             right_to_decide?;
         }
+        // A guest's stand-in device must be admitted by its `recorder`, the device that holds its keys.
         if card.recorder.is_some_and(|it| it != self.entry.author) {
             return Err(RejectReason::ForeignRecorder);
         }
@@ -170,7 +173,9 @@ impl PendingOperation<'_> {
             self.check_knows_of_removal(member)?;
             let record = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
             record.devices.push(card.clone());
+            // A guest who gets a real device of their own is no longer a guest.
             record.guest &= card.recorder.is_some();
+            // A new device brings a removed member back.
             record.removed = None;
             self.admit_device(card, member);
             self.restore_assignments(member, self.open_reviews());
@@ -182,11 +187,13 @@ impl PendingOperation<'_> {
         }
         let admission = self.authored_by(author.member);
         if let Some(invite) = self.control.invites.get_mut(id) {
+            // The admission counts although the invitation was revoked or used up. Facilitators are warned.
             invite.exceeded |= invite.revoked || invite.uses_left == 0;
             invite.joined.push((card.device, admission));
             invite.uses_left = invite.uses_left.saturating_sub(1);
             if invite.uses_left == 0 {
                 self.control.requests.retain(|_, it| it.invite != *id);
+                // The invitation only served to add a guest.
                 if card.recorder.is_some() {
                     self.control.guest_invites.insert(*id);
                 }
@@ -221,7 +228,7 @@ impl PendingOperation<'_> {
             if let Ok(record) = self.review_record(review) {
                 let nodes = record.assignments.entry(member).or_default();
                 nodes.extend(dimensions.iter().cloned());
-                self.note_effect(review);
+                self.record_result_change(review);
             }
         }
     }
@@ -262,7 +269,7 @@ impl PendingOperation<'_> {
     }
 
     /// Refuses an invitation that is revoked or used up.
-    fn check_limits(&self, invite: &Invite) -> Result<(), RejectReason> {
+    fn check_invite_usable(&self, invite: &Invite) -> Result<(), RejectReason> {
         if invite.revoked || self.is_inviter_removed(invite.id) {
             Err(RejectReason::InviteRevoked)
         } else if invite.uses_left == 0 {
@@ -272,7 +279,12 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Refuses an author without the right to invite and admit for `role`, or for a further device of `member`.
+    /// Checks that `author` may create an invitation, or admit or refuse a device with it. `member` is set if the
+    /// invitation is for a further device of that member.
+    ///
+    /// - Owners may decide on all invitations.
+    /// - Facilitators may decide on new respondents and observers, and on devices for guests with these roles.
+    /// - All members may decide on their own further devices.
     fn check_may_decide(
         &self,
         author: OperationAuthor,

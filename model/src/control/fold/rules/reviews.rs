@@ -1,7 +1,14 @@
 //! Rules for assessments, reviews, lane keys, submissions, the reveal and the closing.
 //!
 //! A submission names the *heads* (latest edits) of a member's lane. The reveal, or a closing without a reveal, *pins*
-//! the heads of each lane: from then on only these edits and their ancestors count.
+//! the heads of each lane: from then on only these edits and their ancestors count. A reveal or closing also *names*
+//! heads for each lane. They are pinned only if they include the submitted ones, so that a facilitator can't leave out
+//! submitted answers. Otherwise the submitted heads are pinned, and the lane gets an alarm.
+//!
+//! A *confirmation* is a facilitator's statement that submissions had arrived before the reveal or closing was known
+//! (see `receipts`). Such submissions count too.
+//!
+//! In the code, `past.includes(a, b)` means that the author of operation `a` had seen `b`, or that both are the same.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -72,14 +79,14 @@ impl PendingOperation<'_> {
             state: ReviewState::Open,
             due: *due,
             opened: self.timestamp(),
-            ordinal: self.control.reviews_ever(),
+            ordinal: self.control.total_review_count(),
             as_of: self.timestamp().date(),
             assignments: assigned,
             assigned_before_removal: BTreeMap::new(),
             lanes: BTreeMap::new(),
             reveal: None,
             closing: None,
-            asked: BTreeMap::new(),
+            asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
             removed: None,
         };
@@ -106,19 +113,23 @@ impl PendingOperation<'_> {
         if nodes.is_empty() {
             record.assignments.remove(member);
         }
-        self.note_effect(*review);
+        self.record_result_change(*review);
         Ok(())
     }
 
+    /// Announces a new key for a lane, or passes on a key that was announced before.
+    ///
+    /// Only the lane's own member may announce a key, but any member may pass it on. `wraps` are copies of the key,
+    /// each encrypted for one device. `open` is the key itself, for all members.
     pub(super) fn apply_lane_key(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::LaneKey { review, member, key, open, wraps } = &self.entry.body.op else {
             return Ok(());
         };
         let id = *review;
         let may_answer = self.check_can_answer(*member);
-        // A key that is concurrent with the closing changes nothing that counts. Without it, later edits would be
-        // readable only on the devices that have the key already.
-        let is_closed = self.knows_closing(id);
+        // A new key is refused only if its author knew of the closing. A concurrent one is accepted: it changes nothing
+        // that counts, and other devices need it to read the member's late answers.
+        let follows_closing = self.knows_closing(id);
         let review = self.review_record(id)?;
         let is_announced = review.lanes.get(member).is_some_and(|it| it.keys.contains(key));
         if !is_announced {
@@ -126,12 +137,12 @@ impl PendingOperation<'_> {
             if author.member != *member {
                 return Err(RejectReason::ForeignKey);
             }
-            if is_closed {
+            if follows_closing {
                 return Err(RejectReason::Closed);
             }
         }
-        let is_sealed = review.secrecy != Secrecy::Open && review.reveal.is_none();
-        if open.is_some() && is_sealed {
+        let are_answers_secret = review.secrecy != Secrecy::Open && review.reveal.is_none();
+        if open.is_some() && are_answers_secret {
             return Err(RejectReason::SealedReview);
         }
         let has_ended = review.closing.is_some();
@@ -139,21 +150,23 @@ impl PendingOperation<'_> {
         if !is_announced {
             lane.keys.push(*key);
         }
-        lane.open.extend(*open);
+        lane.published_keys.extend(*open);
         for wrap in wraps {
             if author.member == *member {
-                lane.sealed_by_owner.insert((*key, wrap.device));
+                lane.wrapped_by_lane_member.insert((*key, wrap.device));
             }
             lane.wraps.entry((*key, wrap.device)).or_default().insert(wrap.sealed.clone());
         }
-        let is_over = has_ended || self.is_concurrent_with_closing(id);
+        let is_over = has_ended || self.is_excluded_by_closing(id);
         if !is_announced && !is_over && self.control.is_removed(*member) {
-            // The removed member had begun to answer, unknown to the author of the removal.
+            // The removal cleared the member's assignments, because no lane key was known then. This key shows that the
+            // member had begun to answer.
             self.restore_assignments(*member, vec![id]);
         }
         Ok(())
     }
 
+    /// Records a submission. If it is concurrent with the reveal and its heads aren't pinned, the lane gets an alarm.
     pub(super) fn apply_submission(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::Submit { review: id, heads, keeps_earlier } = &self.entry.body.op else {
             return Ok(());
@@ -168,7 +181,7 @@ impl PendingOperation<'_> {
         }
         let reveal = review.reveal.as_ref().map(|it| it.op);
         let lane = review.lane_mut(author.member);
-        let has_key = |it: &&KeyId| lane.sealed_by_owner.contains(&(**it, device));
+        let has_key = |it: &&KeyId| lane.wrapped_by_lane_member.contains(&(**it, device));
         let keys = lane.keys.iter().filter(has_key).copied().collect();
         let heads = sorted_heads(heads);
         let submission = LaneSubmission { op, at, device, heads, keeps_earlier, keys };
@@ -180,15 +193,18 @@ impl PendingOperation<'_> {
             lane.note_concurrent_submission(&submission.heads);
         }
         lane.latest.push(submission);
-        self.note_effect(id);
+        self.record_result_change(id);
         Ok(())
     }
 
-    /// Opens the lanes to all members. There are three cases:
-    /// - The first reveal (`is_first`) fixes the answers that count.
-    /// - A concurrent reveal adds the answers that were in time for it.
-    /// - A reveal after the closing (`follows_closing`) opens a blind or strict review that was closed before its reveal. It
-    ///   changes no answer that counts.
+    /// Makes the lanes readable for all members, and pins the answers that count.
+    ///
+    /// There are three cases:
+    ///
+    /// - The first reveal (`is_first`) pins the heads of each lane.
+    /// - A second reveal, concurrent with the first, also pins the heads that were in time for it.
+    /// - A reveal after the closing (`follows_closing`) is for a blind or strict review that was closed without one. It
+    ///   keeps the heads that the closing pinned, and adds the submitted ones.
     pub(super) fn apply_reveal(
         &mut self,
         author: OperationAuthor,
@@ -200,15 +216,16 @@ impl PendingOperation<'_> {
         let named_lanes: Vec<&RevealedLane> =
             lanes.iter().filter(|it| self.may_have_lane(id, it.member)).collect();
         let follows_closing = self.knows_closing(id);
-        let is_open = self.review(id)?.secrecy == Secrecy::Open;
-        let is_over = if follows_closing { is_open } else { self.is_concurrent_with_closing(id) };
+        let is_public = self.review(id)?.secrecy == Secrecy::Open;
+        // After the closing, a review without secrecy has nothing left to reveal.
+        let is_over = if follows_closing { is_public } else { self.is_excluded_by_closing(id) };
         if is_over {
             return Err(RejectReason::Closed);
         }
         let ops = self.control.review_ops.entry(id).or_default();
         let knows_reveal = ops.reveals.iter().any(|it| past.includes(op, it.op));
         ops.reveals.push(AuthoredOperation { op, at, by: author.member });
-        let in_time = self.with_confirmations();
+        let deadline_ops = self.deadline_ops();
         let review = self.review(id)?;
         let is_first = review.reveal.is_none();
         if !is_first && (follows_closing || knows_reveal) {
@@ -225,29 +242,31 @@ impl PendingOperation<'_> {
         let mut heads: BTreeMap<MemberId, Vec<EditId>> = BTreeMap::new();
         for lane in named_lanes {
             heads.entry(lane.member).or_insert_with(|| sorted_heads(&lane.heads));
-            review.lane_mut(lane.member).open.extend(lane.key);
+            review.lane_mut(lane.member).published_keys.extend(lane.key);
         }
         for (member, lane) in &mut review.lanes {
             let lane = Arc::make_mut(lane);
             let submitted = lane.submitted_before(past, &[op]);
             let named_heads = heads.remove(member);
             if !is_first {
-                lane.add_heads(submitted, named_heads);
+                lane.pin_second_reveal(submitted, named_heads);
             } else if !follows_closing {
                 lane.pin_heads(submitted, named_heads);
             } else if let Some(heads) = submitted {
-                lane.alarm = check_named(&heads, named_heads.as_deref());
+                lane.alarm = find_alarm(&heads, named_heads.as_deref());
                 lane.add_pinned(heads);
             }
             if !follows_closing {
-                lane.add_confirmed(past, &in_time);
+                lane.add_confirmed(past, &deadline_ops);
             }
+            // Submissions that were read earlier may be concurrent with this reveal. After a second reveal, all
+            // submissions are checked again.
             let unseen = lane.latest.iter().filter(|it| !is_first || !past.includes(op, it.op));
             let unseen: Vec<EditId> = unseen.flat_map(|it| it.heads.clone()).collect();
             lane.note_concurrent_submission(&unseen);
         }
         if !follows_closing {
-            self.note_effect(id);
+            self.record_result_change(id);
         }
         Ok(())
     }
@@ -264,7 +283,7 @@ impl PendingOperation<'_> {
             return Err(RejectReason::NotRevealed);
         }
         let lane = review.lanes.get_mut(&author.member).ok_or(RejectReason::NoLane)?;
-        Arc::make_mut(lane).open.insert(key);
+        Arc::make_mut(lane).published_keys.insert(key);
         Ok(())
     }
 
@@ -278,9 +297,10 @@ impl PendingOperation<'_> {
         author.require_facilitator()?;
         self.changeable_review(id)?;
         let (op, at, past) = (self.id, self.timestamp(), self.context.past);
+        // The closing is recorded even if it is rejected below: `closing.rs` chooses among all concurrent ones.
         let ops = self.control.review_ops.entry(id).or_default();
         ops.closings.push(AuthoredOperation { op, at, by: author.member });
-        let (people, in_time) = (self.people_known(), self.with_confirmations());
+        let (people, deadline_ops) = (self.known_roles_and_teams(), self.deadline_ops());
         let review = self.review(id)?;
         if review.closing.is_some() {
             return Err(RejectReason::Closed);
@@ -294,22 +314,25 @@ impl PendingOperation<'_> {
             for (member, lane) in &mut review.lanes {
                 let lane = Arc::make_mut(lane);
                 let submitted = lane.submitted_before(past, &[op]);
+                // Without secrecy, answers count whether they were submitted or not, so the named heads are taken
+                // unchecked.
                 let submitted = submitted.filter(|_| review.secrecy != Secrecy::Open);
                 lane.pin_heads(submitted, named.get(member).map(|it| sorted_heads(it)));
-                lane.add_confirmed(past, &in_time);
+                lane.add_confirmed(past, &deadline_ops);
             }
         }
         Ok(())
     }
 
-    /// Returns the ids of this reveal or closing and of its confirmations. Submissions that they follow are in time.
-    fn with_confirmations(&self) -> Vec<EnvelopeId> {
+    /// Returns the ids of this reveal or closing and of its confirmations. A submission is in time if the author of any
+    /// of them had seen it.
+    fn deadline_ops(&self) -> Vec<EnvelopeId> {
         let confirmations = self.context.receipts.confirmations_before(self.id);
         std::iter::once(self.id).chain(confirmations).collect()
     }
 
     /// Returns the role and team of each member, as the author of this operation knew them.
-    fn people_known(&self) -> BTreeMap<MemberId, (Role, Option<String>)> {
+    fn known_roles_and_teams(&self) -> BTreeMap<MemberId, (Role, Option<String>)> {
         let is_known = |op: EnvelopeId| self.follows_from(self.id, op);
         let histories = self.control.role_histories.iter();
         let people = histories.map(|(member, roles)| {
@@ -400,15 +423,15 @@ impl PendingOperation<'_> {
         &mut self,
         id: ReviewId,
     ) -> Result<&mut ReviewRecord, RejectReason> {
-        let is_over = self.knows_closing(id) || self.is_concurrent_with_closing(id);
+        let is_over = self.knows_closing(id) || self.is_excluded_by_closing(id);
         let review = self.review(id)?;
         if is_over { Err(RejectReason::Closed) } else { Ok(review) }
     }
 
-    /// Returns the open reviews, except those whose closing is concurrent with this operation.
+    /// Returns the reviews that are neither revealed nor closed, except those whose closing excludes this operation.
     pub(super) fn open_reviews(&self) -> Vec<ReviewId> {
         let open = self.control.reviews.values().filter(|it| it.state == ReviewState::Open);
-        open.map(|it| it.id).filter(|it| !self.is_concurrent_with_closing(*it)).collect()
+        open.map(|it| it.id).filter(|it| !self.is_excluded_by_closing(*it)).collect()
     }
 
     /// Returns whether the author of this operation had seen the review closed.
@@ -417,39 +440,45 @@ impl PendingOperation<'_> {
         closing.is_some_and(|it| self.follows_from(self.id, it.op))
     }
 
-    /// Returns whether this operation and the closing of a review are concurrent, so that it doesn't count in the
-    /// review.
-    pub(super) fn is_concurrent_with_closing(&self, id: ReviewId) -> bool {
+    /// Returns whether this operation doesn't count in the review `id`, because neither the effective closing nor a
+    /// reveal or confirmation that counts had seen it.
+    ///
+    /// This is always `false` until the last reading of the history, when the effective closings are known (see
+    /// `closing`).
+    pub(super) fn is_excluded_by_closing(&self, id: ReviewId) -> bool {
         let effective_closing = self.context.closings.get(&id);
         effective_closing.is_some_and(|it| !it.includes(self.context.past, self.id))
     }
 
-    /// Notes that this operation changed the result of a review.
-    pub(super) fn note_effect(&mut self, id: ReviewId) {
+    /// Records that this operation may have changed the result of a review. If it turns out to be concurrent with the
+    /// closing, the history is read again without it.
+    pub(super) fn record_result_change(&mut self, id: ReviewId) {
         self.control.review_ops.entry(id).or_default().effective.push(self.id);
     }
 }
 
 impl LaneRecord {
-    /// Decides what counts: everything that was submitted, and whatever else of the lane the reveal names. A reveal
-    /// can't leave out or replace what was submitted.
+    /// Pins the heads that a reveal or closing names, if they include all `submitted` ones. Otherwise pins the
+    /// submitted heads and raises an alarm.
     fn pin_heads(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {
-        self.alarm = submitted.as_ref().and_then(|it| check_named(it, named.as_deref()));
+        self.alarm = submitted.as_ref().and_then(|it| find_alarm(it, named.as_deref()));
         self.pinned = if self.alarm.is_some() { submitted } else { named };
     }
 
     /// Adds the heads of a second reveal, which is concurrent with the first, to the pinned heads.
-    fn add_heads(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {
+    fn pin_second_reveal(&mut self, submitted: Option<Vec<EditId>>, named: Option<Vec<EditId>>) {
         let (pinned, alarm) = (self.pinned.take(), self.alarm.take());
         self.pin_heads(submitted, named);
-        // The first reveal may not have known a submission that this one did.
+        // A `Concurrent` alarm is dropped, because this reveal may include the submission that the first one missed.
+        // The caller checks that again.
         self.alarm = alarm.filter(|it| *it != ReviewAlarm::Concurrent).or(self.alarm);
         if let Some(pinned) = pinned {
             self.add_pinned(pinned);
         }
     }
 
-    /// Adds what was submitted in time, if `ops` contains confirmations besides the reveal or closing itself.
+    /// Also pins the submissions that confirmations show to be in time. `ops` is the reveal or closing, followed by its
+    /// confirmations; without any, nothing changes.
     fn add_confirmed(&mut self, past: &CausalIndex, ops: &[EnvelopeId]) {
         if ops.len() > 1
             && let Some(submitted) = self.submitted_before(past, ops)
@@ -474,8 +503,8 @@ impl LaneRecord {
     }
 }
 
-/// Returns the problem with the heads that a reveal names for a lane that was submitted.
-fn check_named(submitted: &[EditId], named: Option<&[EditId]>) -> Option<ReviewAlarm> {
+/// Returns an alarm if the heads that a reveal or closing names for a lane don't include all `submitted` ones.
+fn find_alarm(submitted: &[EditId], named: Option<&[EditId]>) -> Option<ReviewAlarm> {
     match named {
         None => Some(ReviewAlarm::LeftOut),
         Some(named) if includes_all(named, submitted) => None,

@@ -1,8 +1,11 @@
 //! Roles, removals, revoked devices and the recovery code.
 //!
-//! The history is read repeatedly, and each reading applies the revocations found in the previous one (see
-//! [`revocations`](crate::control::fold::revocations)). A revocation that the previous reading didn't find is therefore
-//! recorded, but refused as [`RejectReason::Circular`].
+//! A removal, a revoked device or a change of role is a *revocation*. It also voids concurrent operations of its
+//! target, so it must be known before the history is read. The history is therefore read repeatedly, and each reading
+//! applies the revocations found in the previous one (see [`revocations`](crate::control::fold::revocations)).
+//!
+//! When a reading first meets a valid revocation, it only records it for the next reading, and rejects it as
+//! [`RejectReason::Circular`]. That reason remains in the final log only if the readings never settle.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +28,7 @@ impl PendingOperation<'_> {
     /// Admits a device to a member, as the latest in the order of admission.
     pub(super) fn admit_device(&mut self, card: &DeviceCard, member: MemberId) {
         let order = self.control.admissions.len();
-        let admission = DeviceAdmission { op: self.id, order, by_code: None };
+        let admission = DeviceAdmission { op: self.id, order, recovery_op: None };
         self.control.admissions.insert(card.device, admission);
         self.control.devices.insert(card.device, member);
         if let Some(role) = self.control.members.get(&member).map(|it| it.role) {
@@ -34,6 +37,8 @@ impl PendingOperation<'_> {
         }
     }
 
+    /// Changes a member's role. Of concurrent changes for the same member, the one by the most senior author takes
+    /// effect.
     pub(super) fn set_role(
         &mut self,
         author: OperationAuthor,
@@ -46,10 +51,11 @@ impl PendingOperation<'_> {
         if target.removed.is_some() {
             return Err(RejectReason::MemberRemoved);
         }
-        let own = self.author_rank().ok_or(RejectReason::NotMember)?;
+        let own_rank = self.author_rank().ok_or(RejectReason::NotMember)?;
         let overruled = self.context.revocations.iter().any(|(id, it)| {
-            let same = matches!(it.kind, RevocationKind::Role(other, _) if other == member);
-            same && self.is_concurrent_with(id) && (it.rank, id) < (own, self.id)
+            let is_same_member =
+                matches!(it.kind, RevocationKind::Role(other, _) if other == member);
+            is_same_member && self.is_concurrent_with(id) && (it.rank, id) < (own_rank, self.id)
         });
         if overruled {
             return Err(RejectReason::Overruled);
@@ -61,15 +67,15 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Returns the ends of `member`'s logs that others had received, and confirmed, before they knew of this operation.
+    /// Returns the last envelopes of `member`'s devices that other members had received before they knew of this change
+    /// of role. They still count under the previous role.
     fn confirmed_logs_of(&self, member: MemberId) -> Vec<LogCutoff> {
-        let before: BTreeSet<EnvelopeId> =
+        let confirmation_ids: BTreeSet<EnvelopeId> =
             self.context.receipts.confirmations_before(self.id).collect();
-        let confirmations = self.control.confirmations.iter().filter(|it| before.contains(&it.op));
+        let confirmations =
+            self.control.confirmations.iter().filter(|it| confirmation_ids.contains(&it.op));
         let logs = confirmations.flat_map(|it| &it.logs);
-        logs.filter(|it| self.control.owner_of_device(&it.device) == Some(member))
-            .cloned()
-            .collect()
+        logs.filter(|it| self.control.member_id_of(&it.device) == Some(member)).cloned().collect()
     }
 
     fn change_role(&mut self, member: MemberId, role: Role, cutoffs: Vec<LogCutoff>) {
@@ -81,6 +87,8 @@ impl PendingOperation<'_> {
         }
     }
 
+    /// Removes a member. Owners may remove any member, others only themselves. The member stays if one of their devices
+    /// does (see `is_removed_with`).
     pub(super) fn apply_removal(
         &mut self,
         author: OperationAuthor,
@@ -95,7 +103,8 @@ impl PendingOperation<'_> {
             return Err(RejectReason::AlreadyRemoved);
         }
         let devices: Vec<DeviceCard> = target.devices.clone();
-        // A facilitator removes a guest with the keys of that guest.
+        // A facilitator removes a guest by signing with the guest's keys. The facilitator is then recorded as the
+        // author.
         let recorder = self.control.recorder_of(&self.entry.author);
         self.record_revocation(RevocationKind::Remove(member))?;
         for card in devices {
@@ -104,10 +113,10 @@ impl PendingOperation<'_> {
             }
         }
         for cutoff in cutoffs {
-            // Already removed by a concurrent operation.
+            // If another operation had removed the device already, this cutoff applies in addition to the earlier one.
             if let Some(former) = self.control.former.get_mut(&cutoff.device)
                 && former.member == member
-                && former.by != self.id
+                && former.removal_op != self.id
             {
                 former.cutoffs.push(cutoff.heads.clone());
             }
@@ -130,13 +139,12 @@ impl PendingOperation<'_> {
         author: OperationAuthor,
         cutoff: &LogCutoff,
     ) -> Result<(), RejectReason> {
-        let member =
-            self.control.owner_of_device(&cutoff.device).ok_or(RejectReason::NoSuchDevice)?;
+        let member = self.control.member_id_of(&cutoff.device).ok_or(RejectReason::NoSuchDevice)?;
         if author.role < Role::Owner && author.member != member {
             return Err(RejectReason::NotOwner);
         }
         let former = self.control.former.get(&cutoff.device);
-        if former.is_some_and(|it| self.follows_from(self.id, it.by)) {
+        if former.is_some_and(|it| self.follows_from(self.id, it.removal_op)) {
             return Err(RejectReason::AlreadyRevoked);
         }
         self.record_revocation(RevocationKind::Revoke(cutoff.device))?;
@@ -156,8 +164,8 @@ impl PendingOperation<'_> {
         logs: &[LogCutoff],
     ) -> Result<(), RejectReason> {
         for log in logs {
-            let owner = self.control.owner_of_device(&log.device);
-            if owner.ok_or(RejectReason::NoSuchDevice)? != author.member {
+            let member = self.control.member_id_of(&log.device);
+            if member.ok_or(RejectReason::NoSuchDevice)? != author.member {
                 author.require_facilitator()?;
             }
         }
@@ -171,7 +179,8 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Renews an invitation, in the name of the author.
+    /// Makes an invitation usable again, usually after its creator was removed. The author of this operation becomes
+    /// its creator.
     pub(super) fn renew_invite(
         &mut self,
         author: OperationAuthor,
@@ -198,24 +207,28 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Admits the device that holds the recovery code, once for each device. Any member may pass the request on.
+    /// Admits a device that presents the recovery code, and makes its member an owner. A new device becomes one of the
+    /// founder's. Each device can do this only once.
     ///
-    /// The latest code that this operation follows is valid. A thief who replaces the code from an owner's stolen device
-    /// thus can't shut out an owner who uses the previous code concurrently.
+    /// The author needs no role: any member may pass the request on.
+    ///
+    /// The valid code is the latest one that the author of this operation had seen. So a thief who replaces the code on
+    /// an owner's stolen device can't shut out an owner who concurrently uses the previous code.
     pub(super) fn apply_recovery(
         &mut self,
         card: &DeviceCard,
         proof: &[u8],
     ) -> Result<(), RejectReason> {
-        self.check_root()?;
+        self.check_follows_genesis()?;
         let mut codes = self.control.recovery_codes.iter().rev();
         let (_, key) =
             codes.find(|it| self.follows_from(self.id, it.0)).ok_or(RejectReason::NoProof)?;
+        // The claim is verified like that of a ticket, with the code's key in place of the invitation's.
         let code = InviteId::from_bytes(*key.as_bytes());
         if self.control.former.contains_key(&card.device) {
             return Err(RejectReason::DeviceRevoked);
         }
-        if self.control.admissions.get(&card.device).is_some_and(|it| it.by_code.is_some()) {
+        if self.control.admissions.get(&card.device).is_some_and(|it| it.recovery_op.is_some()) {
             return Err(RejectReason::AlreadyAdmitted);
         }
         self.check_claim(&JoinClaim { invite: &code, card, name: None, proof })?;
@@ -231,7 +244,7 @@ impl PendingOperation<'_> {
             self.control.requests.remove(&card.device);
         }
         if let Some(admission) = self.control.admissions.get_mut(&card.device) {
-            admission.by_code = Some(self.id);
+            admission.recovery_op = Some(self.id);
         }
         if self.control.members.get(&member).is_some_and(|it| it.role < Role::Owner) {
             self.change_role(member, Role::Owner, Vec::new());
@@ -248,10 +261,11 @@ impl PendingOperation<'_> {
         if is_unaware { Err(RejectReason::MemberRemoved) } else { Ok(()) }
     }
 
-    /// Returns whether the author of an invitation was removed by a member who didn't know of this operation.
+    /// Returns whether the device that created or renewed `invite` was removed, and this operation doesn't count as
+    /// written before that removal.
     pub(super) fn is_inviter_removed(&self, invite: InviteId) -> bool {
         let Some((_, device)) = self.control.invited_by.get(&invite).copied() else { return true };
-        let Some(member) = self.control.owner_of_device(&device) else { return true };
+        let Some(member) = self.control.member_id_of(&device) else { return true };
         self.context.revocations.iter().any(|(id, it)| {
             let applies = match it.kind {
                 RevocationKind::Role(..) => false,
@@ -260,7 +274,7 @@ impl PendingOperation<'_> {
                 }
                 RevocationKind::Revoke(target) => target == device,
             };
-            applies && !self.is_known_to(id, it)
+            applies && !self.counts_as_before(id, it)
         })
     }
 
@@ -282,7 +296,8 @@ impl PendingOperation<'_> {
         if let Some(member) = self.control.members.get_mut(&member) {
             member.devices.retain(|it| it.device != device);
         }
-        let former = FormerDevice { member, card: card.clone(), cutoffs: vec![heads], by: self.id };
+        let former =
+            FormerDevice { member, card: card.clone(), cutoffs: vec![heads], removal_op: self.id };
         self.control.former.insert(device, former);
         self.control.device_removals.insert(self.id);
         let made_there = self.control.invited_by.iter().filter(|(_, it)| it.1 == device);
@@ -295,6 +310,7 @@ impl PendingOperation<'_> {
         let (id, past) = (self.id, self.context.past);
         for invite in self.control.invites.values_mut().filter(|it| is_selected(it)) {
             invite.revoked = true;
+            // A device joined with the invitation, and the author of this operation didn't know that.
             invite.exceeded |= invite.joined.iter().any(|(_, it)| !past.includes(id, it.op));
         }
         let invites = &self.control.invites;
@@ -313,7 +329,7 @@ impl PendingOperation<'_> {
                 && let Some(nodes) = record.assignments.remove(&member)
             {
                 record.assigned_before_removal.insert(member, nodes);
-                self.note_effect(review);
+                self.record_result_change(review);
             }
         }
     }
@@ -324,7 +340,7 @@ impl PendingOperation<'_> {
             let Ok(record) = self.review_record(review) else { continue };
             if let Some(nodes) = record.assigned_before_removal.remove(&member) {
                 record.assignments.entry(member).or_default().extend(nodes);
-                self.note_effect(review);
+                self.record_result_change(review);
             }
         }
     }

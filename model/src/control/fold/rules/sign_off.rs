@@ -30,23 +30,26 @@ impl PendingOperation<'_> {
         let request = self.authored_by(author.member);
         let review = self.review(review)?;
         for member in remove {
-            review.asked.remove(member);
+            review.asked_to_sign.remove(member);
         }
         for member in add {
-            review.asked.entry(*member).or_insert(request);
+            review.asked_to_sign.entry(*member).or_insert(request);
         }
         Ok(())
     }
 
-    /// Accepts signatures by members who were asked, and by those who may ask. The signed content isn't checked here:
-    /// every device computes it again from the documents.
+    /// Records a signature by a facilitator, an owner, or a member who was asked to sign.
+    ///
+    /// The signed result isn't checked here: every device computes it again from the lanes and the board.
     pub(super) fn apply_signature(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
         let ControlOp::Sign { review, state, note, proof } = &self.entry.body.op else {
             return Ok(());
         };
         let (op, at, device) = (self.id, self.timestamp(), self.entry.author);
         let review = self.review(*review)?;
-        if !review.asked.contains_key(&author.member) && author.require_facilitator().is_err() {
+        if !review.asked_to_sign.contains_key(&author.member)
+            && author.require_facilitator().is_err()
+        {
             return Err(RejectReason::NotAsked);
         }
         if review.secrecy != Secrecy::Open && review.reveal.is_none() {

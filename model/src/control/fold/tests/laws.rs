@@ -149,7 +149,7 @@ fn read_slowly(
     loop {
         let rank = |entry: &ControlEntry| {
             let beginning = entry.id.as_bytes() == workspace().as_bytes();
-            let member = control.owner_of_device(&entry.author).map(|it| &control.members[&it]);
+            let member = control.member_id_of(&entry.author).map(|it| &control.members[&it]);
             (!beginning, member.map_or(usize::MAX, |it| it.seniority), entry.id)
         };
         let can_be_read = |entry: &&ControlEntry| {
@@ -170,7 +170,7 @@ fn read_slowly(
             entry,
         };
         let verdict = step.apply();
-        let by = control.owner_of_device(&entry.author);
+        let by = control.member_id_of(&entry.author);
         control.log.push(HistoryLine {
             op: entry.id,
             at: entry.body.at,
@@ -184,7 +184,7 @@ fn read_slowly(
         read.iter().flat_map(|it| entries[it].body.parents.clone()).collect();
     control.heads = read.difference(&followed).copied().collect();
     control.waiting_count = entries.len() - read.len();
-    control.check_key_age(context.past);
+    control.update_needs_new_key(context.past);
     (control, effective_revocations)
 }
 

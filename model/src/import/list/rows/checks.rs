@@ -3,7 +3,7 @@
 use super::ListReader;
 use crate::import::{
     ImportError, ImportProblem,
-    list::{ColumnRole, columns::is_code},
+    list::{ColumnRole, columns::looks_like_id},
     table::{NO_HEADING, SourceTable, TableRow},
 };
 
@@ -36,14 +36,22 @@ impl ListReader<'_> {
         // A list of bare ids and numbers is accepted too: the ids then serve as the texts of the questions.
         let has_questions = self.has_role(ColumnRole::Text)
             || (self.has_role(ColumnRole::Id)
-                && table.rows.iter().all(|it| it.filled_cells().all(|(_, cell)| is_code(cell))));
+                && table
+                    .rows
+                    .iter()
+                    .all(|it| it.filled_cells().all(|(_, cell)| looks_like_id(cell))));
         if !has_questions {
             let columns = table.header.iter().filter(|it| !it.is_empty()).take(8);
             let columns: Vec<String> = columns.map(|it| format!("“{it}”")).collect();
             let what = format!("none of the columns {} holds questions", columns.join(", "));
             let hint = "call one of them “question”, or say what each column is for";
             let line = Some(table.header_line);
-            return Err(ImportError::Unknown(ImportProblem::new(&self.path, line, what, hint)));
+            return Err(ImportError::Unknown(ImportProblem::new(
+                &self.file_path,
+                line,
+                what,
+                hint,
+            )));
         }
         self.builder.notes.add_note("columns", role_names.join(", "));
         Ok(())

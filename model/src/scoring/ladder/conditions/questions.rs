@@ -1,6 +1,7 @@
 //! Evaluation of conditions on questions: whether they are met, answered, or have recent evidence.
 //!
-//! Questions are given by their node index in the `FlatFramework`. A *record* is here a dated piece of evidence.
+//! Questions are given by their node index in the `FlatFramework`. A *blank* question has no answer that counts yet.
+//! In the names of clauses, a *record* is a dated piece of evidence.
 
 use super::{ConditionEvaluator, EvaluatedCondition};
 use crate::{
@@ -52,7 +53,9 @@ fn question_name(flat: &FlatFramework<'_>, node_index: usize) -> String {
 }
 
 impl<'a> ConditionEvaluator<'a> {
-    /// Evaluates the condition that a share of the selected questions is met.
+    /// Evaluates the condition that at least the share `min` of the questions that `filter` selects is met.
+    ///
+    /// If the result depends on blank questions, it is undetermined, unless the policy `blank` counts them as unmet.
     pub(super) fn evaluate_share(
         &self,
         filter: &InputFilter,
@@ -106,7 +109,7 @@ impl<'a> ConditionEvaluator<'a> {
         self.context.items.get(position).map(|it| &it.state)
     }
 
-    /// Evaluates the condition that only certain questions stay unmet.
+    /// Evaluates the condition that all questions are met, except those whose shortfall [`may_be_unmet`] tolerates.
     pub(super) fn evaluate_unmet_limit(&self, it: &UnmetLimit) -> EvaluatedCondition {
         let text = ConditionText::UnmetLimit {
             max_points: it.points_max.clone(),
@@ -166,38 +169,39 @@ impl<'a> ConditionEvaluator<'a> {
         let kind = it.kind.replace(['-', '_'], " ");
         let text = ConditionText::Evidence { kind, at_least: it.at_least, days: it.max_age_days };
         let as_of = self.context.inputs.as_of;
-        let mut accepted: Vec<Date> = Vec::new();
-        let mut rejected: Vec<Date> = Vec::new();
+        let mut recent_days: Vec<Date> = Vec::new();
+        let mut other_days: Vec<Date> = Vec::new();
         for (_, day) in
             matching_dates(self.flat(), self.context.evidence_dates, self.node_index, &it.kind)
         {
             let age = self.context.inputs.age_of(day);
             if (0..=i64::from(it.max_age_days)).contains(&age) {
-                accepted.push(day);
+                recent_days.push(day);
             } else {
-                rejected.push(day);
+                other_days.push(day);
             }
         }
-        let detail = match (accepted.iter().max(), rejected.iter().max()) {
-            (Some(day), _) => Clause::RecordsFound(accepted.len(), *day),
+        let detail = match (recent_days.iter().max(), other_days.iter().max()) {
+            (Some(day), _) => Clause::RecordsFound(recent_days.len(), *day),
             (None, Some(day)) if *day > as_of => Clause::InFuture(*day, as_of),
             (None, Some(day)) => {
                 Clause::RecordAge(*day, as_of.days_since_epoch() - day.days_since_epoch())
             }
-            (None, None) => self.missing_record_reason(&it.kind),
+            (None, None) => self.missing_evidence_reason(&it.kind),
         };
         let needed = usize::try_from(it.at_least).unwrap_or(usize::MAX);
-        let figures = (Some(Exact::count(accepted.len())), Some(Exact::whole(it.at_least.into())));
+        let figures =
+            (Some(Exact::count(recent_days.len())), Some(Exact::whole(it.at_least.into())));
         let (items, inputs) = (self.context.items, self.context.inputs);
         let may_still_hold =
             may_get_evidence(self.flat(), items, inputs, self.node_index, &it.kind);
         let evaluated =
-            EvaluatedCondition::new(text, Some(accepted.len() >= needed)).with_detail(detail);
+            EvaluatedCondition::new(text, Some(recent_days.len() >= needed)).with_detail(detail);
         EvaluatedCondition { may_still_hold, ..evaluated.with_figures(figures.0, figures.1) }
     }
 
     /// Explains why no dated evidence of `kind` was found.
-    fn missing_record_reason(&self, kind: &str) -> Clause {
+    fn missing_evidence_reason(&self, kind: &str) -> Clause {
         let answers =
             answers_needing_evidence(self.flat(), self.context.inputs, self.node_index, kind);
         let find = |predicate: fn(&Answer) -> bool| {

@@ -1,5 +1,8 @@
 //! Search that starts from changing every answer, and removes changes that aren't needed. There may be a smaller set than
 //! the one found.
+//!
+//! A *candidate* is a possible change of one answer, and the *goal* is the next rung of the main ladder. After
+//! removing, the search tries to shrink the set further by exchanging some of its changes for fewer, more useful ones.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +13,7 @@ use crate::scoring::{
     respondents::{QuestionItem, QuestionState},
 };
 
-/// Number of candidates below one parent that are tried as replacements.
+/// Number of candidates that are tried as replacements among the questions of one topic or dimension.
 const CANDIDATES_PER_PARENT: usize = 4;
 
 /// Usefulness of a change: first the increase of the first measure at the root, then that of the question's own value.
@@ -23,12 +26,12 @@ impl LiftSearch<'_> {
     ///
     /// Returns the conditions that fail even with all changes.
     pub(in crate::scoring::lift) fn find_by_removing(&mut self) -> Result<CandidateSet, NoLift> {
-        let mut best: BTreeMap<QuestionPosition, CandidateId> = BTreeMap::new();
+        let mut best_by_question: BTreeMap<QuestionPosition, CandidateId> = BTreeMap::new();
         for (id, it) in self.candidates.iter().enumerate() {
             // Options are listed from low to high, so the best one overwrites the others.
-            best.insert(it.question, id);
+            best_by_question.insert(it.question, id);
         }
-        let all: CandidateSet = best.into_values().collect();
+        let all: CandidateSet = best_by_question.into_values().collect();
         let mut set = all.clone();
         if !self.reaches_goal(&set) {
             let why = self.failing_conditions(&set);
@@ -42,23 +45,25 @@ impl LiftSearch<'_> {
         let by_gain = |one: &CandidateId, other: &CandidateId| {
             gains.get(one).cmp(&gains.get(other)).then(other.cmp(one))
         };
+        // The least useful changes come first, so they are removed first.
         set.sort_by(by_gain);
         let mut set = self.remove_unneeded(set);
         let mut tries = self.max_tries();
         loop {
             set.sort_by(by_gain);
-            let mut others: CandidateSet =
+            let mut replacements: CandidateSet =
                 all.iter().copied().filter(|it| !set.contains(it)).collect();
-            others.sort_by(|one, other| by_gain(other, one));
-            let others = self.best_of_each_parent(&others);
-            match self.replace_with_fewer(&set, &others, &mut tries) {
+            replacements.sort_by(|one, other| by_gain(other, one));
+            let replacements = self.best_of_each_parent(&replacements);
+            match self.replace_with_fewer(&set, &replacements, &mut tries) {
                 Some(fewer) => set = self.remove_unneeded(fewer),
                 None => return Ok(set),
             }
         }
     }
 
-    /// Returns the first few changes below each parent. `sorted` lists the most useful ones first.
+    /// Keeps the [`CANDIDATES_PER_PARENT`] most useful changes among the questions of each parent node. `sorted` lists
+    /// the most useful ones first.
     fn best_of_each_parent(&self, sorted: &[CandidateId]) -> CandidateSet {
         let mut counts: BTreeMap<Option<NodeIndex>, usize> = BTreeMap::new();
         let is_among_best = |it: &CandidateId| {
@@ -73,22 +78,22 @@ impl LiftSearch<'_> {
         sorted.iter().copied().filter(is_among_best).collect()
     }
 
-    /// Searches for a smaller set that reaches the goal too, by replacing two changes with one from `others`, or three
-    /// with two. It gives up when the remaining `tries` are used up.
+    /// Searches for a smaller set that reaches the goal too, by replacing two changes with one from `replacements`, or
+    /// three with two. It gives up when the remaining `tries` are used up.
     fn replace_with_fewer(
         &mut self,
         set: &[CandidateId],
-        others: &[CandidateId],
+        replacements: &[CandidateId],
         tries: &mut usize,
     ) -> Option<CandidateSet> {
         for added in 1..=2 {
             for removed in subsets(set.len(), added + 1) {
                 let kept = set.iter().enumerate().filter(|(index, _)| !removed.contains(index));
                 let remaining: CandidateSet = kept.map(|(_, it)| *it).collect();
-                for chosen in subsets(others.len(), added) {
+                for chosen in subsets(replacements.len(), added) {
                     *tries = tries.checked_sub(1)?;
                     let mut trial = remaining.clone();
-                    trial.extend(chosen.iter().filter_map(|it| others.get(*it)));
+                    trial.extend(chosen.iter().filter_map(|it| replacements.get(*it)));
                     if self.reaches_goal(&trial) {
                         return Some(trial);
                     }
@@ -132,7 +137,8 @@ impl LiftSearch<'_> {
         let found = self.candidates.get(candidate);
         let new =
             found.and_then(|it| question_value(&it.new_state.item)).unwrap_or_else(Exact::zero);
-        let old = found.and_then(|it| question_value(&self.original.get(&it.question)?.item));
+        let old =
+            found.and_then(|it| question_value(&self.original_states.get(&it.question)?.item));
         let at_root = before.zip(after).map(|(before, after)| &after - &before);
         (at_root, &new - &old.unwrap_or_else(Exact::zero))
     }

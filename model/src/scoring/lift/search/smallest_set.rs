@@ -1,8 +1,10 @@
 //! Search for the smallest set of changes by trying all sets, smallest first.
 //!
 //! Questions that the rules treat identically are interchangeable and form a *class*. It only matters how many
-//! questions of a class are changed, so the search always changes its first ones. A *candidate* is a possible change of
-//! one answer.
+//! questions of a class are changed, so the search always changes its first ones. For example, two changes in a class
+//! of ten questions need one try instead of 45.
+//!
+//! A *candidate* is a possible change of one answer, and the *goal* is the next rung of the main ladder.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,19 +25,19 @@ impl LiftSearch<'_> {
     /// Returns the size up to which all sets were tried without success.
     pub(in crate::scoring::lift) fn find_smallest(&mut self) -> Result<CandidateSet, usize> {
         let classes = self.equivalent_questions();
-        let mut tries = self.max_tries();
-        for size in 1..=self.original.len() {
-            let sets = count_sets(&classes, size);
-            if sets > tries {
+        let mut tries_left = self.max_tries();
+        for size in 1..=self.original_states.len() {
+            let set_count = count_sets(&classes, size);
+            if set_count > tries_left {
                 return Err(size - 1);
             }
-            tries -= sets;
+            tries_left -= set_count;
             let mut set = CandidateSet::new();
             if self.extend_from_classes(&classes, size, &mut set) {
                 return Ok(set);
             }
         }
-        Err(self.original.len())
+        Err(self.original_states.len())
     }
 
     /// Adds `size` changes from `classes` to `set` in every possible way, until the goal is reached. Questions of a
@@ -95,7 +97,8 @@ impl LiftSearch<'_> {
             let node_index =
                 candidates.first().and_then(|it| self.candidates.get(*it)).map(|it| it.node_index);
             let flat_node = node_index.and_then(|it| flat.flat_node(it));
-            let Some((flat_node, original)) = flat_node.zip(self.original.get(&question)) else {
+            let Some((flat_node, original)) = flat_node.zip(self.original_states.get(&question))
+            else {
                 continue;
             };
             let node = flat_node.node;
