@@ -31,7 +31,7 @@ pub struct ComparedResult<'a> {
 }
 
 /// Differences between two results.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Comparison {
     /// Tier before and after.
     pub tier: (Option<Tier>, Option<Tier>),
@@ -88,7 +88,7 @@ pub struct ComparedNode {
 }
 
 /// A condition whose result changed.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct ConditionChange {
     /// Rung that has the condition.
     pub rung: RungId,

@@ -31,7 +31,7 @@ use crate::{
 };
 
 /// Targets and gaps of a review.
-#[derive(Debug, Clone, Default, PartialEq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct Gaps {
     /// Dimensions that have a target, or contain a question with one, the largest gap first.
     pub dimensions: Vec<DimensionGap>,
@@ -39,10 +39,8 @@ pub struct Gaps {
     /// planned actions, then those with the largest gap.
     pub questions: Vec<QuestionGap>,
     /// Next rung of each cumulative ladder.
-    #[serde(rename = "gates")]
     pub next_rungs: Vec<NextRung>,
     /// Number of questions below their target that aren't listed because the next rung doesn't need them; later ones may.
-    #[serde(rename = "later")]
     pub needed_by_later_rungs: usize,
     /// Number of questions that reach their target.
     pub reached: usize,
@@ -130,14 +128,13 @@ impl QuestionGap {
 }
 
 /// The next rung of a ladder, and what is missing for it.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct NextRung {
     /// The ladder.
     pub ladder: LadderId,
     /// Its title.
     pub title: String,
     /// Node of the ladder; `None` for the whole framework.
-    #[serde(rename = "place")]
     pub node: Option<NodeId>,
     /// The next rung.
     pub next: RungId,

@@ -158,7 +158,7 @@ impl ScoringInputs {
 }
 
 /// The result of a review: its tier, all figures, and their explanation. Texts for users call it *result*.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct ReviewOutcome {
     /// The framework that was applied.
     pub framework: FrameworkHash,
@@ -179,7 +179,6 @@ pub struct ReviewOutcome {
     /// Combined value of each question, with its source.
     pub questions: BTreeMap<NodeId, QuestionOutcome>,
     /// Activities and evidence that are due again, in the order of the framework. They don't affect any figure.
-    #[serde(rename = "stale")]
     pub due_items: Vec<DueItem>,
 }
 
@@ -242,11 +241,10 @@ pub struct DimensionOutcome {
 }
 
 /// One measure at one node, with its inputs.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct MeasureOutcome {
     pub measure: MeasureId,
     /// Node at which it is computed; `None` for the whole framework.
-    #[serde(rename = "place")]
     pub node: Option<NodeId>,
     /// Title of the measure.
     pub title: String,
@@ -265,11 +263,10 @@ pub struct MeasureOutcome {
 }
 
 /// One ladder at one node.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct LadderOutcome {
     pub ladder: LadderId,
     /// Node at which it is computed; `None` for the whole framework.
-    #[serde(rename = "place")]
     pub node: Option<NodeId>,
     /// Title of the ladder.
     pub title: String,
@@ -286,7 +283,7 @@ pub struct LadderOutcome {
 }
 
 /// One rung and its conditions.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct RungOutcome {
     pub id: RungId,
     /// Name shown to users.
@@ -298,7 +295,7 @@ pub struct RungOutcome {
 }
 
 /// One condition with its figures.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct ConditionOutcome {
     /// Text of the condition (“overall at least 2.6”).
     pub text: ConditionText,
@@ -339,7 +336,7 @@ pub struct ProvisionalTiers {
 }
 
 /// The combined value of a question.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct QuestionOutcome {
     /// Value.
     pub value: QuestionValue,

@@ -75,26 +75,14 @@ pub enum SignatureStatus {
 
 /// Missing input that is needed to check a signature.
 #[derive(
-    Debug,
-    Clone,
-    Copy,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    thiserror::Error,
-    serde::Serialize,
-    serde::Deserialize,
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum MissingInput {
     /// Some answers or decisions have not arrived.
-    #[error("not everything that was signed has arrived here")]
     Changes,
     /// This device can't decrypt some of the answers.
-    #[error("some of the answers that were signed can't be read on this device")]
     Key,
     /// The framework pack has not arrived.
-    #[error("the framework has not arrived here")]
     Framework,
 }
 

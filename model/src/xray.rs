@@ -77,62 +77,12 @@ impl XrayCheck {
         Self::Overdue,
         Self::Late,
     ];
-
-    /// Returns the headline of a finding.
-    pub fn finding_text(self) -> &'static str {
-        match self {
-            Self::Undecided => "Written in two places at once, and nobody chose",
-            Self::NotSubmitted => "Not submitted",
-            Self::Unanswered => "Nobody has answered",
-            Self::Unassigned => "Nobody is assigned",
-            Self::BasisMoved => "An answer moved since the group agreed",
-            Self::NotAgreed => "People disagree, and nothing is agreed",
-            Self::NeverTested => "A high level, never tested",
-            Self::EvidenceOld => "Evidence is older than it lasts",
-            Self::Due => "Due to be done again",
-            Self::OneVoice => "Only one person answered",
-            Self::NoReason => "Not applicable, without a reason",
-            Self::ManyNotApplicable => "Much is said not to apply",
-            Self::BelowTarget => "Below its target, and nothing is planned",
-            Self::Overdue => "Actions past their day",
-            Self::Late => "Changed too late to count",
-        }
-    }
-
-    /// Returns the reason why a finding matters.
-    pub fn reason_text(self) -> &'static str {
-        match self {
-            Self::Undecided => {
-                "The later value counts until somebody chooses; it may be the wrong one."
-            }
-            Self::NotSubmitted => "What they have not sent may be missing from the result.",
-            Self::Unanswered => "What is missing can still change the tier.",
-            Self::Unassigned => "Nobody will notice that it stays open.",
-            Self::BasisMoved => "What the group decided may not fit any more.",
-            Self::NotAgreed => "A figure in the middle hides that people see different things.",
-            Self::NeverTested => "A level this high is worth little until somebody tried it.",
-            Self::EvidenceOld => "What was shown then may not be so now.",
-            Self::Due => "What is done in turns counts only while it is kept up.",
-            Self::OneVoice => "Where one person speaks, no disagreement can show.",
-            Self::NoReason => {
-                "Whoever reads it later can't tell whether it was left out on purpose."
-            }
-            Self::ManyNotApplicable => {
-                "What does not apply is left out of the figures, which rise by it."
-            }
-            Self::BelowTarget => "The group aims higher than it stands.",
-            Self::Overdue => "What was promised is not done, or nobody said so.",
-            Self::Late => "The change is kept and shown, but does not count.",
-        }
-    }
 }
 
 /// Result of a check that found something.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct XrayFinding {
     pub check: XrayCheck,
-    /// Reason why it matters.
-    pub why: &'static str,
     /// Questions concerned, in the order of the framework; may be empty.
     pub questions: Vec<NodeId>,
     /// Members concerned; may be empty.
@@ -216,7 +166,7 @@ impl<'a> XrayContext<'a> {
         questions.extend(groups);
         let people = found.people.into_iter().collect();
         let actions = found.actions;
-        Some(XrayFinding { check, why: check.reason_text(), questions, people, actions })
+        Some(XrayFinding { check, questions, people, actions })
     }
 
     fn find_places(&self, check: XrayCheck) -> FindingPlaces {

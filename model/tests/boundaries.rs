@@ -8,7 +8,7 @@ use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
     ids::MemberId,
-    scoring::{ReviewOutcome, ScoringInputs, score_review},
+    scoring::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
 };
 
 const DEFAULT_FRAMEWORK: &[u8] = include_bytes!("../../assets/frameworks/five-dimensions.yaml");
@@ -192,7 +192,8 @@ fn a_mean_rounded_to_the_limit_is_explained_with_its_exact_value() {
     let rungs = &outcome.ladders[0].rungs;
     let condition = &rungs[2].conditions[0];
     assert_eq!(condition.value.as_ref().unwrap().display(1), "5.0");
-    assert_eq!(condition.detail.to_string(), "rounded 5.0, exactly 4.95: below 5");
+    let (rounded, exactly, limit) = ("5.0".to_owned(), "4.95".to_owned(), "5".parse().unwrap());
+    assert_eq!(condition.detail.0, [Clause::Rounded { rounded, exactly, is_below: true, limit }]);
 }
 
 /// Builds a framework with practices of three levels, which count if they are largely (`LI`) or fully (`FI`)
@@ -284,8 +285,8 @@ fn there_is_no_score_if_no_question_applies() {
 fn one_answer_of_ten_is_not_enough_for_a_tier() {
     let one_answer = score_default(|_, position| (position == 0).then_some("level4"));
     assert_eq!(tier(&one_answer), "none");
-    let reason = one_answer.undetermined.unwrap().to_string();
-    assert!(reason.contains("9 of 10 questions not answered"), "{reason}");
+    let reason = format!("{:?}", one_answer.undetermined);
+    assert!(reason.contains("Unanswered { n: 9, of: 10 }"), "{reason}");
     let provisional = one_answer.provisional.unwrap();
     assert_eq!(provisional.worst.unwrap().id.as_str(), "early-stage");
     assert_eq!(provisional.best.unwrap().id.as_str(), "optimized");
@@ -299,7 +300,8 @@ fn there_is_no_tier_if_a_dimension_does_not_apply() {
         Some(if dimension == "measurement" { "na" } else { "level4" })
     });
     assert_eq!((tier(&outcome), measure_value(&outcome, "overall").as_str()), ("none", "none"));
-    assert!(outcome.undetermined.unwrap().to_string().contains("Measurement does not apply"));
+    let reason = format!("{:?}", outcome.undetermined);
+    assert!(reason.contains(r#"NotApplicable(["Measurement"])"#), "{reason}");
     let scores: Vec<bool> = outcome.dimensions.iter().map(|it| it.score.is_some()).collect();
     assert_eq!(scores, [true, true, true, true, false]);
     // A single question that doesn't apply is left out.

@@ -15,7 +15,10 @@ use super::{
     session::{CliSession, ReviewContext},
     words,
 };
-use crate::{review, text::labels};
+use crate::{
+    review,
+    text::{explain, labels, result_json},
+};
 
 /// Maximum number of questions that are listed without `--all`.
 const MAX_LISTED: usize = 20;
@@ -66,7 +69,7 @@ impl GapsCommand {
         }
         let limit = if self.all { NO_LIMIT } else { MAX_LISTED };
         GapsPrinter { context: &context, gaps: &gaps, limit }.print(out)?;
-        out.json(&gaps)
+        out.json(result_json::gaps_json(&gaps))
     }
 }
 
@@ -218,7 +221,7 @@ impl GapsPrinter<'_> {
         out.line(format!("{next} is {}{meaning}", next_rung.name))?;
         // Details that name single questions are left out, because these questions are listed below.
         let names_listed_question = |it: &ConditionOutcome| {
-            let detail = it.detail.to_string();
+            let detail = explain::condition_details(it);
             next_rung.questions.iter().any(|question| detail.contains(&self.name(question)))
         };
         for condition in &next_rung.conditions {

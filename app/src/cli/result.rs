@@ -8,19 +8,20 @@ mod print;
 mod signed;
 mod team;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
 use muster_model::{
     framework::Framework,
-    ids::{FrameworkHash, MemberId, NodeId, ReviewId},
+    ids::{FrameworkHash, MemberId, ReviewId},
     scoring::{
-        Coverage, DimensionOutcome, DueItem, Exact, FigureLimits, LadderOutcome, MeasureOutcome,
-        ProvisionalTiers, QuestionOutcome, ReviewOutcome, Tier, explanation::Clause,
+        Coverage, DimensionOutcome, DueItem, Exact, FigureLimits, ProvisionalTiers, ReviewOutcome,
+        Tier,
     },
     time::{Date, Timestamp},
     workspace::{LaneView, Review, ReviewState, decisions::LateDecision},
 };
 use serde::Serialize;
+use serde_json::Value;
 
 use self::print::{ResultDetail, ResultPrinter};
 pub(super) use self::print::{condition_text, round_figure};
@@ -31,7 +32,10 @@ use super::{
     session::{CliSession, ReviewContext},
     words,
 };
-use crate::{system::local_time, text::explain::describe_alarm};
+use crate::{
+    system::local_time,
+    text::{explain::describe_alarm, result_json},
+};
 
 /// See the result: tier, coverage, dimensions, fingerprint, and why
 ///
@@ -77,15 +81,15 @@ pub(crate) struct ResultJson<'a> {
     tier: Option<&'a str>,
     tier_id: Option<String>,
     /// Reason why the tier can't be determined.
-    undetermined: Option<&'a Clause>,
+    undetermined: Option<String>,
     /// Worst and best possible tier while answers are missing; null if no answer is missing.
     provisional: Option<ProvisionalJson<'a>>,
     coverage: Coverage,
     dimensions: Vec<DimensionJson<'a>>,
     /// Every measure of the whole framework and of its parts.
-    measures: &'a [Arc<MeasureOutcome>],
+    measures: Value,
     /// Explanation: ladders with their conditions, and the origin of each question's value.
-    explanation: ExplanationJson<'a>,
+    explanation: ExplanationJson,
     /// Tests and evidence that are overdue or undated, and have to be renewed.
     stale: &'a [DueItem],
     framework: FrameworkJson<'a>,
@@ -145,9 +149,9 @@ struct DimensionJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
-struct ExplanationJson<'a> {
-    ladders: &'a [LadderOutcome],
-    questions: &'a BTreeMap<NodeId, QuestionOutcome>,
+struct ExplanationJson {
+    ladders: Value,
+    questions: Value,
 }
 
 #[derive(Debug, Serialize)]
@@ -181,7 +185,7 @@ impl<'a> ResultJson<'a> {
         Self {
             tier: tier_name(outcome.tier.as_ref()),
             tier_id: outcome.tier.as_ref().map(|it| it.id.to_string()),
-            undetermined: outcome.undetermined.as_ref(),
+            undetermined: outcome.undetermined.as_ref().map(result_json::english_clause),
             provisional: outcome.provisional.as_ref().map(ProvisionalJson::new),
             coverage: outcome.coverage,
             dimensions: outcome
@@ -189,10 +193,10 @@ impl<'a> ResultJson<'a> {
                 .iter()
                 .map(|it| DimensionJson::new(it, outcome))
                 .collect(),
-            measures: &outcome.measures,
+            measures: result_json::measures_json(&outcome.measures),
             explanation: ExplanationJson {
-                ladders: &outcome.ladders,
-                questions: &outcome.questions,
+                ladders: result_json::ladders_json(&outcome.ladders),
+                questions: result_json::questions_json(&outcome.questions),
             },
             stale: &outcome.due_items,
             framework: FrameworkJson::new(framework),

@@ -182,7 +182,7 @@ fn check_xray(
     }
     for it in &findings {
         let places = xray::finding_places(context.workspace(), &context.framework, it);
-        out.note(format!("{} ({}): {places}", it.check.finding_text(), it.place_count()))?;
+        out.note(format!("{} ({}): {places}", xray::check_title(it.check), it.place_count()))?;
     }
     let n = words::count(findings.len(), "finding", "findings");
     Err(Failure::decision(

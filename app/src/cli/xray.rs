@@ -48,8 +48,12 @@ pub(super) fn print_finding(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let places = xray::finding_places(context.workspace(), &context.framework, finding);
-    out.line(format!("\n{} ({}): {places}", finding.check.finding_text(), finding.place_count()))?;
-    out.line(format!("  {}", finding.why))?;
+    out.line(format!(
+        "\n{} ({}): {places}",
+        xray::check_title(finding.check),
+        finding.place_count()
+    ))?;
+    out.line(format!("  {}", xray::check_reason(finding.check)))?;
     out.line(format!("  {}", describe_remedy(context, finding)))
 }
 
@@ -62,7 +66,7 @@ fn describe_remedy(context: &ReviewContext, finding: &XrayFinding) -> String {
 pub(super) fn finding_json(context: &ReviewContext, finding: &XrayFinding) -> Value {
     let page = xray::remedy_page(finding.check, context.review.state);
     json!({
-        "check": finding.check, "what": finding.check.finding_text(), "why": finding.why, "questions": finding.questions,
+        "check": finding.check, "what": xray::check_title(finding.check), "why": xray::check_reason(finding.check), "questions": finding.questions,
         "people": finding.people, "actions": finding.actions, "count": finding.place_count(), "fix": describe_remedy(context, finding), "page": page.title(),
     })
 }

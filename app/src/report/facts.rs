@@ -21,7 +21,7 @@ use muster_model::{
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 pub(super) use self::{
     actions::{ActionChange, ActionFacts, FieldValue, gather_actions},
@@ -37,7 +37,13 @@ use super::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
 use crate::{
     review::{self, comparison, early_access, results},
     system::local_time,
-    text::{explain, i18n::tr, labels, late::DecisionFormatter},
+    text::{
+        explain,
+        i18n::{in_english, tr},
+        labels,
+        late::DecisionFormatter,
+        result_json,
+    },
 };
 
 /// Name of the JSON format.
@@ -54,6 +60,7 @@ pub(super) struct ReportFacts {
     pub(super) framework: FrameworkFacts,
     pub(super) review: ReviewFacts,
     /// The result; `None` while there is none or it may not be shown yet.
+    #[serde(serialize_with = "serialize_result")]
     pub(super) result: Option<Arc<ReviewOutcome>>,
     /// The way to the next tier.
     pub(super) lift: Option<Lift>,
@@ -86,6 +93,14 @@ pub(super) struct ReportFacts {
     /// The framework with its questions and scales. `framework` only identifies it.
     #[serde(skip)]
     pub(super) full_framework: Arc<Framework>,
+}
+
+#[expect(clippy::ref_option, reason = "serde hands out references")]
+fn serialize_result<S: Serializer>(
+    result: &Option<Arc<ReviewOutcome>>,
+    to: S,
+) -> Result<S::Ok, S::Error> {
+    result.as_deref().map(result_json::outcome_json).serialize(to)
 }
 
 /// Data of the window's pages that the report shows too.
@@ -197,7 +212,7 @@ impl ReportFacts {
             result,
             actions: gather_actions(source, &pseudonyms, lift.as_ref(), review.as_of),
             lift,
-            no_lift: no_lift.as_ref().map(ToString::to_string),
+            no_lift: in_english(|| no_lift.as_ref().map(explain::describe_no_lift)),
             no_lift_text: no_lift.as_ref().map(explain::describe_no_lift),
             gaps,
             people: people::gather_people(source, &pseudonyms),

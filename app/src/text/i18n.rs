@@ -59,6 +59,11 @@ pub fn with_locale<R>(locale: Locale, work: impl FnOnce() -> R) -> R {
     work()
 }
 
+/// Runs `work` in English, for texts that programs read.
+pub fn in_english<R>(work: impl FnOnce() -> R) -> R {
+    with_locale(Locale::English, work)
+}
+
 /// Sets the language of all threads that don't set their own. Only the window uses this.
 pub fn set_locale(locale: Locale) {
     GLOBAL_LOCALE.store(locale.to_number(), Ordering::Relaxed);

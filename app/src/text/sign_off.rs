@@ -234,7 +234,7 @@ pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
 }
 
 /// Describes the part of the signed data that is missing on this device.
-fn missing_data(missing: MissingInput) -> &'static str {
+pub(crate) fn missing_data(missing: MissingInput) -> &'static str {
     match missing {
         MissingInput::Changes => tr!("results-lack-changes"),
         MissingInput::Key => tr!("results-lack-key"),
@@ -243,7 +243,7 @@ fn missing_data(missing: MissingInput) -> &'static str {
 }
 
 /// Describes the part of the result that differs from the signed one.
-fn describe_mismatch(place: SignedPart, name: NameOfMember<'_>) -> String {
+pub(crate) fn describe_mismatch(place: SignedPart, name: NameOfMember<'_>) -> String {
     match place {
         SignedPart::Lane(member) => tr!("results-pin-lane", name = name(member)),
         SignedPart::Inputs => tr!("results-pin-inputs").to_owned(),

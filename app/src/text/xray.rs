@@ -217,3 +217,15 @@ pub(crate) fn count_findings(findings: &[XrayFinding]) -> String {
         all => tr!("results-xray-headline", n = all.len()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_check_has_a_distinct_headline_and_reason() {
+        let all: std::collections::BTreeSet<&str> =
+            XrayCheck::ALL.into_iter().flat_map(|it| [check_title(it), check_reason(it)]).collect();
+        assert_eq!(all.len(), 2 * XrayCheck::ALL.len());
+    }
+}

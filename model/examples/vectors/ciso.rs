@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     answer::Answer,
     framework::Framework,
-    scoring::{Exact, QuestionOutcome, QuestionValue},
+    scoring::{Exact, QuestionOutcome, QuestionValue, explanation::ValueSource},
 };
 use serde_json::{Map, Value, json};
 
@@ -367,9 +367,9 @@ fn check_visibility(case: &Value) -> Result<(), String> {
         }
     }
     let outcome = review.outcome();
-    let explanation = outcome.questions[&"target".parse().unwrap()].how.to_string();
-    let is_asked = !explanation.starts_with("not asked");
-    if Some(is_asked) == case["expected"].as_bool() { Ok(()) } else { Err(explanation) }
+    let source = outcome.questions[&"target".parse().unwrap()].how.source;
+    let is_asked = !matches!(source, ValueSource::NotAsked | ValueSource::NotYetAsked);
+    if Some(is_asked) == case["expected"].as_bool() { Ok(()) } else { Err(format!("{source:?}")) }
 }
 
 /// Checks the outcomes that apply to a sum of scores. Each rule has a name and a condition: `score_sum >= 5`, or `true`.

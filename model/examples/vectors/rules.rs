@@ -14,7 +14,7 @@ use muster_model::{
     answer::Answer,
     evidence::Evidence,
     framework::Framework,
-    scoring::{Exact, QuestionValue},
+    scoring::{Exact, QuestionValue, explanation::ValueNote},
     time::Date,
 };
 use serde_json::{Value, json};
@@ -133,9 +133,9 @@ fn check_respondents(case: &Value) -> Result<(), String> {
             QuestionValue::Blank => return Err("blank".to_owned()),
         };
         check_text("how", Some(how), &expected["how"])?;
-        let explanation = question.how.to_string();
-        if Some(explanation.contains("apart")) != expected["flag_spread"].as_bool() {
-            return Err(format!("flag: {explanation}"));
+        let is_flagged = question.how.notes.iter().any(|it| matches!(it, ValueNote::Spread(_)));
+        if Some(is_flagged) != expected["flag_spread"].as_bool() {
+            return Err(format!("flag: {:?}", question.how));
         }
     }
     Ok(())

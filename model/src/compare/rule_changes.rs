@@ -23,26 +23,6 @@ pub enum RulePart {
     Baselines,
 }
 
-impl RulePart {
-    /// Returns its name as English text.
-    pub fn rule_name(self) -> &'static str {
-        match self {
-            Self::Scales => "scales",
-            Self::Weights => "weights or levels of questions",
-            Self::Respondents => "how several respondents become one value",
-            Self::Measures => "measures",
-            Self::Ladders => "ladders",
-            Self::Cadence => "what has to be done again",
-            Self::Baselines => "baselines",
-        }
-    }
-}
-
-/// Returns the names of the parts that differ between two versions.
-pub fn changed_rule_names(before: &Framework, after: &Framework) -> Vec<&'static str> {
-    changed_rules(before, after).into_iter().map(RulePart::rule_name).collect()
-}
-
 /// Returns the parts that differ between two versions.
 pub fn changed_rules(before: &Framework, after: &Framework) -> Vec<RulePart> {
     let (old, new) = (before.pack(), after.pack());

@@ -130,7 +130,7 @@ fn compare_packs(before: (&str, &str), after: (&str, &str)) -> String {
     writeln!(out, "{was} to {is}: {:?}", comparison.movement).unwrap();
     for it in &comparison.flipped {
         let holds = |it: &Option<ConditionOutcome>| it.as_ref().map(|it| it.holds);
-        let text = it.after.as_ref().or(it.before.as_ref()).map(|it| it.text.to_string());
+        let text = it.after.as_ref().or(it.before.as_ref()).map(|it| format!("{:?}", it.text));
         let decided = if it.decided { " decided" } else { "" };
         writeln!(
             out,
@@ -160,9 +160,9 @@ fn compare_packs(before: (&str, &str), after: (&str, &str)) -> String {
 
 #[test]
 fn a_comparison_lists_changed_figures_and_conditions() {
-    expect![[r"
+    expect![[r#"
         Low to Mid: Improved
-          Mid: whole at least 2 Some(Some(false)) to Some(Some(true)) decided
+          Mid: Figure { title: "whole", min: Some(Number(Exact(Small(2, 1)))), below: None } Some(Some(false)) to Some(Some(true)) decided
         a: Improved 1.5 2
         b: Improved 2 2.5
         a1: Improved 1 3
@@ -170,19 +170,19 @@ fn a_comparison_lists_changed_figures_and_conditions() {
         b1: NotReconfirmed 2 -
         b2: Unchanged 2 2
         b3: New - 3
-    "]]
+    "#]]
     .assert_eq(&compare_packs((PACK, "a1=1 a2=2 b1=2 b2=2 b3=na"), (PACK, "a1=3 a2=1 b2=2 b3=3")));
-    expect![[r"
+    expect![[r#"
         Top to -: NotReconfirmed
-          Mid: whole at least 2 Some(Some(true)) to Some(None) decided
-          Mid: part at least 1.5 everywhere Some(Some(true)) to Some(None) decided
-          Top: whole at least 3 Some(Some(true)) to Some(None) decided
+          Mid: Figure { title: "whole", min: Some(Number(Exact(Small(2, 1)))), below: None } Some(Some(true)) to Some(None) decided
+          Mid: Everywhere { title: "part", min: Exact(Small(3, 2)), except: 0 } Some(Some(true)) to Some(None) decided
+          Top: Figure { title: "whole", min: Some(Number(Exact(Small(3, 1)))), below: None } Some(Some(true)) to Some(None) decided
         a: Unchanged 3 3
         b: NotReconfirmed 3 -
         a1: Unchanged 3 3
         a2: NotReconfirmed 3 -
         b1: NotReconfirmed 3 -
-    "]]
+    "#]]
     .assert_eq(&compare_packs((PACK, "a1=3 a2=3 b1=3"), (PACK, "a1=3")));
     expect![[r"
         Mid to Mid: Unchanged
@@ -263,7 +263,7 @@ fn a_migration_lists_migrated_and_skipped_answers() {
     }
     for it in &found.skipped_answers {
         let who = it.member.map_or("the group".to_owned(), |it| it.short());
-        writeln!(out, "{} of {who}: {}", it.question, it.why).unwrap();
+        writeln!(out, "{} of {who}: {:?}", it.question, it.why).unwrap();
     }
     for (question, answers) in &found.inputs.answers {
         writeln!(out, "{question}: {} voices", answers.len()).unwrap();
@@ -277,11 +277,11 @@ fn a_migration_lists_migrated_and_skipped_answers() {
         Merged b1+b2→b4: 2 of 5 look again
         New →b5: 0 of 0
         Removed b3→: 0 of 2
-        b1 of 02020202: several questions became one and were answered differently
-        b2 of 02020202: several questions became one and were answered differently
-        b1 of 03030303: several questions became one and were answered differently
-        b3 of the group: the question is gone
-        b3 of 01010101: the question is gone
+        b1 of 02020202: DifferentAnswers
+        b2 of 02020202: DifferentAnswers
+        b1 of 03030303: DifferentAnswers
+        b3 of the group: QuestionRemoved
+        b3 of 01010101: QuestionRemoved
         a1: 1 voices
         a2: 2 voices
         a3: 2 voices

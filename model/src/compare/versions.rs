@@ -4,7 +4,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fmt,
     rc::Rc,
     sync::Arc,
 };
@@ -271,7 +270,7 @@ pub struct MigrationRow {
 }
 
 /// An answer that couldn't be migrated.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SkippedAnswer {
     /// Question of the earlier version.
     pub question: NodeId,
@@ -294,31 +293,6 @@ pub enum SkipReason {
     DifferentAnswers,
     /// The new question has no such option.
     NoOption,
-}
-
-impl SkipReason {
-    /// Returns the reason as English text.
-    pub fn reason_text(self) -> &'static str {
-        match self {
-            Self::UnknownQuestion => "the question is not known",
-            Self::NoAnswer => "nothing was said",
-            Self::QuestionRemoved => "the question is gone",
-            Self::DifferentAnswers => "several questions became one and were answered differently",
-            Self::NoOption => "the new question has no such option",
-        }
-    }
-}
-
-impl fmt::Display for SkipReason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.reason_text())
-    }
-}
-
-impl Serialize for SkipReason {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.reason_text())
-    }
 }
 
 /// Migrates answers from one version to another. It returns a preview and changes nothing.

@@ -47,23 +47,17 @@ pub(super) struct EditContent {
 }
 
 /// Reason why a received edit can't be applied to its document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EditError {
     /// It follows an edit that is not here yet. It can be applied once that one is.
-    #[error("an earlier edit is not here yet")]
     Missing(EditId),
     /// The bytes aren't an edit, or are larger than an edit may be.
-    #[error("it can't be read")]
     Unreadable,
     /// It writes a key that such a document doesn't have, or one that belongs to another edit.
-    #[error("it writes something that doesn't belong there")]
     Misplaced,
-    #[error("its number doesn't continue those of the edits before it")]
     Misnumbered,
-    #[error("its device has written too many edits there")]
     TooMany,
     /// Automerge can't apply it.
-    #[error("it can't be applied")]
     Inapplicable,
 }
 

@@ -90,22 +90,6 @@ impl ConditionOutcome {
     pub fn has_figures(&self) -> bool {
         !matches!(self.text, ConditionText::Evidence { at_least: 1, .. })
     }
-
-    /// Returns the details with every fraction replaced by a rounded figure. The fractions are found in the written
-    /// sentence, because the clauses that write it don't know the limit.
-    pub fn detail_text(&self) -> String {
-        let replace_fraction = |word: &str| {
-            let bare = word.trim_end_matches([',', ';']);
-            match bare.parse::<Exact>() {
-                Ok(fraction) if bare.contains('/') => {
-                    let figure = RoundedFigure::new(&fraction, &self.limit).to_string();
-                    word.replacen(bare, &figure, 1)
-                }
-                Ok(_) | Err(_) => word.to_owned(),
-            }
-        };
-        self.detail.to_string().split(' ').map(replace_fraction).collect::<Vec<_>>().join(" ")
-    }
 }
 
 /// Limits that the conditions of a framework set for each measure.
@@ -172,7 +156,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::scoring::explanation::{Clause, ClauseList};
+    use crate::scoring::explanation::ClauseList;
 
     fn describe(value: &str, limit: &str) -> String {
         let exact = |it: &str| it.parse::<Exact>().unwrap();
@@ -207,29 +191,6 @@ mod tests {
         assert_eq!(margin("3.285", "4"), "-0.71", "3.29 and 4 are shown");
         assert_eq!(margin("2.597", "2.6"), "-0.003");
         assert_eq!(margin("2.6", "2.6"), "0");
-    }
-
-    #[test]
-    fn fractions_in_details_are_rounded_and_other_words_stay() {
-        let detail_text = |detail: Clause| {
-            let condition = ConditionOutcome {
-                text: ConditionText::Answered(Exact::one()),
-                holds: None,
-                value: None,
-                limit: Some("2.6".parse().unwrap()),
-                margin: None,
-                detail: ClauseList(vec![detail]),
-            };
-            condition.detail_text()
-        };
-        let place = |name: &str, value: &str| (name.to_owned(), Some(value.parse().unwrap()));
-        let places = vec![place("Staffing", "20/9"), place("Sites", "1036/399")];
-        assert_eq!(
-            detail_text(Clause::Below { places, limit: None }),
-            "below: Staffing 2.22, Sites 2.6 (exactly 2.596…)"
-        );
-        let other = "1 found, the latest of and/or 1/0";
-        assert_eq!(detail_text(Clause::AtPlace(other.to_owned(), None)), other);
     }
 
     #[test]

@@ -56,16 +56,13 @@ pub struct LiftStep {
 }
 
 /// Reason why there is no lift.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoLift {
     /// The framework has no ladder at the root.
-    #[error("this framework has no tiers")]
     NoLadder,
     /// The highest rung is reached.
-    #[error("the highest tier is reached")]
     AtTop,
     /// No change of answers leads to the next rung.
-    #[error("no change of answers leads to “{rung}”: {why}")]
     OutOfReach {
         /// The name of the next rung.
         rung: String,

@@ -4,6 +4,7 @@
 //! `q2` with “not applicable”.
 
 mod lifts;
+mod notation;
 mod operators;
 mod policies;
 mod properties;
@@ -13,6 +14,7 @@ use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
 
+use self::notation::{data_text, source_text};
 use super::*;
 use crate::{answer::AnswerBasis, evidence::Evidence};
 
@@ -145,7 +147,7 @@ fn render(outcome: &ReviewOutcome) -> String {
     let tier = |tier: &Option<Tier>| tier.as_ref().map_or("-".to_owned(), |it| it.name.clone());
     let mut out = format!("tier: {}", tier(&outcome.tier));
     if let Some(why) = &outcome.undetermined {
-        write!(out, " ({why})").unwrap();
+        write!(out, " ({})", data_text(why)).unwrap();
     }
     if let Some(provisional) = &outcome.provisional {
         let exact = if provisional.exact { "" } else { ", at most" };
@@ -155,7 +157,7 @@ fn render(outcome: &ReviewOutcome) -> String {
     for it in &outcome.measures {
         let place = it.node.as_ref().map_or(String::new(), |it| format!(" {it}"));
         let value = it.value.as_ref().map_or_else(
-            || it.blocked.as_ref().map_or_else(String::new, ToString::to_string),
+            || it.blocked.as_ref().map_or_else(String::new, data_text),
             ToString::to_string,
         );
         write!(out, "\n{}{place}: {value}", it.measure).unwrap();
@@ -204,30 +206,29 @@ fn only_a_dated_record_proves_an_exercise() {
         let outcome = score_review(&parse_framework(FIVE), &inputs);
         let top =
             outcome.ladders.iter().find(|it| it.node.is_none()).unwrap().rungs.last().unwrap();
-        (outcome.tier.unwrap().id.to_string(), top.conditions[2].detail.to_string())
+        (outcome.tier.unwrap().id.to_string(), top.conditions[2].detail.0.clone())
     };
     let undated = Evidence::of_text("minutes", "exercise-record", None);
     let dated_by_test = Answer { evidence: vec![undated], ..answer("4@2026-11-20") };
     assert_eq!(score_answer(dated_by_test).0, "optimized");
     let without_evidence = Answer { evidence: Vec::new(), ..answer("4@2026-11-20") };
-    let expected_detail = "p is tested by own statement only, without a record";
-    assert_eq!(
-        score_answer(without_evidence),
-        ("strategic".to_owned(), expected_detail.to_owned())
-    );
+    let expected_detail = vec![Clause::TestedWithoutRecord("p".to_owned())];
+    assert_eq!(score_answer(without_evidence), ("strategic".to_owned(), expected_detail));
 
     let tier_and_detail = |kind: &str, day: Option<&str>| {
         let day = day.map(|it| it.parse().unwrap());
         let evidence = vec![Evidence::of_text("minutes", kind, day)];
         score_answer(Answer { evidence, ..answer("4") })
     };
-    let found = ("optimized".to_owned(), "1 found, the latest of 2026-07-20".to_owned());
+    let found =
+        ("optimized".to_owned(), vec![Clause::RecordsFound(1, "2026-07-20".parse().unwrap())]);
     assert_eq!(tier_and_detail("exercise-record", Some("2026-07-20")), found);
     assert_eq!(tier_and_detail("Exercise record", Some("2026-07-20")), found);
     assert_eq!(tier_and_detail("exercise-record", Some("2025-07-20")).0, "strategic");
-    let expected_detail = "the evidence for p has no exercise-record with a date";
+    let expected_detail =
+        Clause::NoDatedRecord { question: "p".to_owned(), kind: "exercise-record".to_owned() };
     for (kind, day) in [("exercise-record", None), ("policy", Some("2026-07-20")), ("", None)] {
-        let expected = ("strategic".to_owned(), expected_detail.to_owned());
+        let expected = ("strategic".to_owned(), vec![expected_detail.clone()]);
         assert_eq!(tier_and_detail(kind, day), expected, "{kind} {day:?}");
     }
 }
@@ -239,10 +240,13 @@ fn a_figure_that_is_rounded_to_the_limit_stays_below_it() {
     assert_eq!(outcome.tier.unwrap().id.as_str(), "strategic");
     let top = outcome.ladders.iter().find(|it| it.node.is_none()).unwrap().rungs.last().unwrap();
     let overall = &top.conditions[0];
-    assert_eq!(overall.text.to_string(), "overall at least 4");
+    assert_eq!(data_text(&overall.text), "Figure { title: overall, min: Some(Number(4)) }");
     assert_eq!(overall.holds, Some(false));
     assert_eq!(overall.margin.as_ref().unwrap().to_string(), "-0.05");
-    assert_eq!(overall.detail.to_string(), "rounded 4.0, exactly 3.95: below 4");
+    assert_eq!(
+        data_text(&overall.detail.0),
+        "[Rounded { rounded: 4.0, exactly: 3.95, is_below: true, limit: 4 }]"
+    );
     assert_eq!(overall.value.as_ref().unwrap().display(1), "4.0");
 }
 
@@ -252,14 +256,14 @@ fn an_unanswered_dimension_leaves_the_tier_undetermined() {
         FIVE,
         "a: l=3 s=3 p=3 t=1.6",
         &expect![[r"
-        tier: - (“Strategic” can't be judged: overall: Measurement has no value yet; Measurement: its question is not answered)
+        tier: - (UndeterminedRung { rung: Strategic, why: [AtPlace(overall, Some(NoValueYet { names: [Measurement] })), AtPlace(Measurement, Some(Unanswered { n: 1, of: 1 }))] })
         band: Early-Stage to Strategic
         dimension L: 3
         dimension S: 3
         dimension P: 3
         dimension T: 1.6
-        dimension M: its question is not answered
-        overall: Measurement has no value yet
+        dimension M: Unanswered { n: 1, of: 1 }
+        overall: NoValueYet { names: [Measurement] }
     "]],
     );
 }
@@ -276,8 +280,8 @@ fn a_tier_is_given_if_no_missing_answer_can_change_it() {
             dimension S: 1
             dimension P: 1
             dimension T: 1
-            dimension M: its question is not answered
-            overall: Measurement has no value yet
+            dimension M: Unanswered { n: 1, of: 1 }
+            overall: NoValueYet { names: [Measurement] }
         "]],
     );
 }
@@ -293,7 +297,7 @@ fn a_dimension_that_does_not_apply_has_no_score_and_is_left_out() {
         dimension S: 3
         dimension P: 3
         dimension T: 3
-        dimension M: nothing here applies
+        dimension M: NothingApplies
         overall: 3
     "]],
     );
@@ -301,13 +305,13 @@ fn a_dimension_that_does_not_apply_has_no_score_and_is_left_out() {
         FIVE,
         "a: l=na s=na p=na t=na m=na",
         &expect![[r"
-            tier: - (“Strategic” can't be judged: overall: nothing here applies; nothing here applies)
-            dimension L: nothing here applies
-            dimension S: nothing here applies
-            dimension P: nothing here applies
-            dimension T: nothing here applies
-            dimension M: nothing here applies
-            overall: nothing here applies
+            tier: - (UndeterminedRung { rung: Strategic, why: [AtPlace(overall, Some(NothingApplies)), NothingApplies] })
+            dimension L: NothingApplies
+            dimension S: NothingApplies
+            dimension P: NothingApplies
+            dimension T: NothingApplies
+            dimension M: NothingApplies
+            overall: NothingApplies
         "]],
     );
 }
@@ -318,14 +322,14 @@ fn without_answers_every_tier_is_possible() {
         FIVE,
         "",
         &expect![[r"
-            tier: - (“Strategic” can't be judged: overall: Leadership, Staffing, Processes, Technology, Measurement have no value yet; Leadership: its question is not answered; Staffing: its question is not answered; Processes: its question is not answered; Technology: its question is not answered; Measurement: its question is not answered)
+            tier: - (UndeterminedRung { rung: Strategic, why: [AtPlace(overall, Some(NoValueYet { names: [Leadership, Staffing, Processes, Technology, Measurement] })), AtPlace(Leadership, Some(Unanswered { n: 1, of: 1 })), AtPlace(Staffing, Some(Unanswered { n: 1, of: 1 })), AtPlace(Processes, Some(Unanswered { n: 1, of: 1 })), AtPlace(Technology, Some(Unanswered { n: 1, of: 1 })), AtPlace(Measurement, Some(Unanswered { n: 1, of: 1 }))] })
             band: Early-Stage to Optimized
-            dimension L: its question is not answered
-            dimension S: its question is not answered
-            dimension P: its question is not answered
-            dimension T: its question is not answered
-            dimension M: its question is not answered
-            overall: Leadership, Staffing, Processes, Technology, Measurement have no value yet
+            dimension L: Unanswered { n: 1, of: 1 }
+            dimension S: Unanswered { n: 1, of: 1 }
+            dimension P: Unanswered { n: 1, of: 1 }
+            dimension T: Unanswered { n: 1, of: 1 }
+            dimension M: Unanswered { n: 1, of: 1 }
+            overall: NoValueYet { names: [Leadership, Staffing, Processes, Technology, Measurement] }
         "]],
     );
 }
@@ -342,7 +346,8 @@ fn a_result_explains_its_conditions_and_figures() {
             let figure =
                 |it: &Option<Exact>| it.as_ref().map_or("-".to_owned(), ToString::to_string);
             let figures = [figure(&it.value), figure(&it.limit), figure(&it.margin)].join(" ");
-            writeln!(out, "  {} {:?} [{figures}] {}", it.text, it.holds, it.detail).unwrap();
+            let (text, detail) = (data_text(&it.text), data_text(&it.detail.0));
+            writeln!(out, "  {text} {:?} [{figures}] {detail}", it.holds).unwrap();
         }
     }
     writeln!(out, "stopped by {:?}", ladder.stopped_by.as_ref().map(Name::as_str)).unwrap();
@@ -350,31 +355,31 @@ fn a_result_explains_its_conditions_and_figures() {
         writeln!(
             out,
             "{}: {:?}",
-            it.rule,
+            data_text(&it.rule),
             it.used.iter().map(|it| format!("{} {}", it.0, it.1)).collect::<Vec<_>>()
         )
         .unwrap();
     }
     for (id, it) in &outcome.questions {
-        writeln!(out, "{id}: {} n={} na={}", it.how, it.n, it.not_applicable).unwrap();
+        writeln!(out, "{id}: {} n={} na={}", source_text(it), it.n, it.not_applicable).unwrap();
     }
     expect![[r#"
         Early-Stage Some(true)
         Strategic Some(false)
-          overall at least 2.6 Some(true) [2.836 2.6 0.236] 
-          dimension at least 2.6 in all parts but one Some(false) [2.59 2.6 -0.01] below: Technology 1.59, Staffing 2.59
-          dimension at least 1.6 everywhere Some(false) [1.59 1.6 -0.01] below: Technology 1.59
+          Figure { title: overall, min: Some(Number(2.6)) } Some(true) [2.836 2.6 0.236] []
+          Everywhere { title: dimension, min: 2.6, except: 1 } Some(false) [2.59 2.6 -0.01] [Below { places: [(Technology, Some(1.59)), (Staffing, Some(2.59))], limit: Some(2.6) }]
+          Everywhere { title: dimension, min: 1.6, except: 0 } Some(false) [1.59 1.6 -0.01] [Below { places: [(Technology, Some(1.59))], limit: Some(1.6) }]
         Optimized Some(false)
-          overall at least 4 Some(false) [2.836 4 -1.164] 
-          dimension at least 2.6 everywhere Some(false) [1.59 2.6 -1.01] below: Technology 1.59, Staffing 2.59
-          exercise record from the last 365 days Some(false) [0 1 -1] there is none
+          Figure { title: overall, min: Some(Number(4)) } Some(false) [2.836 4 -1.164] []
+          Everywhere { title: dimension, min: 2.6, except: 0 } Some(false) [1.59 2.6 -1.01] [Below { places: [(Technology, Some(1.59)), (Staffing, Some(2.59))], limit: Some(2.6) }]
+          Evidence { kind: exercise record, at_least: 1, days: 365 } Some(false) [0 1 -1] [NotRecorded]
         stopped by Some("strategic")
-        mean of 5 values; no value while anything is missing: ["Leadership 4", "Staffing 2.59", "Processes 3", "Technology 1.59", "Measurement 3"]
-        l: median of 2 n=2 na=0
-        m: one answer n=1 na=1
-        p: one answer n=1 na=0
-        s: one answer n=1 na=0
-        t: one answer n=1 na=0
+        MeasureRule { op: Mean, n: 5, blank: Block }: ["Leadership 4", "Staffing 2.59", "Processes 3", "Technology 1.59", "Measurement 3"]
+        l: Several(Median, 2, Person) n=2 na=0
+        m: One(Person) n=1 na=1
+        p: One(Person) n=1 na=0
+        s: One(Person) n=1 na=0
+        t: One(Person) n=1 na=0
     "#]].assert_eq(&out);
 }
 
@@ -458,12 +463,12 @@ fn missing_answers_count_as_the_measure_defines() {
         total
             .value
             .as_ref()
-            .map_or_else(|| total.blocked.as_ref().unwrap().to_string(), ToString::to_string)
+            .map_or_else(|| data_text(total.blocked.as_ref().unwrap()), ToString::to_string)
     };
     assert_eq!(total("worst"), "1.4");
     assert_eq!(total("skip"), "3");
     assert_eq!(total("{value: \"2\"}"), "2.2");
-    assert_eq!(total("block"), "8 of 10 questions not answered");
+    assert_eq!(total("block"), "Unanswered { n: 8, of: 10 }");
 }
 
 #[test]
@@ -472,43 +477,55 @@ fn answers_of_several_respondents_are_combined_into_one_value() {
         let pack = ten_questions(MEAN, &format!("respondents: {rule}"));
         let outcome = score_review(&parse_framework(&pack), &inputs(script));
         let it = outcome.questions[&id("q0")].clone();
-        let value = match it.value {
+        let value = match &it.value {
             QuestionValue::Value { value, .. } => {
-                value.map_or("no number".to_owned(), |it| it.to_string())
+                value.as_ref().map_or("no number".to_owned(), ToString::to_string)
             }
             QuestionValue::NotApplicable => "n/a".to_owned(),
             QuestionValue::Blank => "blank".to_owned(),
         };
-        format!("{value}: {}", it.how)
+        format!("{value}: {}", source_text(&it))
     };
     let three = "a: q0=1\nb: q0=2\nc: q0=5";
-    assert_eq!(combine("{}", three), "2: median of 3");
-    assert_eq!(combine("{combine: mean}", three), "8/3: mean of 3");
-    assert_eq!(combine("{combine: min}", three), "1: lowest of 3");
-    assert_eq!(combine("{combine: max}", three), "5: highest of 3");
+    assert_eq!(combine("{}", three), "2: Several(Median, 3, Person)");
+    assert_eq!(combine("{combine: mean}", three), "8/3: Several(Mean, 3, Person)");
+    assert_eq!(combine("{combine: min}", three), "1: Several(Min, 3, Person)");
+    assert_eq!(combine("{combine: max}", three), "5: Several(Max, 3, Person)");
     assert_eq!(
         combine("{combine: mode}", "a: q0=5\nb: q0=5\nc: q0=1\nd: q0=1"),
-        "1: most frequent of 4"
+        "1: Several(Mode, 4, Person)"
     );
-    assert_eq!(combine("{}", "a: q0=2\nb: q0=5"), "3.5: median of 2");
-    assert_eq!(combine("{}", "a: q0=2"), "2: one answer");
-    assert_eq!(combine("{}", "a: q0=dk"), "blank: nobody knows");
-    assert_eq!(combine("{}", "a: q0=2\nb: q0=dk"), "2: one answer");
-    assert_eq!(combine("{quorum: 2}", "a: q0=2\nb: q0=dk"), "blank: 1 of 2 voices needed");
+    assert_eq!(combine("{}", "a: q0=2\nb: q0=5"), "3.5: Several(Median, 2, Person)");
+    assert_eq!(combine("{}", "a: q0=2"), "2: One(Person)");
+    assert_eq!(combine("{}", "a: q0=dk"), "blank: NobodyKnows");
+    assert_eq!(combine("{}", "a: q0=2\nb: q0=dk"), "2: One(Person)");
+    assert_eq!(
+        combine("{quorum: 2}", "a: q0=2\nb: q0=dk"),
+        "blank: TooFewVoices { counted: 1, needed: 2 }"
+    );
     assert_eq!(
         combine("{flag_spread: 3}", "a: q0=2\nb: q0=5"),
-        "3.5: median of 2; the answers are 3 apart"
+        "3.5: Several(Median, 2, Person); Spread(3)"
     );
-    assert_eq!(combine("{}", "a: q0=2\nb: q0=5\nagreed: q0=4"), "4: agreed answer");
-    assert_eq!(combine("{agreed: none}", "a: q0=2\nagreed: q0=4"), "2: one answer");
-    assert_eq!(combine("{}", "a: q0=na\nb: q0=5"), "5: one answer");
-    assert_eq!(combine("{}", "a: q0=na\nb: q0=5\nc: q0=na"), "n/a: 2 of 3 say it does not apply");
-    assert_eq!(combine("{na: any}", "a: q0=na\nb: q0=5"), "n/a: 1 of 2 say it does not apply");
-    assert_eq!(combine("{na: all}", "a: q0=na\nb: q0=5\nc: q0=na"), "5: one answer");
-    assert_eq!(combine("{}", "a: q0=9"), "blank: not answered");
+    assert_eq!(combine("{}", "a: q0=2\nb: q0=5\nagreed: q0=4"), "4: Agreed");
+    assert_eq!(combine("{agreed: none}", "a: q0=2\nagreed: q0=4"), "2: One(Person)");
+    assert_eq!(combine("{}", "a: q0=na\nb: q0=5"), "5: One(Person)");
+    assert_eq!(
+        combine("{}", "a: q0=na\nb: q0=5\nc: q0=na"),
+        "n/a: NotApplicableByRespondents { n: 2, of: 3 }"
+    );
+    assert_eq!(
+        combine("{na: any}", "a: q0=na\nb: q0=5"),
+        "n/a: NotApplicableByRespondents { n: 1, of: 2 }"
+    );
+    assert_eq!(combine("{na: all}", "a: q0=na\nb: q0=5\nc: q0=na"), "5: One(Person)");
+    assert_eq!(combine("{}", "a: q0=9"), "blank: NotAnswered");
     let roles = "role: a=it b=it c=hr\n";
     let voices = format!("{roles}a: q0=1\nb: q0=1\nc: q0=5");
-    assert_eq!(combine("{by: role}", &voices), "3: median of 2 roles");
-    assert_eq!(combine("{combine: mean, role_weights: {hr: 3}}", &voices), "3.4: mean of 3");
-    assert_eq!(combine("{role_weights: {hr: 3}}", &voices), "5: median of 3");
+    assert_eq!(combine("{by: role}", &voices), "3: Several(Median, 2, Role)");
+    assert_eq!(
+        combine("{combine: mean, role_weights: {hr: 3}}", &voices),
+        "3.4: Several(Mean, 3, Person)"
+    );
+    assert_eq!(combine("{role_weights: {hr: 3}}", &voices), "5: Several(Median, 3, Person)");
 }

@@ -9,9 +9,8 @@ use std::sync::Arc;
 use muster_model::{
     compare::{
         carry_over::{CarryOver, carry_over},
-        rule_changes::changed_rule_names,
         succession::{MigratedAssignments, migrate_assignments},
-        versions::{self, AnswerMigration, MigrationRow, QuestionChange},
+        versions::{self, AnswerMigration, MigrationRow, QuestionChange, SkippedAnswer},
     },
     control::op::Secrecy,
     edit::Edit,
@@ -25,16 +24,19 @@ use muster_model::{
 use serde_json::{Value, json};
 
 use super::AssessmentArgument;
-use crate::cli::{
-    failure::Failure,
-    find,
-    framework::{
-        self,
-        diff::{self, MatchCounts},
+use crate::{
+    cli::{
+        failure::Failure,
+        find,
+        framework::{
+            self,
+            diff::{self, MatchCounts},
+        },
+        out::CliOutput,
+        session::CliSession,
+        words,
     },
-    out::CliOutput,
-    session::CliSession,
-    words,
+    text::migration::{changed_rule_names, skip_reason},
 };
 
 /// Continue an assessment with another version of its framework, and show the effect on questions and answers
@@ -108,7 +110,7 @@ impl MigrateCommand {
             "counts": diff::counts_json(&diff::count_changes(&question_matches(&answers))),
             "answers": answers.rows.iter().map(|it| it.answers).sum::<usize>(),
             "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
-            "rows": answers.rows, "skipped_answers": answers.skipped_answers,
+            "rows": answers.rows, "skipped_answers": answers.skipped_answers.iter().map(skipped_json).collect::<Vec<_>>(),
             "rules_changed": changed_rule_names(plan.before, &plan.after),
             "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.left_behind.len() },
             "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
@@ -364,7 +366,7 @@ impl<'a> MigrationPlan<'a> {
                 let who = who.unwrap_or_else(|| "agreed".to_owned());
                 let question =
                     diff::question_names(self.before, std::slice::from_ref(&it.question));
-                out.line(format!("  {question} ({who}): {}", it.why))?;
+                out.line(format!("  {question} ({who}): {}", skip_reason(it.why)))?;
             }
         }
         for (member, node) in &assignments.gone {
@@ -394,4 +396,8 @@ fn setting_name(before: &Framework, setting: &Setting) -> String {
 
 fn question_matches(answers: &AnswerMigration) -> Vec<versions::QuestionMatch> {
     answers.rows.iter().map(|it| it.found.clone()).collect()
+}
+
+fn skipped_json(it: &SkippedAnswer) -> Value {
+    json!({ "question": it.question, "member": it.member, "answer": it.answer, "why": skip_reason(it.why) })
 }

@@ -7,10 +7,7 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    compare::{
-        rule_changes::changed_rule_names,
-        versions::{self, MatchedBy, QuestionChange, QuestionMatch},
-    },
+    compare::versions::{self, MatchedBy, QuestionChange, QuestionMatch},
     framework::Framework,
     ids::NodeId,
 };
@@ -18,7 +15,10 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{framework_json, title};
-use crate::cli::{failure::Failure, out::CliOutput, words};
+use crate::{
+    cli::{failure::Failure, out::CliOutput, words},
+    text::migration::changed_rule_names,
+};
 
 /// Joins the short names of questions.
 pub(in crate::cli) fn question_names(framework: &Framework, ids: &[NodeId]) -> String {

@@ -12,12 +12,15 @@ use muster_model::{
 use serde_json::json;
 
 use super::condition_text;
-use crate::cli::{
-    failure::Failure,
-    find,
-    out::CliOutput,
-    session::{CliSession, check_early_look},
-    words,
+use crate::{
+    cli::{
+        failure::Failure,
+        find,
+        out::CliOutput,
+        session::{CliSession, check_early_look},
+        words,
+    },
+    text::result_json::comparison_json,
 };
 
 /// Compare two reviews: what is better, worse, new, and why the tier changed
@@ -81,7 +84,7 @@ impl CompareCommand {
         out.line("")?;
         out.table(&rows)?;
         print_changes(&comparison, out, &|it| describe(&it.id, words::question))?;
-        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison }))
+        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison_json(&comparison) }))
     }
 }
 

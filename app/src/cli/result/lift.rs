@@ -9,12 +9,15 @@ use muster_model::{
 };
 use serde_json::json;
 
-use crate::cli::{
-    failure::Failure,
-    find,
-    out::CliOutput,
-    session::{CliSession, ReviewContext},
-    words,
+use crate::{
+    cli::{
+        failure::Failure,
+        find,
+        out::CliOutput,
+        session::{CliSession, ReviewContext},
+        words,
+    },
+    text::explain::describe_no_lift,
 };
 
 /// See which answers would lead to the next tier
@@ -47,7 +50,7 @@ impl LiftCommand {
             Ok(lift) => lift,
             Err(NoLift::AtTop) => {
                 out.line("The highest tier is reached.")?;
-                return out.json(json!({ "lift": null, "why": NoLift::AtTop.to_string() }));
+                return out.json(json!({ "lift": null, "why": describe_no_lift(&NoLift::AtTop) }));
             }
             Err(err @ (NoLift::NoLadder | NoLift::OutOfReach { .. })) => {
                 let remedy = match &err {
@@ -59,7 +62,7 @@ impl LiftCommand {
                     }
                 };
                 return Err(Failure::failed(
-                    crate::text::labels::capitalize(&err.to_string()),
+                    crate::text::labels::capitalize(&describe_no_lift(&err)),
                     remedy,
                 ));
             }

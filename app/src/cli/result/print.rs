@@ -14,7 +14,10 @@ use crate::{
     cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
     review::results::DueQuestion,
     system::local_time,
-    text::{explain::describe_alarm, late},
+    text::{
+        explain::{self, describe_alarm},
+        late,
+    },
 };
 
 /// Maximum number of due activities that are printed without `--explain`.
@@ -51,7 +54,7 @@ impl ResultPrinter<'_> {
         if main_ladder(outcome).is_some() {
             out.line(format!("\nTier: {}", words::tier(outcome.tier.as_ref())))?;
             if let Some(why) = &outcome.undetermined {
-                out.line(format!("  {why}"))?;
+                out.line(format!("  {}", explain::describe_clause(why)))?;
             }
         } else {
             out.line("\nThis framework names no overall tier.")?;
@@ -216,7 +219,7 @@ impl ResultPrinter<'_> {
             let reached = words::tier(ladder.reached.as_ref());
             out.line(format!("\n{}{part}: {reached}", ladder.title))?;
             if let Some(why) = &ladder.undetermined {
-                out.line(format!("  {why}"))?;
+                out.line(format!("  {}", explain::describe_clause(why)))?;
             }
             if let Some(possible_tiers) = &ladder.provisional {
                 out.line(format!("  provisional: {}", describe_range(possible_tiers)))?;
@@ -241,11 +244,11 @@ impl ResultPrinter<'_> {
             part.map_or_else(String::new, |it| format!(", {}", words::title(self.framework, it)));
         let value = match (&measure.value, &measure.blocked) {
             (Some(value), _) => self.limits.measure_figure(&measure.measure, value).to_string(),
-            (None, Some(why)) => format!("no value: {why}"),
+            (None, Some(why)) => format!("no value: {}", explain::describe_clause(why)),
             (None, None) => "no value".to_owned(),
         };
         out.line(format!("\n{}{part}: {value}", measure.title))?;
-        out.line(format!("  {}", measure.rule))?;
+        out.line(format!("  {}", explain::describe_rule(&measure.rule)))?;
         let used: Vec<String> = measure
             .used
             .iter()
@@ -254,8 +257,11 @@ impl ResultPrinter<'_> {
         if !used.is_empty() {
             out.line(format!("  used: {}", used.join(", ")))?;
         }
-        let excluded: Vec<String> =
-            measure.excluded.iter().map(|(name, why)| format!("{name} ({why})")).collect();
+        let excluded: Vec<String> = measure
+            .excluded
+            .iter()
+            .map(|(name, why)| format!("{name} ({})", explain::describe_clause(why)))
+            .collect();
         if !excluded.is_empty() {
             out.line(format!("  left out: {}", excluded.join(", ")))?;
         }
@@ -333,6 +339,7 @@ pub(in crate::cli) fn condition_text(condition: &ConditionOutcome) -> String {
     let figures =
         value.map(|it| format!(" (is {}{})", round_figure(it), margin.unwrap_or_default()));
     let separator = if condition.detail.is_empty() { "" } else { ": " };
-    let detail = condition.detail_text();
-    format!("{}{}{separator}{detail}", condition.text, figures.unwrap_or_default())
+    let (text, detail) =
+        (explain::describe_condition(&condition.text), explain::condition_details(condition));
+    format!("{text}{}{separator}{detail}", figures.unwrap_or_default())
 }

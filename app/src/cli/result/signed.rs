@@ -7,7 +7,10 @@ use muster_model::{
     time::Timestamp,
 };
 
-use crate::cli::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{
+    cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
+    text::sign_off::{describe_mismatch, missing_data},
+};
 
 /// Returns the review as it was signed last, and the time of the signature.
 pub(super) fn signed_review(
@@ -23,10 +26,10 @@ pub(super) fn signed_review(
     let name = |it: &Signature| words::member(current.workspace(), it.by);
     let why = match last.status {
         SignatureStatus::Holds => None,
-        SignatureStatus::Unchecked(missing_data) => Some(missing_data.to_string()),
+        SignatureStatus::Unchecked(missing) => Some(missing_data(missing).to_owned()),
         SignatureStatus::Broken(differing_part) => {
             let differing_part =
-                differing_part.describe_part(&|it| words::member(current.workspace(), it));
+                describe_mismatch(differing_part, &|it| words::member(current.workspace(), it));
             Some(format!("{differing_part} came out otherwise than signed"))
         }
     };

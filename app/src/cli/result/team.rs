@@ -12,7 +12,10 @@ use muster_model::{
 use serde_json::{Value, json};
 
 use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
-use crate::cli::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{
+    cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
+    text::explain,
+};
 
 /// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
 /// the result could reveal individual answers.
@@ -99,7 +102,7 @@ fn explain_lower_tier(
     whole: Option<&ReviewOutcome>,
 ) -> Option<String> {
     let whole_tier = whole?.tier.as_ref()?;
-    if let Some(why) = &outcome.undetermined {
+    if let Some(why) = outcome.undetermined.as_ref().map(explain::describe_clause) {
         let questions = words::count(left_out, "question counts", "questions count");
         let note = match left_out {
             0 => String::new(),

@@ -21,7 +21,11 @@ use crate::{
     report::{
         ReportSource, document::ScalePosition, options::PeopleNaming, pseudonyms::Pseudonyms,
     },
-    text::{explain, i18n::tr, labels},
+    text::{
+        explain,
+        i18n::{in_english, tr},
+        labels,
+    },
 };
 
 /// A question with its answers, agreed answers and comments.
@@ -290,7 +294,9 @@ impl<'a> QuestionReader<'a> {
             numbers,
             value,
             state,
-            how: outcome.map_or_else(String::new, |it| it.how.to_string()),
+            how: outcome.map_or_else(String::new, |it| {
+                in_english(|| explain::describe_value_explanation(&it.how))
+            }),
             how_text: outcome
                 .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),

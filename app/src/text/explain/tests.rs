@@ -1,23 +1,22 @@
-//! Tests of the sentences: in English they equal those of the model, or the expected ones in `tests/events.txt`. In
-//! German they contain no English words.
+//! Tests of the sentences: in English they equal the expected ones in `tests/*.txt`. In German they contain no English
+//! words.
 
+mod refusals;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Debug,
+};
+
+use expect_test::expect_file;
 use muster_model::{
     answer::Answer,
     control::{
-        fold::RejectReason,
         history_event::{EventKind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
         op::Role,
     },
-    document::InvalidEdit,
-    framework::{
-        CombineMethod, InputFilter, VoiceUnit,
-        answer_check::{AcceptedInput, AnswerError, AnswerPart},
-        settings::SettingError,
-        shipped_frameworks,
-    },
+    framework::{CombineMethod, InputFilter, VoiceUnit, shipped_frameworks},
     ids::MemberId,
-    import::{ImportFault, ImportHint},
-    plan::PlanError,
     scoring::{
         ReviewOutcome, ScoringInputs,
         explanation::{ConditionText, ExcusedQuestion, FigureBound, ListedNames, ValueSource},
@@ -26,13 +25,8 @@ use muster_model::{
     time::Date,
 };
 
-use muster_sync::refusal::{EditRefusal, NamedItem};
-
 use super::*;
-use crate::text::{
-    i18n::{Locale, with_locale},
-    labels::capitalize,
-};
+use crate::text::i18n::{Locale, with_locale};
 
 fn exact(it: &str) -> Exact {
     it.parse().unwrap()
@@ -72,28 +66,48 @@ fn conditions(outcome: &ReviewOutcome) -> impl Iterator<Item = &ConditionOutcome
     outcome.ladders.iter().flat_map(|it| &it.rungs).flat_map(|it| &it.conditions)
 }
 
+/// Returns `sentences` as the content of a file.
+fn lines(sentences: impl IntoIterator<Item = String>) -> String {
+    sentences.into_iter().map(|it| it + "\n").collect()
+}
+
 #[test]
-fn english_results_match_the_sentences_of_the_model() {
+fn results_of_shipped_frameworks_have_english_sentences() {
+    // One example of each wording, so that the file doesn't repeat the names in the frameworks.
+    let mut examples = BTreeMap::new();
+    let mut add = |data: &dyn Debug, sentence: String| {
+        let data = format!("{data:?}");
+        let outside_names = data.split('"').step_by(2);
+        let words = outside_names.flat_map(|it| it.split(|it: char| !it.is_alphabetic()));
+        let wording: BTreeSet<String> = words.map(text).collect();
+        examples.entry(wording).or_insert(sentence);
+    };
     for outcome in outcomes() {
         for it in conditions(&outcome) {
-            assert_eq!(describe_condition(&it.text), it.text.to_string());
-            assert_eq!(condition_details(it), it.detail_text());
+            add(&it.text, describe_condition(&it.text));
+            add(&it.detail, condition_details(it));
         }
         for it in &outcome.measures {
-            assert_eq!(describe_rule(&it.rule), it.rule.to_string());
-            assert_eq!(
-                it.blocked.as_ref().map(describe_clause),
-                it.blocked.as_ref().map(ToString::to_string)
-            );
-            for (_, why) in &it.excluded {
-                assert_eq!(describe_clause(why), why.to_string());
+            add(&it.rule, describe_rule(&it.rule));
+            for why in it.blocked.iter().chain(it.excluded.iter().map(|(_, why)| why)) {
+                add(why, describe_clause(why));
             }
         }
-        for it in &outcome.ladders {
-            let why = it.undetermined.as_ref();
-            assert_eq!(why.map(describe_clause), why.map(ToString::to_string));
+        for why in outcome.ladders.iter().filter_map(|it| it.undetermined.as_ref()) {
+            add(why, describe_clause(why));
         }
     }
+    expect_file!["tests/results.txt"].assert_eq(&lines(examples.into_values()));
+}
+
+#[test]
+fn fractions_are_rounded_in_figures_and_stay_in_names() {
+    let place = |name, value| (text(name), Some(exact(value)));
+    let places = vec![place("24/7 support", "20/9"), place("Sites", "1036/399")];
+    assert_eq!(
+        describe_clause(&Clause::Below { places, limit: Some(exact("2.6")) }),
+        "below: 24/7 support 2.22, Sites 2.6 (exactly 2.596…)"
+    );
 }
 
 /// Clauses that the outcomes of the shipped frameworks may not contain.
@@ -208,16 +222,11 @@ fn rare_conditions() -> Vec<ConditionText> {
 }
 
 #[test]
-fn rare_english_sentences_match_those_of_the_model() {
-    for it in rare_clauses() {
-        assert_eq!(describe_clause(&it), it.to_string());
-    }
-    for it in rare_conditions() {
-        assert_eq!(describe_condition(&it), it.to_string());
-    }
-    for it in [NoLift::NoLadder, NoLift::AtTop, out_of_reach()] {
-        assert_eq!(describe_no_lift(&it), it.to_string());
-    }
+fn rare_results_have_english_sentences() {
+    let mut all: Vec<String> = rare_clauses().iter().map(describe_clause).collect();
+    all.extend(rare_conditions().iter().map(describe_condition));
+    all.extend([NoLift::NoLadder, NoLift::AtTop, out_of_reach()].iter().map(describe_no_lift));
+    expect_file!["tests/rare_results.txt"].assert_eq(&lines(all));
 }
 
 fn out_of_reach() -> NoLift {
@@ -331,12 +340,12 @@ fn event_kinds() -> Vec<EventKind> {
 fn every_event_has_an_english_sentence() {
     let sentence = |kind| describe_event(&HistoryEvent { who: Some(text("Ana")), kind });
     let sentences: Vec<String> = event_kinds().into_iter().map(sentence).collect();
-    expect_test::expect_file!["tests/events.txt"].assert_eq(&(sentences.join("\n") + "\n"));
+    expect_file!["tests/events.txt"].assert_eq(&(sentences.join("\n") + "\n"));
     let unknown = HistoryEvent { who: None, kind: EventKind::Left };
     assert_eq!(describe_event(&unknown), "Somebody unknown left");
 }
 
-/// English words from the model's sentences. German sentences mustn't contain them.
+/// Words of the English sentences. German sentences mustn't contain them.
 const ENGLISH: &[&str] = &[
     "the",
     "of",
@@ -392,208 +401,6 @@ fn german_sentences_contain_no_english_words() {
         described.push(describe_no_lift(&out_of_reach()));
         for it in described {
             assert_eq!(find_english_word(&it), None, "{it}");
-        }
-    });
-}
-
-/// Refusals of a single answer, setting or action.
-fn invalid_entries() -> Vec<EditRefusal> {
-    let node = || "d0.q0".parse().unwrap();
-    let name = || "small".parse().unwrap();
-    let known = || text("1, 2");
-    let mut all: Vec<EditRefusal> = vec![
-        AnswerError::NoQuestion(node()).into(),
-        AnswerError::NoOption { question: node(), option: name(), known: known() }.into(),
-        AnswerError::LevelRequired(node()).into(),
-        AnswerError::NotApplicableDenied(node()).into(),
-        AnswerError::NoReason(node()).into(),
-        AnswerError::TooMuchEvidence(node()).into(),
-        SettingError::NoNode(node()).into(),
-        SettingError::NoTargetLevel { node: node(), target_level: name(), known: known() }.into(),
-        SettingError::NoLevels(node()).into(),
-        SettingError::TooLong(name()).into(),
-        SettingError::NoReview(name()).into(),
-        PlanError::NoTitle.into(),
-        PlanError::BadTitle.into(),
-        PlanError::LongText.into(),
-        PlanError::BadComment.into(),
-        PlanError::NoAction.into(),
-        PlanError::BadName.into(),
-        PlanError::NoPlace(node()).into(),
-        InvalidEdit::Empty.into(),
-        InvalidEdit::Twice(node()).into(),
-        InvalidEdit::SetTwice.into(),
-        InvalidEdit::TooLarge.into(),
-    ];
-    for it in [AcceptedInput::Text, AcceptedInput::Share, AcceptedInput::Number] {
-        all.push(AnswerError::LevelForOpenQuestion(node(), it).into());
-        all.push(AnswerError::WrongKindOfInput(node(), it).into());
-    }
-    for it in [AnswerPart::Note, AnswerPart::Evidence, AnswerPart::Text, AnswerPart::Reason] {
-        all.push(AnswerError::TooLong(node(), it).into());
-    }
-    for known in [vec![], vec![name(), name()]] {
-        all.push(SettingError::NoBaseline { name: name(), known: known.clone() }.into());
-        all.push(SettingError::NoFact { id: name(), known }.into());
-    }
-    all
-}
-
-/// Refusals of names.
-fn invalid_names() -> Vec<EditRefusal> {
-    let named = [
-        NamedItem::Workspace,
-        NamedItem::Member,
-        NamedItem::Device,
-        NamedItem::Assessment,
-        NamedItem::Scope,
-        NamedItem::Review,
-    ];
-    let both = |what| {
-        [
-            EditRefusal::BadName { what, most: 3 },
-            EditRefusal::NameTaken { what, name: text("Acme") },
-        ]
-    };
-    let own = EditRefusal::OwnName { name: text("me") };
-    named.into_iter().flat_map(both).chain([own]).collect()
-}
-
-#[test]
-fn refusals_match_the_model_in_english_and_are_fully_german() {
-    let node = || "d0.q0".parse().unwrap();
-    let all = [
-        EditRefusal::Void(RejectReason::Closed),
-        EditRefusal::NoReview,
-        EditRefusal::NoReviewInAssessment,
-        EditRefusal::NoAssessment,
-        EditRefusal::ReviewClosed,
-        EditRefusal::ClosedToSettings,
-        EditRefusal::NotRevealed,
-        EditRefusal::Observer,
-        EditRefusal::StrictHasNoGuests,
-        EditRefusal::NotAGuest { name: text("Ben") },
-        EditRefusal::GuestRole,
-        EditRefusal::NotAdmitted,
-        EditRefusal::MemberRemoved,
-        EditRefusal::DeviceRevoked,
-        EditRefusal::OnlyFacilitatorsAgree,
-        EditRefusal::OnlyFacilitatorsPlan,
-        EditRefusal::ActionOwnerUnknown,
-        EditRefusal::AssignedStranger,
-        EditRefusal::AssignedUnknown { node: node() },
-        EditRefusal::NoQuestion { question: node() },
-        EditRefusal::NothingToSubmit,
-        EditRefusal::PackNotHere,
-        EditRefusal::BadPack { problems: 3, first: text("x") },
-        EditRefusal::OtherFramework,
-        EditRefusal::NothingToSign,
-        EditRefusal::ResultMoved { fingerprint: text("x") },
-        EditRefusal::NoKey,
-        EditRefusal::LastOwner,
-        EditRefusal::OtherCode,
-        EditRefusal::CodeReplaced,
-        EditRefusal::OtherDevice,
-        EditRefusal::NotWaiting,
-        EditRefusal::FileUnnamed,
-        EditRefusal::NoAnswerToProve,
-        EditRefusal::HereAlready,
-        EditRefusal::OnlyFacilitatorsSet,
-        EditRefusal::SealedToSign,
-        EditRefusal::NoUsableKey,
-        EditRefusal::JoinIncomplete,
-        EditRefusal::MemberAlready,
-        EditRefusal::DeviceWasRemoved,
-        EditRefusal::Void(RejectReason::NotTheirDevice),
-        EditRefusal::Void(RejectReason::ForeignRecorder),
-        EditRefusal::Void(RejectReason::ReviewRemoved),
-        EditRefusal::Void(RejectReason::SignedOff),
-    ];
-    let all = all.into_iter().chain(invalid_names()).chain(invalid_entries());
-    let all: Vec<EditRefusal> = all.collect();
-    for it in &all {
-        let english = capitalize(&it.to_string()).replace('\'', "’");
-        assert_eq!(capitalize(&describe_refusal(it)), english);
-    }
-    with_locale(Locale::German, || {
-        for it in &all {
-            assert_ne!(describe_refusal(it), it.to_string());
-        }
-    });
-}
-
-#[test]
-fn import_problems_exist_in_both_languages() {
-    let x = || text("x");
-    let all = [
-        ImportFault::NoFile,
-        ImportFault::TooManyBytes(40),
-        ImportFault::TooManyFiles(3000),
-        ImportFault::Utf16,
-        ImportFault::Empty,
-        ImportFault::NotUtf8,
-        ImportFault::DamagedWorkbook,
-        ImportFault::DamagedArchive(x()),
-        ImportFault::NotWorkbook(x()),
-        ImportFault::UnreadableSheet { name: x(), why: x() },
-        ImportFault::LargeSheet(x()),
-        ImportFault::TooManyParts,
-        ImportFault::TooLargeUnpacked,
-        ImportFault::ImpossibleSharedStringCount,
-        ImportFault::LargeTable { columns: 3, rows: 4 },
-        ImportFault::NotCsv(x()),
-        ImportFault::UnclosedQuote,
-        ImportFault::UncomputedFormula(x()),
-        ImportFault::ErrorCell { cell: x(), error: x() },
-        ImportFault::LargeCsv,
-        ImportFault::ForeignXml,
-        ImportFault::MixedFiles,
-        ImportFault::OldExcel,
-        ImportFault::Pdf,
-        ImportFault::Picture,
-        ImportFault::Compressed,
-        ImportFault::NoTable,
-        ImportFault::NoRows,
-        ImportFault::UnsupportedOscalDocument("x"),
-        ImportFault::UnrecognisedTopLevelKeys(x()),
-    ];
-    for it in &all {
-        assert_eq!(import_problem(it), capitalize(&it.to_string()));
-    }
-    with_locale(Locale::German, || {
-        for it in &all {
-            assert_eq!(find_english_word(&import_problem(it)), None, "{}", import_problem(it));
-            assert_ne!(import_problem(it), capitalize(&it.to_string()));
-        }
-    });
-}
-
-#[test]
-fn import_remedies_exist_in_both_languages() {
-    let hints = [
-        ImportHint::ChooseFrameworkFolder,
-        ImportHint::StayBelowSizeLimit,
-        ImportHint::StayBelowFileLimit,
-        ImportHint::SaveItAsUtf8,
-        ImportHint::SaveFileAsUtf8,
-        ImportHint::CloseQuote,
-        ImportHint::ComputeFormulas,
-        ImportHint::CorrectCell,
-        ImportHint::ChooseAnotherFile,
-        ImportHint::ResaveAsXlsx,
-        ImportHint::ResaveAsCsv,
-        ImportHint::ImportSmallerPart,
-        ImportHint::MayBeMalicious,
-        ImportHint::StayBelowTableLimits,
-        ImportHint::ListSupportedFormats,
-    ];
-    for it in &hints {
-        assert_eq!(import_remedy(it), capitalize(&it.to_string()));
-    }
-    with_locale(Locale::German, || {
-        for it in &hints {
-            assert_eq!(find_english_word(&import_remedy(it)), None, "{}", import_remedy(it));
-            assert_ne!(import_remedy(it), capitalize(&it.to_string()));
         }
     });
 }

@@ -92,7 +92,7 @@ fn hostile_edits_break_nothing() {
             let heads = lane.heads();
             if let Some(why) = lane.apply_edits([&edit]).remove(&edit.id) {
                 assert_ne!(why, EditError::Inapplicable, "Automerge itself never fails");
-                assert_eq!(lane.heads(), heads, "{why}, and yet it changes something");
+                assert_eq!(lane.heads(), heads, "{why:?}, and yet it changes something");
                 refused += 1;
             } else {
                 known.push(edit.id);

@@ -2,8 +2,6 @@
 //!
 //! A *voice* is one person's answer, or the combined answer of one team or role, as the framework defines it.
 
-use std::fmt;
-
 use crate::{
     framework::{CombineMethod, VoiceUnit},
     scoring::Exact,
@@ -96,70 +94,5 @@ impl ValueExplanation {
 impl From<ValueSource> for ValueExplanation {
     fn from(source: ValueSource) -> Self {
         Self { source, notes: Vec::new() }
-    }
-}
-
-impl fmt::Display for ValueExplanation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.source)?;
-        self.notes.iter().try_for_each(|it| write!(f, "; {it}"))
-    }
-}
-
-impl fmt::Display for ValueSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Agreed => "agreed answer",
-            Self::NotApplicableByAgreement => "agreed not to apply",
-            Self::AgreedUnknown => "agreed that nobody knows",
-            Self::NobodyKnows => "nobody knows",
-            Self::NotAnswered => "not answered",
-            Self::TooFewVoices { counted, needed } => {
-                return write!(f, "{counted} of {needed} voices needed");
-            }
-            Self::NotApplicableByRespondents { n, of } => {
-                return write!(f, "{n} of {of} say it does not apply");
-            }
-            Self::One(VoiceUnit::Person) => "one answer",
-            Self::One(VoiceUnit::Team) => "one team",
-            Self::One(VoiceUnit::Role) => "one role",
-            Self::Several(combine, n, voice) => {
-                let voices = match voice {
-                    VoiceUnit::Person => "",
-                    VoiceUnit::Team => " teams",
-                    VoiceUnit::Role => " roles",
-                };
-                return write!(f, "{} of {n}{voices}", combine_name(*combine));
-            }
-            Self::AllWeightsZero => "the voices carry no weight",
-            Self::MedianOfNumbers(n) => return write!(f, "median of {n}"),
-            Self::OpenQuestion => "open question",
-            Self::OutsideBaseline => "outside the baseline",
-            Self::NotAsked => "not asked, because of the answer to another question",
-            Self::NotYetAsked => "not asked until another question is answered",
-        })
-    }
-}
-
-fn combine_name(combine: CombineMethod) -> &'static str {
-    match combine {
-        CombineMethod::Median => "median",
-        CombineMethod::Mean => "mean",
-        CombineMethod::Min => "lowest",
-        CombineMethod::Max => "highest",
-        CombineMethod::Mode => "most frequent",
-    }
-}
-
-impl fmt::Display for ValueNote {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unproven => f.write_str("claimed as met, but what it needs as proof is missing"),
-            Self::DevicesDiffer => f.write_str(
-                "one person's devices disagree, the latest counts until that is settled",
-            ),
-            Self::AboutOneself(n) => write!(f, "{n} about oneself left out"),
-            Self::Spread(spread) => write!(f, "the answers are {spread} apart"),
-        }
     }
 }

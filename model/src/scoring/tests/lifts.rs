@@ -8,7 +8,7 @@ use super::*;
 /// Formats the lift for the answers of `script`, or the reason why there is none.
 fn describe_lift(pack: &str, script: &str) -> String {
     match find_lift(&parse_framework(pack), &inputs(script)) {
-        Err(why) => format!("{why}\n"),
+        Err(why) => format!("{}\n", data_text(&why)),
         Ok(lift) => {
             let proven = if lift.is_smallest { "smallest" } else { "not proven smallest" };
             let mut out = format!("to {} ({proven}, up to {}):", lift.rung.name, lift.tried_up_to);
@@ -45,7 +45,7 @@ fn the_smallest_change_that_reaches_the_next_tier_is_found() {
         to Optimized (smallest, up to 0): p 4→5 proven
         to Strategic (smallest, up to 0): m -→1.6
         to Strategic (smallest, up to 4): l 1→1.6 s 1→2.6 p 1→2.6 t 1→2.6 m 1→3.95
-        the highest tier is reached
+        AtTop
         to Strategic (smallest, up to 4): l -→1.6 s -→2.6 p -→2.6 t -→2.6 m -→3.95
     "]]
     .assert_eq(&out);
@@ -69,10 +69,10 @@ fn there_is_no_lift_to_a_tier_that_depends_on_a_fact() {
     );
     assert_eq!(
         describe_lift(&pack, "a: q0=1\nfact: incidents=1"),
-        "no change of answers leads to “Mid”: incidents at most 0\n"
+        "OutOfReach { rung: Mid, why: ClauseList([Fact { name: incidents, max: 0 }]) }\n"
     );
     let without_ladders = ten_questions(MEAN, "").replace("ladders:", "ladders: []\nunused:");
-    assert_eq!(describe_lift(&without_ladders, "a: q0=1"), "this framework has no tiers\n");
+    assert_eq!(describe_lift(&without_ladders, "a: q0=1"), "NoLadder\n");
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn what_if_applies_changes_to_a_copy_of_the_answers() {
     let change = AnswerChange { question: id("l"), to: id("3"), proven: false };
     let after = what_if(&framework, &inputs, &[change]);
     assert_eq!(after.tier.unwrap().id.as_str(), "strategic");
-    assert_eq!(after.questions[&id("l")].how.to_string(), "agreed answer");
+    assert_eq!(source_text(&after.questions[&id("l")]), "Agreed");
     assert_eq!(score_review(&framework, &inputs).tier.unwrap().id.as_str(), "early");
     // If agreed answers don't count, all respondents get the changed answer.
     let without_agreement =
@@ -118,5 +118,5 @@ fn what_if_applies_changes_to_a_copy_of_the_answers() {
     let framework = parse_framework(&without_agreement);
     let change = AnswerChange { question: id("s"), to: id("4"), proven: true };
     let after = what_if(&framework, &super::inputs("a: l=1"), &[change]);
-    assert_eq!(after.questions[&id("s")].how.to_string(), "median of 2");
+    assert_eq!(source_text(&after.questions[&id("s")]), "Several(Median, 2, Person)");
 }

@@ -51,7 +51,7 @@ fn measure_value(rule: &str, script: &str) -> String {
     let measure = format!("{{id: m, at: root, of: items, {rule}}}");
     let outcome = score_review(&parse_framework(&pack(&measure)), &inputs(script));
     let it = &outcome.measures[0];
-    it.value.as_ref().map_or_else(|| it.blocked.as_ref().unwrap().to_string(), ToString::to_string)
+    it.value.as_ref().map_or_else(|| data_text(it.blocked.as_ref().unwrap()), ToString::to_string)
 }
 
 /// An answer to every question.
@@ -175,17 +175,17 @@ fn a_claim_without_the_required_proof_is_not_met() {
         let met_and_source = |question: &str| {
             let it = &outcome.questions[&id(question)];
             let QuestionValue::Value { met, .. } = it.value else { panic!("{question}") };
-            (met, it.how.to_string())
+            (met, source_text(it))
         };
         (met_and_source("q2"), met_and_source("q3"))
     };
     let (q2, q3) = describe("a: q1=full q2=most q3=full q4=full");
-    let claimed = "one answer; claimed as met, but what it needs as proof is missing";
+    let claimed = "One(Person); Unproven";
     assert_eq!(q2, (Some(false), claimed.to_owned()));
     assert_eq!(q3, (Some(false), claimed.to_owned()));
     let (q2, q3) = describe("a: q1=full q2=most@doc q3=full@2026-11-21 q4=full");
-    assert_eq!(q2, (Some(true), "one answer".to_owned()));
-    assert_eq!(q3, (Some(true), "one answer".to_owned()));
+    assert_eq!(q2, (Some(true), "One(Person)".to_owned()));
+    assert_eq!(q3, (Some(true), "One(Person)".to_owned()));
     let (q2, q3) = describe("a: q1=full q2=most@2026-11-23 q3=full@doc q4=full");
     assert_eq!((q2.0, q3.0), (Some(false), Some(false)));
 }
@@ -218,7 +218,7 @@ fn evaluate_condition(condition: &str, script: &str) -> String {
         Some(false) => "no",
         None => "open",
     };
-    format!("{holds}: {} [{}]", it.text, it.detail)
+    format!("{holds}: {} {}", data_text(&it.text), data_text(&it.detail.0))
 }
 
 #[test]
@@ -246,22 +246,22 @@ fn each_condition_explains_its_result() {
         writeln!(out, "{}", evaluate_condition(condition, all)).unwrap();
     }
     expect![[r"
-        yes: m at least 2.25 []
-        no: m below 2.25 []
-        yes: m at least 0.5 times m []
-        no: every question of level 1 is met [1 of 2 met; not met: Two]
-        yes: every question among 2 named is met [2 of 2 met]
-        yes: a share of 0.5 of the questions is met [2 of 4 met]
-        yes: nothing worth more than 5 points is open []
-        no: nothing worth more than 1 points is open [open: Two, Three]
-        yes: nothing worth more than 1 points is open but for q2, q3 []
-        no: nothing worth more than 5 points is open and none of q3 [open: Three]
-        yes: a share of 1 is answered [4 of 4 answered]
-        yes: incidents at most 2 []
-        no: incidents at most 1 []
-        open: unheard of at most 1 [nobody has counted: unheard of]
-        yes: m at least 3, or incidents at most 2 []
-        open: m at least 3, or unheard of at most 2 [nobody has counted: unheard of]
+        yes: Figure { title: m, min: Some(Number(2.25)) } []
+        no: Figure { title: m, below: Some(Number(2.25)) } []
+        yes: Figure { title: m, min: Some(Times(0.5, m)) } []
+        no: Share { of: InputFilter { level: Some(1) }, min: 1 } [Met { n: 1, of: 2 }, NotMet(ListedNames { first: [Two] })]
+        yes: Share { of: InputFilter { ids: [Name(q1), Name(q4)] }, min: 1 } [Met { n: 2, of: 2 }]
+        yes: Share { of: InputFilter { }, min: 0.5 } [Met { n: 2, of: 4 }]
+        yes: UnmetLimit { max_points: 5 } []
+        no: UnmetLimit { max_points: 1 } [UnmetRequired(ListedNames { first: [Two, Three] })]
+        yes: UnmetLimit { max_points: 1, excused: [ExcusedQuestion { question: q2 }, ExcusedQuestion { question: q3 }] } []
+        no: UnmetLimit { max_points: 5, always_required: [q3] } [UnmetRequired(ListedNames { first: [Three] })]
+        yes: Answered(1) [Answered { n: 4, of: 4 }]
+        yes: Fact { name: incidents, max: 2 } []
+        no: Fact { name: incidents, max: 1 } []
+        open: Fact { name: unheard of, max: 1 } [NotCounted(unheard of)]
+        yes: AnyOf([Figure { title: m, min: Some(Number(3)) }, Fact { name: incidents, max: 2 }]) []
+        open: AnyOf([Figure { title: m, min: Some(Number(3)) }, Fact { name: unheard of, max: 2 }]) [NotCounted(unheard of)]
     "]]
     .assert_eq(&out);
 }
@@ -285,17 +285,17 @@ fn missing_answers_leave_a_condition_undetermined_unless_it_has_failed() {
         writeln!(out, "{}", evaluate_condition(condition, script)).unwrap();
     }
     expect![[r"
-        open: every question is met [1 of 4 met; not answered: Two, Three, Four]
-        no: every question is met [0 of 4 met; not met: One; not answered: Two, Three, Four]
-        no: every question tagged basic is met [nothing here applies]
-        yes: a share of 0.5 of the questions is met [2 of 4 met]
-        no: a share of 0.5 of the questions is met [0 of 4 met; not met: One, Two, Three; not answered: Four]
-        open: a share of 0.5 of the questions is met [0 of 4 met; not met: One, Two; not answered: Three, Four]
-        open: nothing worth more than 3 points is open [not answered: Three, Four]
-        no: nothing worth more than 3 points is open [open: Four]
-        open: m at least 0 [m: 3 of 4 questions not answered]
-        no: m at least 0 [m: nothing here applies]
-        no: a share of 0.5 is answered [1 of 3 answered]
+        open: Share { of: InputFilter { }, min: 1 } [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [Two, Three, Four] })]
+        no: Share { of: InputFilter { }, min: 1 } [Met { n: 0, of: 4 }, NotMet(ListedNames { first: [One] }), NotAnswered(ListedNames { first: [Two, Three, Four] })]
+        no: Share { of: InputFilter { tag: Some(basic) }, min: 1 } [NothingApplies]
+        yes: Share { of: InputFilter { }, min: 0.5 } [Met { n: 2, of: 4 }]
+        no: Share { of: InputFilter { }, min: 0.5 } [Met { n: 0, of: 4 }, NotMet(ListedNames { first: [One, Two, Three] }), NotAnswered(ListedNames { first: [Four] })]
+        open: Share { of: InputFilter { }, min: 0.5 } [Met { n: 0, of: 4 }, NotMet(ListedNames { first: [One, Two] }), NotAnswered(ListedNames { first: [Three, Four] })]
+        open: UnmetLimit { max_points: 3 } [NotAnswered(ListedNames { first: [Three, Four] })]
+        no: UnmetLimit { max_points: 3 } [UnmetRequired(ListedNames { first: [Four] })]
+        open: Figure { title: m, min: Some(Number(0)) } [AtPlace(m, Some(Unanswered { n: 3, of: 4 }))]
+        no: Figure { title: m, min: Some(Number(0)) } [AtPlace(m, Some(NothingApplies))]
+        no: Answered(0.5) [Answered { n: 1, of: 3 }]
     "]].assert_eq(&out);
 }
 
@@ -305,16 +305,13 @@ fn a_question_can_depend_on_another_answer() {
     let pack =
         pack(measure).replace("id: q4, ", "id: q4, depends_on: {node: q1, options: [full]}, ");
     let how = |script: &str| {
-        score_review(&parse_framework(&pack), &inputs(script)).questions[&id("q4")].how.to_string()
+        source_text(&score_review(&parse_framework(&pack), &inputs(script)).questions[&id("q4")])
     };
-    assert_eq!(how(""), "not asked until another question is answered");
-    assert_eq!(how("a: q1=none q4=full"), "not asked, because of the answer to another question");
-    assert_eq!(how("a: q1=full"), "not answered");
-    assert_eq!(how("a: q1=full q4=part"), "one answer");
-    assert_eq!(
-        how("a: q1=full q4=part\nagreed: q1=none"),
-        "not asked, because of the answer to another question"
-    );
+    assert_eq!(how(""), "NotYetAsked");
+    assert_eq!(how("a: q1=none q4=full"), "NotAsked");
+    assert_eq!(how("a: q1=full"), "NotAnswered");
+    assert_eq!(how("a: q1=full q4=part"), "One(Person)");
+    assert_eq!(how("a: q1=full q4=part\nagreed: q1=none"), "NotAsked");
 }
 
 #[test]
@@ -343,7 +340,7 @@ nodes:
         pack,
         "p: x=yes y=no z=yes b=no",
         &expect![[r"
-        tier: - (this framework has no tiers)
+        tier: - (NoTiers)
         score a: 5/6
         score a1: 0.5
         score x: 1

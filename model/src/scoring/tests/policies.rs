@@ -68,14 +68,14 @@ fn pack_with_rule(rule: &str) -> String {
 fn measure_value(rule: &str, inputs: &ScoringInputs) -> String {
     let outcome = score_review(&parse_framework(&pack_with_rule(rule)), inputs);
     let it = &outcome.measures[0];
-    it.value.as_ref().map_or_else(|| it.blocked.as_ref().unwrap().to_string(), ToString::to_string)
+    it.value.as_ref().map_or_else(|| data_text(it.blocked.as_ref().unwrap()), ToString::to_string)
 }
 
 #[test]
 fn a_measure_has_no_value_if_too_many_answers_are_missing() {
     let rule = "op: mean, blank: {skip_up_to: \"0.7\"}, na: exclude";
-    assert_eq!(measure_value(rule, &inputs("a: q0=4")), "9 of 10 questions not answered");
-    assert_eq!(measure_value(rule, &inputs("a: q0=4 q1=2")), "8 of 10 questions not answered");
+    assert_eq!(measure_value(rule, &inputs("a: q0=4")), "Unanswered { n: 9, of: 10 }");
+    assert_eq!(measure_value(rule, &inputs("a: q0=4 q1=2")), "Unanswered { n: 8, of: 10 }");
     assert_eq!(measure_value(rule, &inputs("a: q0=4 q1=4 q2=4")), "4");
     // “Not applicable” answers aren't missing.
     let most = "q3=na q4=na q5=na q6=na q7=na q8=na q9=na";
@@ -98,7 +98,7 @@ fn not_applicable_answers_count_as_the_measure_defines() {
     assert_eq!(all("worst"), "3.6");
     assert_eq!(all("as_met"), "4");
     assert_eq!(all("as_target"), "4");
-    assert_eq!(all("block"), "q0 does not apply");
+    assert_eq!(all("block"), "NotApplicable([q0])");
     // No answer can change that, so there is no range of tiers either.
     let rule = "op: mean, blank: block, na: block";
     let outcome = score_review(&parse_framework(&pack_with_rule(rule)), &inputs("a: q0=na q1=4"));
@@ -165,16 +165,16 @@ fn a_baseline_narrows_the_framework_and_loses_no_answer() {
     assert_eq!((outcome.coverage.answered, outcome.coverage.applicable), (2, 2));
     assert_eq!(outcome.tier.unwrap().id.as_str(), "high");
     assert_eq!(outcome.questions.len(), 10);
-    assert_eq!(outcome.questions[&id("q5")].how.to_string(), "outside the baseline");
+    assert_eq!(source_text(&outcome.questions[&id("q5")]), "OutsideBaseline");
     // Without the baseline, all questions and their answers count again.
     let outcome = score_review(&framework, &whole);
-    assert_eq!(outcome.questions[&id("q5")].how.to_string(), "one answer");
+    assert_eq!(source_text(&outcome.questions[&id("q5")]), "One(Person)");
     assert_eq!(outcome.coverage.applicable, 10);
     // With an unknown baseline there is no result.
     let unknown = ScoringInputs { baselines: [id("gone")].into(), ..narrowed };
     let outcome = score_review(&framework, &unknown);
     assert_eq!(outcome.tier, None);
-    assert_eq!(outcome.undetermined.unwrap().to_string(), "there is no baseline “gone”");
+    assert_eq!(outcome.undetermined, Some(Clause::NoBaseline(id("gone"))));
 }
 
 #[test]
@@ -185,12 +185,12 @@ fn answers_about_oneself_can_be_ignored() {
     );
     let how = |script: &str, question: &str| {
         let outcome = score_review(&parse_framework(&pack), &inputs(script));
-        outcome.questions[&id(question)].how.to_string()
+        source_text(&outcome.questions[&id(question)])
     };
     let script = "role: a=ciso b=it\na: q0=4 q1=4\nb: q0=1 q1=1";
-    assert_eq!(how(script, "q0"), "one answer; 1 about oneself left out");
-    assert_eq!(how(script, "q1"), "median of 2");
-    assert_eq!(how("role: a=ciso\na: q0=4", "q0"), "not answered; 1 about oneself left out");
+    assert_eq!(how(script, "q0"), "One(Person); AboutOneself(1)");
+    assert_eq!(how(script, "q1"), "Several(Median, 2, Person)");
+    assert_eq!(how("role: a=ciso\na: q0=4", "q0"), "NotAnswered; AboutOneself(1)");
     let problems = Framework::parse(pack.replace("about:ciso", "aboutness").as_bytes(), "a.yaml");
     let problems: Vec<String> = problems.unwrap_err().iter().map(ToString::to_string).collect();
     assert!(problems[0].contains("no question says whom it is about"), "{problems:?}");
@@ -204,24 +204,29 @@ fn a_team_is_one_voice_with_the_median_of_its_members() {
         let teams = teams.iter().map(|(who, team)| (member(who), (*team).to_owned()));
         let inputs = ScoringInputs { teams: teams.collect(), ..inputs(script) };
         let it = score_review(&framework, &inputs).questions[&id("q1")].clone();
-        match it.value {
-            QuestionValue::Value { value: Some(value), .. } => format!("{value}: {}", it.how),
+        match &it.value {
+            QuestionValue::Value { value: Some(value), .. } => {
+                format!("{value}: {}", source_text(&it))
+            }
             QuestionValue::Value { .. } | QuestionValue::NotApplicable | QuestionValue::Blank => {
-                it.how.to_string()
+                source_text(&it)
             }
         }
     };
     let script = "role: a=x b=x c=x\na: q1=4\nb: q1=4\nc: q1=0";
     let teams = [("a", "north"), ("b", "north"), ("c", "south")];
-    assert_eq!(rule("{by: team}", script, &teams), "2: median of 2 teams");
-    assert_eq!(rule("{by: role}", script, &teams), "4: one role");
-    assert_eq!(rule("{by: person}", script, &teams), "4: median of 3");
+    assert_eq!(rule("{by: team}", script, &teams), "2: Several(Median, 2, Team)");
+    assert_eq!(rule("{by: role}", script, &teams), "4: One(Role)");
+    assert_eq!(rule("{by: person}", script, &teams), "4: Several(Median, 3, Person)");
     assert_eq!(
         rule("{by: team, combine: mean, role_weights: {south: 3}}", script, &teams),
-        "1: mean of 2 teams"
+        "1: Several(Mean, 2, Team)"
     );
-    assert_eq!(rule("{by: team, quorum: 3}", script, &teams), "2 of 3 voices needed");
-    assert_eq!(rule("{by: team}", script, &[]), "4: one team", "else by role");
+    assert_eq!(
+        rule("{by: team, quorum: 3}", script, &teams),
+        "TooFewVoices { counted: 2, needed: 3 }"
+    );
+    assert_eq!(rule("{by: team}", script, &[]), "4: One(Team)", "else by role");
 }
 
 #[test]

@@ -361,7 +361,7 @@ proptest! {
     fn equal_inputs_give_equal_results_to_the_byte(small in small_framework(), answers in random_answers()) {
         let framework = parse_framework(&small.pack());
         let inputs = inputs_with_answers(&small, &answers);
-        let score_again = || serde_json::to_vec(&score_review(&framework, &inputs)).unwrap();
+        let score_again = || format!("{:?}", score_review(&framework, &inputs));
         prop_assert_eq!(score_again(), score_again());
     }
 }

@@ -79,12 +79,13 @@ fn describe_ladders(framework: &Framework, script: &str) -> String {
             write!(out, " [{worst} to {best}{exact}]").unwrap();
         }
         if let Some(why) = &it.undetermined {
-            write!(out, " {why}").unwrap();
+            write!(out, " {}", data_text(why)).unwrap();
         }
         out.push('\n');
         for it in it.rungs.iter().flat_map(|it| &it.conditions).filter(|_| it.node.is_none()) {
             let holds = it.holds.map_or("open", |holds| if holds { "yes" } else { "no" });
-            writeln!(out, "  {holds}: {} [{}]", it.text, it.detail).unwrap();
+            writeln!(out, "  {holds}: {} {}", data_text(&it.text), data_text(&it.detail.0))
+                .unwrap();
         }
     }
     out
@@ -101,12 +102,12 @@ fn a_missing_answer_counts_as_unmet_if_the_rung_says_so() {
     };
     expect![[r"
         root: low [low to high]
-          no: every question of level 1 is met [3 of 4 met; not answered: b2]
+          no: Share { of: InputFilter { level: Some(1) }, min: 1 } [Met { n: 3, of: 4 }, NotAnswered(ListedNames { first: [b2] })]
     "]]
     .assert_eq(&with(", blank: worst"));
     expect![[r"
-        root: - [low to high] “High” can't be judged: 3 of 4 met; not answered: b2
-          open: every question of level 1 is met [3 of 4 met; not answered: b2]
+        root: - [low to high] UndeterminedRung { rung: High, why: [Met { n: 3, of: 4 }, NotAnswered(ListedNames { first: [b2] })] }
+          open: Share { of: InputFilter { level: Some(1) }, min: 1 } [Met { n: 3, of: 4 }, NotAnswered(ListedNames { first: [b2] })]
     "]]
     .assert_eq(&with(""));
     let whole = framework_with_areas(
@@ -129,8 +130,8 @@ fn a_share_or_count_below_its_limit_lists_the_questions_it_lacks() {
     );
     expect![[r"
         root: low [low to low]
-          no: done at least 1 [not met: a2; not answered: b1]
-          no: credits at least 3.5 [not met: a3; not answered: b4]
+          no: Figure { title: done, min: Some(Number(1)) } [NotMet(ListedNames { first: [a2] }), NotAnswered(ListedNames { first: [b1] })]
+          no: Figure { title: credits, min: Some(Number(3.5)) } [NotMet(ListedNames { first: [a3] }), NotAnswered(ListedNames { first: [b4] })]
     "]]
     .assert_eq(&describe_ladders(&framework, "x: a1=y a2=n b2=na a3=p a4=y b3=y"));
 }
@@ -140,12 +141,12 @@ fn each_area_has_its_own_range() {
     let framework = framework_with_areas(SUM_MEASURE, AREA_LADDER);
     expect![[r"
         a: half
-        b: - [low to full] “Half” can't be judged: 1 of 4 met; not answered: b2, b3, b4
+        b: - [low to full] UndeterminedRung { rung: Half, why: [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [b2, b3, b4] })] }
     "]]
     .assert_eq(&describe_ladders(&framework, "x: a1=y a2=y a3=y a4=p b1=y"));
     expect![[r"
-        a: - [low to full] “Half” can't be judged: 0 of 4 met; not answered: a1, a2, a3, a4
-        b: - [low to full] “Half” can't be judged: 0 of 4 met; not answered: b1, b2, b3, b4
+        a: - [low to full] UndeterminedRung { rung: Half, why: [Met { n: 0, of: 4 }, NotAnswered(ListedNames { first: [a1, a2, a3, a4] })] }
+        b: - [low to full] UndeterminedRung { rung: Half, why: [Met { n: 0, of: 4 }, NotAnswered(ListedNames { first: [b1, b2, b3, b4] })] }
     "]]
     .assert_eq(&describe_ladders(&framework, ""));
 }
@@ -158,15 +159,15 @@ fn a_question_can_be_excused_from_an_option_upwards() {
     let with = |a3: &str| format!("x: a1=y a2=n {a3} a4=y b1=y b2=y b3=y b4=n");
     expect![[r"
         root: high
-          yes: nothing worth more than 2 points is open but for a3 from “Partly” up, b4 and none of b1 []
+          yes: UnmetLimit { max_points: 2, excused: [ExcusedQuestion { question: a3, from: Some(Partly) }, ExcusedQuestion { question: b4 }], always_required: [b1] } []
     "]].assert_eq(&describe_ladders(&framework, &with("a3=p")));
     expect![[r"
         root: low
-          no: nothing worth more than 2 points is open but for a3 from “Partly” up, b4 and none of b1 [open: a3]
+          no: UnmetLimit { max_points: 2, excused: [ExcusedQuestion { question: a3, from: Some(Partly) }, ExcusedQuestion { question: b4 }], always_required: [b1] } [UnmetRequired(ListedNames { first: [a3] })]
     "]].assert_eq(&describe_ladders(&framework, &with("a3=n")));
     expect![[r"
-        root: - [low to high] “High” can't be judged: not answered: a3
-          open: nothing worth more than 2 points is open but for a3 from “Partly” up, b4 and none of b1 [not answered: a3]
+        root: - [low to high] UndeterminedRung { rung: High, why: [NotAnswered(ListedNames { first: [a3] })] }
+          open: UnmetLimit { max_points: 2, excused: [ExcusedQuestion { question: a3, from: Some(Partly) }, ExcusedQuestion { question: b4 }], always_required: [b1] } [NotAnswered(ListedNames { first: [a3] })]
     "]].assert_eq(&describe_ladders(&framework, &with("")));
 }
 
@@ -187,17 +188,17 @@ fn undetermined_rungs_above_the_required_one_do_not_matter() {
         format!("{AREA_LADDER}{}", root_ladder("{each_ladder: {ladder: state, min: half}}"));
     let framework = framework_with_areas(SUM_MEASURE, &ladders);
     expect![[r"
-        a: - [half to full] “Full” can't be judged: 3 of 4 met; not answered: a4
-        b: - [half to full] “Full” can't be judged: 2 of 4 met; not answered: b3, b4
+        a: - [half to full] UndeterminedRung { rung: Full, why: [Met { n: 3, of: 4 }, NotAnswered(ListedNames { first: [a4] })] }
+        b: - [half to full] UndeterminedRung { rung: Full, why: [Met { n: 2, of: 4 }, NotAnswered(ListedNames { first: [b3, b4] })] }
         root: high [high to high]
-          yes: state at least “Half” everywhere []
+          yes: RungEverywhere { title: state, rung: Half } []
     "]]
     .assert_eq(&describe_ladders(&framework, "x: a1=y a2=y a3=y b1=y b2=y"));
     expect![[r"
-        a: - [half to full] “Full” can't be judged: 3 of 4 met; not answered: a4
-        b: - [low to full] “Half” can't be judged: 1 of 4 met; not answered: b2, b3, b4
-        root: - [low to high] “High” can't be judged: B: “Half” can't be judged: 1 of 4 met; not answered: b2, b3, b4
-          open: state at least “Half” everywhere [B: “Half” can't be judged: 1 of 4 met; not answered: b2, b3, b4]
+        a: - [half to full] UndeterminedRung { rung: Full, why: [Met { n: 3, of: 4 }, NotAnswered(ListedNames { first: [a4] })] }
+        b: - [low to full] UndeterminedRung { rung: Half, why: [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [b2, b3, b4] })] }
+        root: - [low to high] UndeterminedRung { rung: High, why: [AtPlace(B, Some(UndeterminedRung { rung: Half, why: [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [b2, b3, b4] })] }))] }
+          open: RungEverywhere { title: state, rung: Half } [AtPlace(B, Some(UndeterminedRung { rung: Half, why: [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [b2, b3, b4] })] }))]
     "]].assert_eq(&describe_ladders(&framework, "x: a1=y a2=y a3=y b1=y"));
     let same = AREA_LADDER.replace("at: area", "at: root");
     let ladders = format!("{same}{}", root_ladder("{ladder: {id: state, min: half}}"));
@@ -226,25 +227,25 @@ fn an_area_without_applicable_questions_is_left_out() {
         format!("{AREA_LADDER}{}", root_ladder("{each_ladder: {ladder: state, min: half}}"));
     let framework = framework_with_areas(SUM_MEASURE, &ladders);
     expect![[r"
-        a: - nothing here applies
+        a: - NothingApplies
         b: half
         root: high
-          yes: state at least “Half” everywhere []
+          yes: RungEverywhere { title: state, rung: Half } []
     "]]
     .assert_eq(&describe_ladders(&framework, "x: a1=na a2=na a3=na a4=na b1=y b2=y b3=n b4=n"));
     expect![[r"
-        a: - nothing here applies
+        a: - NothingApplies
         b: low [low to low]
         root: low [low to low]
-          no: state at least “Half” everywhere [below: B]
+          no: RungEverywhere { title: state, rung: Half } [Below { places: [(B, None)] }]
     "]]
     .assert_eq(&describe_ladders(&framework, "x: a1=na a2=na a3=na a4=na b1=n b2=n b3=n"));
     let none = "x: a1=na a2=na a3=na a4=na b1=na b2=na b3=na b4=na";
     expect![[r"
-        a: - nothing here applies
-        b: - nothing here applies
-        root: - nothing here applies
-          open: state at least “Half” everywhere [nothing here applies]
+        a: - NothingApplies
+        b: - NothingApplies
+        root: - NothingApplies
+          open: RungEverywhere { title: state, rung: Half } [NothingApplies]
     "]]
     .assert_eq(&describe_ladders(&framework, none));
     // If “not applicable” counts as unmet, the area isn't left out.
@@ -265,28 +266,28 @@ fn an_area_without_answers_has_no_value_although_missing_answers_count_as_the_wo
         tier: Low
         band: Low to High
         area a: 0.5
-        area b: nothing is answered yet
+        area b: NothingAnswered
         whole: 0.25
     "]]
     .assert_eq(&describe("x: a1=y"));
     expect![[r"
-        tier: - (“High” can't be judged: whole: nothing is answered yet)
+        tier: - (UndeterminedRung { rung: High, why: [AtPlace(whole, Some(NothingAnswered))] })
         band: Low to High
-        area a: nothing is answered yet
-        area b: nothing is answered yet
-        whole: nothing is answered yet
+        area a: NothingAnswered
+        area b: NothingAnswered
+        whole: NothingAnswered
     "]]
     .assert_eq(&describe(""));
     expect![[r"
         tier: High
         area a: 2
-        area b: nothing here applies
+        area b: NothingApplies
         whole: 2
     "]]
     .assert_eq(&describe("x: a1=y a2=y a3=y a4=y b1=na b2=na b3=na b4=na"));
     let outcome = score_review(&framework, &inputs("x: a1=y"));
-    let rule = "mean of 2 values; once anything is answered, what is missing counts as the worst";
-    assert_eq!(outcome.measures.last().unwrap().rule.to_string(), rule);
+    let rule = "MeasureRule { op: Mean, n: 2, blank: WorstOnceBegun }";
+    assert_eq!(data_text(&outcome.measures.last().unwrap().rule), rule);
 }
 
 #[test]
@@ -298,10 +299,10 @@ fn a_failed_condition_decides_the_rung_although_others_are_undetermined() {
     let framework = framework_with_areas(SUM_MEASURE, &ladders);
     expect![[r"
         a: low [low to low]
-        b: - [low to full] “Half” can't be judged: 1 of 4 met; not answered: b2, b3, b4
+        b: - [low to full] UndeterminedRung { rung: Half, why: [Met { n: 1, of: 4 }, NotAnswered(ListedNames { first: [b2, b3, b4] })] }
         root: low [low to low]
-          no: state at least “Half” everywhere [below: A; one place has no value and can't change that]
-          no: every question of level 2 is met [0 of 4 met; not met: a3; not answered: a4, b3, b4]
+          no: RungEverywhere { title: state, rung: Half } [Below { places: [(A, None)] }, PlacesWithoutValue(1)]
+          no: Share { of: InputFilter { level: Some(2) }, min: 1 } [Met { n: 0, of: 4 }, NotMet(ListedNames { first: [a3] }), NotAnswered(ListedNames { first: [a4, b3, b4] })]
     "]].assert_eq(&describe_ladders(&framework, "x: a1=n a2=n a3=p b1=y"));
 }
 

@@ -219,12 +219,15 @@ fn a_missing_fact_leaves_the_tier_undetermined() {
     let tier = |world: &World| {
         let workspace = world.views("ana").snapshot(&has_every_key);
         let result = workspace.reviews[&review_id("q")].result.clone().unwrap();
-        result
-            .tier
-            .as_ref()
-            .map_or_else(|| result.undetermined.as_ref().unwrap().to_string(), |it| it.name.clone())
+        result.tier.as_ref().map_or_else(
+            || format!("{:?}", result.undetermined.as_ref().unwrap()),
+            |it| it.name.clone(),
+        )
     };
-    assert_eq!(tier(&world), "“High” can't be judged: nobody has counted: days lost");
+    assert_eq!(
+        tier(&world),
+        r#"UndeterminedRung { rung: "High", why: [NotCounted("days lost")], more: false }"#
+    );
     world.sets("fay", Some("q"), fact("2"));
     assert_eq!(tier(&world), "High");
     world.sets("fay", Some("q"), fact("3"));
@@ -239,11 +242,12 @@ fn the_answers_of_a_team_count_as_one() {
         let workspace = world.views("ana").snapshot(&has_every_key);
         let review = Arc::clone(&workspace.reviews[&review_id("q")]);
         let question = &review.result.as_ref().unwrap().questions[&node("restore")];
-        (format!("{}: {:?}", question.how, question.value), review)
+        assert_eq!(question.how.notes, []);
+        (format!("{:?}: {:?}", question.how.source, question.value), review)
     };
     let (alone, before) = value(&world);
     expect![
-        "median of 2 teams: Value { value: Some(Exact(Small(7, 4))), met: None, credit: None }"
+        "Several(Median, 2, Team): Value { value: Some(Exact(Small(7, 4))), met: None, credit: None }"
     ]
     .assert_eq(&alone);
     let described = Story::from_script(&format!(
@@ -256,7 +260,7 @@ fn the_answers_of_a_team_count_as_one() {
     world.control.extend(teams);
     let (together, after) = value(&world);
     expect![
-        "median of 2 teams: Value { value: Some(Exact(Small(5, 2))), met: None, credit: None }"
+        "Several(Median, 2, Team): Value { value: Some(Exact(Small(5, 2))), met: None, credit: None }"
     ]
     .assert_eq(&together);
     assert_ne!(before.inputs_hash, after.inputs_hash);

@@ -116,8 +116,9 @@ fn sign_off_text(world: &World, who: &str) -> String {
 fn status_text(it: SignatureStatus, name: &dyn Fn(&MemberId) -> String) -> String {
     match it {
         SignatureStatus::Holds => "holds".to_owned(),
-        SignatureStatus::Unchecked(lack) => lack.to_string(),
-        SignatureStatus::Broken(part) => part.describe_part(&|it| name(&it)),
+        SignatureStatus::Unchecked(lack) => format!("{lack:?}"),
+        SignatureStatus::Broken(SignedPart::Lane(member)) => format!("Lane({})", name(&member)),
+        SignatureStatus::Broken(part) => format!("{part:?}"),
     }
 }
 

@@ -11,7 +11,7 @@ use crate::{
     ids::ActionId,
     plan::{ActionEntry, ActionState},
     time::Date,
-    xray::{self, XrayCheck},
+    xray,
 };
 
 /// Describes the findings in the review called `label`.
@@ -174,11 +174,4 @@ fn a_tested_high_level_is_not_found() {
         world.add(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
         assert_eq!(findings_text(&world, "q").contains("NeverTested"), marked, "{day}");
     }
-}
-
-#[test]
-fn every_check_has_a_distinct_headline_and_reason() {
-    let all: std::collections::BTreeSet<&str> =
-        XrayCheck::ALL.into_iter().flat_map(|it| [it.finding_text(), it.reason_text()]).collect();
-    assert_eq!(all.len(), 2 * XrayCheck::ALL.len());
 }

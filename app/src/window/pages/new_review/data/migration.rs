@@ -4,10 +4,7 @@
 use std::sync::Arc;
 
 use muster_model::{
-    compare::{
-        rule_changes::{RulePart, changed_rules},
-        versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch, SkipReason},
-    },
+    compare::versions::{self, AnswerMigration, MatchedBy, QuestionChange, QuestionMatch},
     framework::Framework,
     ids::{AssessmentId, FrameworkHash, NodeId},
     scoring::ScoringInputs,
@@ -17,6 +14,7 @@ use muster_model::{
 use crate::text::{
     i18n::{self, Locale, tr},
     labels,
+    migration::{changed_rule_names, skip_reason},
 };
 
 /// Inputs that a preview depends on. While they are the same, it isn't computed again.
@@ -241,7 +239,7 @@ fn migration_notes(last: Option<&Review>, from: &Framework, to: &Framework) -> V
         Some(it) if it.sealed => notes.push(tr!("new-review-sealed-uncounted").to_owned()),
         Some(_) => {}
     }
-    let rules: Vec<&str> = changed_rules(from, to).into_iter().map(rule_part_label).collect();
+    let rules = changed_rule_names(from, to);
     if !rules.is_empty() {
         let rules = rules.join(", ");
         notes.push(tr!("new-review-rules-changed", rules = rules));
@@ -283,27 +281,5 @@ fn capitalized_change_label(change: QuestionChange) -> &'static str {
         QuestionChange::Regrouped => tr!("new-review-fate-first-regrouped"),
         QuestionChange::New => tr!("new-review-fate-first-new"),
         QuestionChange::Removed => tr!("new-review-fate-first-removed"),
-    }
-}
-
-fn skip_reason(why: SkipReason) -> &'static str {
-    match why {
-        SkipReason::UnknownQuestion => tr!("new-review-aside-unknown"),
-        SkipReason::NoAnswer => tr!("new-review-aside-unsaid"),
-        SkipReason::QuestionRemoved => tr!("new-review-aside-gone"),
-        SkipReason::DifferentAnswers => tr!("new-review-aside-differing"),
-        SkipReason::NoOption => tr!("new-review-aside-no-option"),
-    }
-}
-
-fn rule_part_label(part: RulePart) -> &'static str {
-    match part {
-        RulePart::Scales => tr!("new-review-part-scales"),
-        RulePart::Weights => tr!("new-review-part-weights"),
-        RulePart::Respondents => tr!("new-review-part-respondents"),
-        RulePart::Measures => tr!("new-review-part-measures"),
-        RulePart::Ladders => tr!("new-review-part-ladders"),
-        RulePart::Cadence => tr!("new-review-part-cadence"),
-        RulePart::Baselines => tr!("new-review-part-baselines"),
     }
 }

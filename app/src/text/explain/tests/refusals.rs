@@ -1,0 +1,218 @@
+//! Tests of the sentences about refused edits and failed imports.
+
+use muster_model::{
+    control::fold::RejectReason,
+    document::InvalidEdit,
+    framework::{
+        answer_check::{AcceptedInput, AnswerError, AnswerPart},
+        settings::SettingError,
+    },
+    import::{ImportFault, ImportHint},
+    plan::PlanError,
+};
+use muster_sync::refusal::{EditRefusal, NamedItem};
+
+use super::*;
+use crate::text::labels::capitalize;
+
+/// Refusals of a single answer, setting or action.
+fn invalid_entries() -> Vec<EditRefusal> {
+    let node = || "d0.q0".parse().unwrap();
+    let name = || "small".parse().unwrap();
+    let known = || text("1, 2");
+    let mut all: Vec<EditRefusal> = vec![
+        AnswerError::NoQuestion(node()).into(),
+        AnswerError::NoOption { question: node(), option: name(), known: known() }.into(),
+        AnswerError::LevelRequired(node()).into(),
+        AnswerError::NotApplicableDenied(node()).into(),
+        AnswerError::NoReason(node()).into(),
+        AnswerError::TooMuchEvidence(node()).into(),
+        SettingError::NoNode(node()).into(),
+        SettingError::NoTargetLevel { node: node(), target_level: name(), known: known() }.into(),
+        SettingError::NoLevels(node()).into(),
+        SettingError::TooLong(name()).into(),
+        SettingError::NoReview(name()).into(),
+        PlanError::NoTitle.into(),
+        PlanError::BadTitle.into(),
+        PlanError::LongText.into(),
+        PlanError::BadComment.into(),
+        PlanError::NoAction.into(),
+        PlanError::BadName.into(),
+        PlanError::NoPlace(node()).into(),
+        InvalidEdit::Empty.into(),
+        InvalidEdit::Twice(node()).into(),
+        InvalidEdit::SetTwice.into(),
+        InvalidEdit::TooLarge.into(),
+    ];
+    for it in [AcceptedInput::Text, AcceptedInput::Share, AcceptedInput::Number] {
+        all.push(AnswerError::LevelForOpenQuestion(node(), it).into());
+        all.push(AnswerError::WrongKindOfInput(node(), it).into());
+    }
+    for it in [AnswerPart::Note, AnswerPart::Evidence, AnswerPart::Text, AnswerPart::Reason] {
+        all.push(AnswerError::TooLong(node(), it).into());
+    }
+    for known in [vec![], vec![name(), name()]] {
+        all.push(SettingError::NoBaseline { name: name(), known: known.clone() }.into());
+        all.push(SettingError::NoFact { id: name(), known }.into());
+    }
+    all
+}
+
+/// Refusals of names.
+fn invalid_names() -> Vec<EditRefusal> {
+    let named = [
+        NamedItem::Workspace,
+        NamedItem::Member,
+        NamedItem::Device,
+        NamedItem::Assessment,
+        NamedItem::Scope,
+        NamedItem::Review,
+    ];
+    let both = |what| {
+        [
+            EditRefusal::BadName { what, most: 3 },
+            EditRefusal::NameTaken { what, name: text("Acme") },
+        ]
+    };
+    let own = EditRefusal::OwnName { name: text("me") };
+    named.into_iter().flat_map(both).chain([own]).collect()
+}
+
+#[test]
+fn refusals_match_the_model_in_english_and_are_fully_german() {
+    let node = || "d0.q0".parse().unwrap();
+    let all = [
+        EditRefusal::Void(RejectReason::Closed),
+        EditRefusal::NoReview,
+        EditRefusal::NoReviewInAssessment,
+        EditRefusal::NoAssessment,
+        EditRefusal::ReviewClosed,
+        EditRefusal::ClosedToSettings,
+        EditRefusal::NotRevealed,
+        EditRefusal::Observer,
+        EditRefusal::StrictHasNoGuests,
+        EditRefusal::NotAGuest { name: text("Ben") },
+        EditRefusal::GuestRole,
+        EditRefusal::NotAdmitted,
+        EditRefusal::MemberRemoved,
+        EditRefusal::DeviceRevoked,
+        EditRefusal::OnlyFacilitatorsAgree,
+        EditRefusal::OnlyFacilitatorsPlan,
+        EditRefusal::ActionOwnerUnknown,
+        EditRefusal::AssignedStranger,
+        EditRefusal::AssignedUnknown { node: node() },
+        EditRefusal::NoQuestion { question: node() },
+        EditRefusal::NothingToSubmit,
+        EditRefusal::PackNotHere,
+        EditRefusal::BadPack { problems: 3, first: text("x") },
+        EditRefusal::OtherFramework,
+        EditRefusal::NothingToSign,
+        EditRefusal::ResultMoved { fingerprint: text("x") },
+        EditRefusal::NoKey,
+        EditRefusal::LastOwner,
+        EditRefusal::OtherCode,
+        EditRefusal::CodeReplaced,
+        EditRefusal::OtherDevice,
+        EditRefusal::NotWaiting,
+        EditRefusal::FileUnnamed,
+        EditRefusal::NoAnswerToProve,
+        EditRefusal::HereAlready,
+        EditRefusal::OnlyFacilitatorsSet,
+        EditRefusal::SealedToSign,
+        EditRefusal::NoUsableKey,
+        EditRefusal::JoinIncomplete,
+        EditRefusal::MemberAlready,
+        EditRefusal::DeviceWasRemoved,
+        EditRefusal::Void(RejectReason::NotTheirDevice),
+        EditRefusal::Void(RejectReason::ForeignRecorder),
+        EditRefusal::Void(RejectReason::ReviewRemoved),
+        EditRefusal::Void(RejectReason::SignedOff),
+    ];
+    let all = all.into_iter().chain(invalid_names()).chain(invalid_entries());
+    let all: Vec<EditRefusal> = all.collect();
+    for it in &all {
+        let english = capitalize(&it.to_string()).replace('\'', "’");
+        assert_eq!(capitalize(&describe_refusal(it)), english);
+    }
+    with_locale(Locale::German, || {
+        for it in &all {
+            assert_ne!(describe_refusal(it), it.to_string());
+        }
+    });
+}
+
+#[test]
+fn import_problems_exist_in_both_languages() {
+    let x = || text("x");
+    let all = [
+        ImportFault::NoFile,
+        ImportFault::TooManyBytes(40),
+        ImportFault::TooManyFiles(3000),
+        ImportFault::Utf16,
+        ImportFault::Empty,
+        ImportFault::NotUtf8,
+        ImportFault::DamagedWorkbook,
+        ImportFault::DamagedArchive(x()),
+        ImportFault::NotWorkbook(x()),
+        ImportFault::UnreadableSheet { name: x(), why: x() },
+        ImportFault::LargeSheet(x()),
+        ImportFault::TooManyParts,
+        ImportFault::TooLargeUnpacked,
+        ImportFault::ImpossibleSharedStringCount,
+        ImportFault::LargeTable { columns: 3, rows: 4 },
+        ImportFault::NotCsv(x()),
+        ImportFault::UnclosedQuote,
+        ImportFault::UncomputedFormula(x()),
+        ImportFault::ErrorCell { cell: x(), error: x() },
+        ImportFault::LargeCsv,
+        ImportFault::ForeignXml,
+        ImportFault::MixedFiles,
+        ImportFault::OldExcel,
+        ImportFault::Pdf,
+        ImportFault::Picture,
+        ImportFault::Compressed,
+        ImportFault::NoTable,
+        ImportFault::NoRows,
+        ImportFault::UnsupportedOscalDocument("x"),
+        ImportFault::UnrecognisedTopLevelKeys(x()),
+    ];
+    for it in &all {
+        assert_eq!(import_problem(it), capitalize(&it.to_string()));
+    }
+    with_locale(Locale::German, || {
+        for it in &all {
+            assert_eq!(find_english_word(&import_problem(it)), None, "{}", import_problem(it));
+            assert_ne!(import_problem(it), capitalize(&it.to_string()));
+        }
+    });
+}
+
+#[test]
+fn import_remedies_exist_in_both_languages() {
+    let hints = [
+        ImportHint::ChooseFrameworkFolder,
+        ImportHint::StayBelowSizeLimit,
+        ImportHint::StayBelowFileLimit,
+        ImportHint::SaveItAsUtf8,
+        ImportHint::SaveFileAsUtf8,
+        ImportHint::CloseQuote,
+        ImportHint::ComputeFormulas,
+        ImportHint::CorrectCell,
+        ImportHint::ChooseAnotherFile,
+        ImportHint::ResaveAsXlsx,
+        ImportHint::ResaveAsCsv,
+        ImportHint::ImportSmallerPart,
+        ImportHint::MayBeMalicious,
+        ImportHint::StayBelowTableLimits,
+        ImportHint::ListSupportedFormats,
+    ];
+    for it in &hints {
+        assert_eq!(import_remedy(it), capitalize(&it.to_string()));
+    }
+    with_locale(Locale::German, || {
+        for it in &hints {
+            assert_eq!(find_english_word(&import_remedy(it)), None, "{}", import_remedy(it));
+            assert_ne!(import_remedy(it), capitalize(&it.to_string()));
+        }
+    });
+}
