@@ -62,7 +62,10 @@ pub use self::{
     failure::Failure,
     out::{CliOutput, OutputFormat},
 };
-use crate::{system::installation, text::screen::Screen};
+use crate::{
+    system::installation,
+    text::{advice::english_refusal, screen::Screen},
+};
 
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
@@ -209,7 +212,7 @@ impl GlobalOptions {
     fn node_options(&self, need: NetworkNeed) -> Result<NodeOptions, Failure> {
         let data_dir = self.data_dir()?;
         let network = need == NetworkNeed::Network && !self.offline;
-        Ok(NodeOptions { data_dir, mode: self.mode(), network })
+        Ok(NodeOptions { data_dir, mode: self.mode(), network, describe_refusal: english_refusal })
     }
 }
 

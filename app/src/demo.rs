@@ -23,7 +23,7 @@ use crate::text::{
 #[derive(Debug, thiserror::Error)]
 pub enum DemoError {
     /// The device of the named person failed to run a command.
-    #[error("{0}: {1}")]
+    #[error("{}: {}", .0, crate::text::advice::english_error(.1))]
     Command(String, #[source] CommandError),
     /// A device sent another kind of reply than expected.
     #[error("a device answered something else than was asked: {0}")]

@@ -274,28 +274,21 @@ pub fn check_comment(text: &str) -> Result<(), PlanError> {
 }
 
 /// Reason why a value can't be set in a plan.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PlanError {
     /// The title is missing.
-    #[error("an action needs a title")]
     NoTitle,
     /// The title has several lines or is too long.
-    #[error("the title of an action is one line of at most {MAX_TITLE} characters")]
     BadTitle,
     /// The description or finding is too long.
-    #[error("a description or finding has at most {MAX_TEXT} characters")]
     LongText,
     /// The comment is empty or too long.
-    #[error("a comment has some words, and at most {MAX_TEXT} characters")]
     BadComment,
     /// The action doesn't exist.
-    #[error("there is no such action")]
     NoAction,
     /// The name of the owner is empty or too long.
-    #[error("the owner of an action is a member, or a name of at most {MAX_TITLE} characters")]
     BadName,
     /// The framework has no such node.
-    #[error("the framework has no “{0}”")]
     NoPlace(NodeId),
 }
 

@@ -176,18 +176,6 @@ impl Signature {
     }
 }
 
-impl SignedPart {
-    /// Describes the part in English. `name` returns the name of a member.
-    pub fn describe_part(self, name: &dyn Fn(MemberId) -> String) -> String {
-        match self {
-            Self::Lane(member) => format!("the answers of {}", name(member)),
-            Self::Inputs => "what counted beside the answers".to_owned(),
-            Self::Result => "the figures".to_owned(),
-            Self::Tier => "the tier".to_owned(),
-        }
-    }
-}
-
 /// Returns the hash of a result's figures: tier, dimensions, measures, ladders and coverage, without texts.
 pub fn outcome_digest(outcome: &ReviewOutcome) -> [u8; 32] {
     let tier = |it: Option<&crate::scoring::Tier>| it.map(|it| it.id.to_string());

@@ -50,35 +50,23 @@ const MAX_WORK_FACTOR: u8 = 20;
 const WORK_FACTOR: u8 = 17;
 
 /// Reason why a bundle can't be opened. Nothing was imported from it.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleError {
-    #[error("this is not a Muster bundle")]
     NotABundle,
-    #[error("the file was made by a newer version of Muster (format {found})")]
-    Newer { found: u8 },
-    #[error("the file was cut off or altered")]
+    Newer {
+        found: u8,
+    },
     Damaged,
-    #[error("the file holds more than a bundle may")]
     TooLarge,
-    #[error("the bundle was not made for this device")]
     NotForUs,
     /// It was made for the members, and this device was removed or revoked.
-    #[error("this device was removed from the workspace, so the bundle is not for it")]
     DeviceRemoved,
     /// This device isn't in the workspace yet, and the bundle holds no admission.
-    #[error("the bundle does not let this device into its workspace")]
     NoAdmission,
-    #[error("the bundle is under a passphrase")]
     NeedsPassphrase,
-    #[error("the passphrase does not open the bundle")]
     WrongPassphrase,
-    #[error(
-        "the passphrase is too short: a bundle under a passphrase can be tried by anybody who finds it"
-    )]
     WeakPassphrase,
-    #[error("the file belongs to another workspace")]
     OtherWorkspace,
-    #[error("the bundle could not be sealed: {0}")]
     NotSealed(String),
 }
 

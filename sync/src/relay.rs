@@ -29,18 +29,13 @@ pub struct RelayUrl(String);
 pub struct RelayToken(String);
 
 /// Reason why a relay's address or token is invalid.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayError {
-    #[error("the address of a relay looks like https://relay.example.org")]
     Scheme,
-    #[error("the address of the relay names no host, or no port that there is")]
     Host,
     /// Something follows the host.
-    #[error("the address of a relay ends after the host and its port")]
     Path,
-    #[error("the address of the relay is too long")]
     TooLong,
-    #[error("a token is one word of 1 to {MAX_TOKEN} letters, digits and signs")]
     Token,
 }
 
@@ -111,10 +106,11 @@ fn check_authority(authority: &str) -> Result<(), RelayError> {
 }
 
 impl TryFrom<String> for RelayUrl {
-    type Error = RelayError;
+    // Serde needs an error that can be displayed.
+    type Error = &'static str;
 
-    fn try_from(text: String) -> Result<Self, RelayError> {
-        text.parse()
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        text.parse().map_err(|_err| "invalid address of a relay")
     }
 }
 
@@ -139,10 +135,11 @@ impl FromStr for RelayToken {
 }
 
 impl TryFrom<String> for RelayToken {
-    type Error = RelayError;
+    // Serde needs an error that can be displayed.
+    type Error = &'static str;
 
-    fn try_from(text: String) -> Result<Self, RelayError> {
-        text.parse()
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        text.parse().map_err(|_err| "invalid token of a relay")
     }
 }
 

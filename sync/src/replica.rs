@@ -50,11 +50,12 @@ use muster_model::{
 use rayon::prelude::*;
 
 pub use self::{
-    bundles::BundleSummary,
+    bundles::{BundleRefusal, BundleSummary},
     closed_reviews::{ReadRows, SavedReviews},
     founding::{FoundingNames, WorkspaceFounding},
     ingest::IngestResult,
     join::{JoinAnswer, JoinRequest},
+    verification::VerifyProblem,
     write::WriteError,
 };
 use self::{

@@ -33,19 +33,13 @@ pub use self::{
 };
 
 /// A text that is not a usable ticket.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketError {
-    #[error("there is no ticket in this text")]
     Empty,
-    #[error("this is a web address, not a ticket; tickets begin with “muster1”")]
     WebAddress,
-    #[error("this is not a ticket; tickets begin with “muster1”")]
     NotATicket,
-    #[error("this is too long for a ticket")]
     TooLong,
-    #[error("the ticket is incomplete or mistyped")]
     Damaged,
-    #[error("the ticket was made by a newer version of Muster")]
     Newer,
 }
 

@@ -7,6 +7,7 @@ mod mallory;
 
 use std::time::Duration;
 
+use muster::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -54,7 +55,12 @@ pub(crate) struct TestNode {
 impl TestNode {
     pub(crate) async fn start(temp_dir: &TempDir, name: &str) -> Self {
         let data_dir = temp_dir.path().join(name);
-        let options = NodeOptions { data_dir, mode: Some(NetworkMode::Loopback), network: true };
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Loopback),
+            network: true,
+            describe_refusal: english_refusal,
+        };
         let node = node::start_node(options).await.unwrap();
         let events = node.subscribe_events();
         Self { node, events }
@@ -132,7 +138,7 @@ impl TestNode {
         else {
             panic!("a log can be verified")
         };
-        assert_eq!(report.problems, Vec::<String>::new());
+        assert_eq!(report.problems, []);
         // A record whose predecessor doesn't exist is reported as incomplete.
         let is_incomplete = |it: &Warning| matches!(it, Warning::EnvelopesWait(_));
         assert!(report.losses.iter().all(is_incomplete), "{:?}", report.losses);

@@ -1,6 +1,7 @@
 //! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards all
 //! members see all answers.
 
+use muster::text::advice::english_refusal;
 use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
@@ -53,7 +54,12 @@ fn snapshot_text(device: &Device) -> String {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
         let data_dir = device.dir.clone();
-        let options = NodeOptions { data_dir, mode: Some(NetworkMode::Off), network: false };
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Off),
+            network: false,
+            describe_refusal: english_refusal,
+        };
         let node = node::start_node(options).await.unwrap();
         let text = format!("{:?}", node.watch_state().borrow());
         node.stop().await;

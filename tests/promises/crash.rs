@@ -8,6 +8,7 @@ use std::{
     process::{Command, Stdio},
 };
 
+use muster::text::advice::english_refusal;
 use muster_model::ids::NodeId;
 use muster_sync::node::{
     self,
@@ -57,6 +58,7 @@ fn saved_numbers(device: &Device) -> BTreeSet<u64> {
             data_dir: device.dir.clone(),
             mode: Some(NetworkMode::Off),
             network: false,
+            describe_refusal: english_refusal,
         };
         let node = node::start_node(options).await.unwrap();
         let node_state = node.watch_state().borrow().clone();

@@ -3,7 +3,8 @@
 use std::{fs, path::Path};
 
 use expect_test::{Expect, expect};
-use muster_model::framework::Framework;
+use muster::text::advice;
+use muster_model::{framework::Framework, workspace::warning::EnvelopeFlaw};
 use muster_sync::{
     envelope::SealedEnvelope, identity::Identity, keys::KeysPayload, ticket::Ticket,
 };
@@ -14,11 +15,11 @@ use crate::devices::Device;
 fn files_of_newer_versions_are_refused_with_an_explanation() {
     let check = |refused: String, expected: Expect| expected.assert_eq(&refused);
     let ticket = "muster2abc".parse::<Ticket>().unwrap_err();
-    check(ticket.to_string(), expect!["the ticket was made by a newer version of Muster"]);
     check(
-        KeysPayload::parse(&[2]).map(drop).unwrap_err().to_string(),
-        expect!["these keys were handed out by a newer version of Muster (format 2)"],
+        advice::on_ticket(ticket).headline,
+        expect!["The ticket was made by a newer version of Muster"],
     );
+    assert_eq!(KeysPayload::parse(&[2]).map(drop), Err(EnvelopeFlaw::NewerKeys(2)));
     let pack = Framework::parse(b"muster_pack: 2\nid: x\n", "pack.yaml").map(drop).unwrap_err();
     check(
         pack[0].to_string(),
@@ -70,8 +71,7 @@ fn records_of_newer_versions_are_refused_with_an_explanation() {
     let mut record = u32::try_from(signed.len()).unwrap().to_be_bytes().to_vec();
     record.extend_from_slice(&blake3::hash(&signed).as_bytes()[..8]);
     record.append(&mut signed);
-    expect!["the envelope was made by a newer version of Muster (format 2)"]
-        .assert_eq(&SealedEnvelope::parse(&record).unwrap_err().to_string());
+    assert_eq!(SealedEnvelope::parse(&record), Err(EnvelopeFlaw::NewerFormat(2)));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! Half of the inputs are altered copies of valid ones. For most of them the checksum is corrected, so that
 //! the steps after it are tested too.
 
+use muster::text::advice;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{ControlBody, WrappedKey},
@@ -106,7 +107,7 @@ fn malformed_tickets_are_refused() {
                 true
             }
             Err(err) => {
-                check_size(&[], &err.to_string());
+                check_size(&[], &advice::on_ticket(err).headline);
                 false
             }
         });
@@ -225,7 +226,7 @@ fn malformed_envelopes_are_refused() {
                 true
             }
             Err(err) => {
-                check_size(&[], &err.to_string());
+                check_size(&[], &format!("{err:?}"));
                 false
             }
         });
@@ -433,7 +434,10 @@ fn malformed_bundles_and_need_files_are_refused() {
         }
         let keys = BundleKeys { identity: &identity, passphrase: None };
         let opened = bundle::open_bundle(bytes, workspace, keys);
-        check_size(bytes, &opened.as_ref().map_or_else(ToString::to_string, |_| String::new()));
+        check_size(
+            bytes,
+            &opened.as_ref().map_or_else(|it| advice::on_bundle(it).headline, |_| String::new()),
+        );
         opened.is_ok()
     });
 

@@ -6,6 +6,7 @@
 
 use std::{fmt::Write as _, path::Path};
 
+use muster::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -54,7 +55,12 @@ struct NodeDevice {
 impl NodeDevice {
     async fn open(folder: &Path, name: &'static str) -> Self {
         let data_dir = folder.join(name);
-        let options = NodeOptions { data_dir, mode: Some(NetworkMode::Off), network: false };
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Off),
+            network: false,
+            describe_refusal: english_refusal,
+        };
         Self { name, node: node::start_node(options).await.unwrap() }
     }
 

@@ -5,6 +5,7 @@
 
 use std::{fs, path::PathBuf};
 
+use muster::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     edit::Edit,
@@ -111,6 +112,7 @@ fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
             data_dir: device.dir.clone(),
             mode: Some(NetworkMode::Off),
             network: false,
+            describe_refusal: english_refusal,
         };
         let node = node::start_node(options()).await.unwrap();
         let snapshot =

@@ -10,6 +10,7 @@ use std::{
     process::ExitCode,
 };
 
+use muster::text::advice::english_refusal;
 use muster_model::{
     answer::{Answer, AnswerValue},
     edit::Edit,
@@ -35,7 +36,12 @@ pub fn answer_until_killed(mut args: impl Iterator<Item = OsString>) -> ExitCode
 }
 
 async fn answer_repeatedly(data_dir: PathBuf, first: u64) -> Result<(), String> {
-    let options = NodeOptions { data_dir, mode: Some(NetworkMode::Off), network: false };
+    let options = NodeOptions {
+        data_dir,
+        mode: Some(NetworkMode::Off),
+        network: false,
+        describe_refusal: english_refusal,
+    };
     let node = node::start_node(options).await.map_err(|err| err.to_string())?;
     let node_state = std::sync::Arc::clone(&node.watch_state().borrow());
     let synced_workspace = node_state.workspaces.values().next().ok_or("there is no workspace")?;

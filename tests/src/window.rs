@@ -61,7 +61,10 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster::{
-    text::{advice::Advice, screen::Screen},
+    text::{
+        advice::{Advice, english_refusal},
+        screen::Screen,
+    },
     theme,
     window::{
         app::App,
@@ -110,7 +113,12 @@ fn open_with_node(options: NodeOptions) -> Harness<'static, App> {
 
 /// Opens the window over a real node in `data_dir`, in a new workspace of Mara's.
 fn open_new_workspace(data_dir: &Path) -> Harness<'static, App> {
-    let options = NodeOptions { data_dir: data_dir.to_owned(), mode: None, network: false };
+    let options = NodeOptions {
+        data_dir: data_dir.to_owned(),
+        mode: None,
+        network: false,
+        describe_refusal: english_refusal,
+    };
     let mut window = open_with_node(options);
     let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
     let begin = NodeCommand::CreateWorkspace { name, me, device };

@@ -30,7 +30,7 @@ use super::{
 use crate::{
     review::exercise::{self, Exercise},
     system::local_time,
-    text::labels,
+    text::{advice::headlines::plan_headline, i18n::tr},
 };
 
 #[derive(Debug, Subcommand)]
@@ -300,12 +300,12 @@ impl PlanSession<'_> {
         let (origin, node, default_title) = match (&args.gap, &args.question, &args.finding) {
             (Some(it), _, _) => {
                 let node = find::node(framework, it)?;
-                let title = print::default_title(framework, "Close the gap", node);
+                let title = print::default_title(framework, tr!("plan-close-gap"), node);
                 (Some(ActionOrigin::Gap(node.id.clone())), Some(node), title)
             }
             (None, Some(it), _) => {
                 let node = find::question(framework, it)?;
-                let title = print::default_title(framework, "Settle the disagreement", node);
+                let title = print::default_title(framework, tr!("plan-settle"), node);
                 (Some(ActionOrigin::Disagreement(node.id.clone())), Some(node), title)
             }
             (None, None, Some(it)) => {
@@ -364,8 +364,7 @@ impl PlanSession<'_> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let action = self.find(action)?;
-        plan::check_comment(&text)
-            .map_err(|err| Failure::usage(labels::capitalize(&err.to_string()), ""))?;
+        plan::check_comment(&text).map_err(|err| Failure::usage(plan_headline(&err), ""))?;
         let assessment = self.planning.assessment;
         let edit = Edit::CommentAction { assessment, action: action.id, text };
         let saved = self.session.edit(self.planning.workspace().id, edit).await?;

@@ -19,7 +19,7 @@ use super::{
     session::{CliSession, unexpected_reply},
     words::count,
 };
-use crate::text::news;
+use crate::text::{explain::describe_bundle_refusals, news};
 
 /// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
 const MAX_BUNDLE: u64 = (1 << 30) + (64 << 20);
@@ -205,15 +205,25 @@ async fn import_bundle(
     let unreadable = if events.is_empty() { summary.unread } else { 0 };
     out.line(format!("{prefix} bundle {verb} {}", describe_import(&summary, unreadable)))?;
     events.iter().try_for_each(|it| out.line(format!("  {it}")))?;
-    for sentence in &summary.refused {
+    let refused = describe_bundle_refusals(&summary.refused);
+    for sentence in &refused {
         out.line(format!("Turned away: {sentence}"))?;
     }
     if mode == BundleImportMode::DryRun {
         out.note("Nothing was changed.")?;
     }
+    let summary = SummaryJson { summary: &summary, refused };
     out.json(
         json!({ "workspace": workspace, "dry_run": mode == BundleImportMode::DryRun, "summary": summary }),
     )
+}
+
+/// Summary of an import, with the reasons for refused parts as sentences.
+#[derive(serde::Serialize)]
+struct SummaryJson<'a> {
+    #[serde(flatten)]
+    summary: &'a BundleSummary,
+    refused: Vec<String>,
 }
 
 /// Summarises an import in one line. Answers and decisions come first. `unreadable` is the number of changes that this

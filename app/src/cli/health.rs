@@ -8,7 +8,7 @@ use muster_model::workspace::Workspace;
 use muster_sync::{
     files::FileStatus,
     node::{
-        command::{CommandReply, NetworkMode, NodeCommand},
+        command::{CommandReply, NetworkMode, NodeCommand, VerifyReport},
         state::SyncedWorkspace,
     },
 };
@@ -42,10 +42,10 @@ impl VerifyCommand {
         let synced = session.synced_workspace()?;
         let workspace = synced.workspace.id;
         let reply = session.call_node(NodeCommand::Verify { workspace }).await?;
-        let CommandReply::Verified(mut found) = reply else {
+        let CommandReply::Verified(found) = reply else {
             return Err(unexpected_reply(&reply));
         };
-        found.problems = explain::describe_problems(&found);
+        let problems = explain::describe_problems(&found);
         let n = words::count(found.envelopes, "envelope", "envelopes");
         out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
         out.line(format!("{} rebuilt", words::count(found.views, "view", "views")))?;
@@ -61,7 +61,7 @@ impl VerifyCommand {
             };
             out.line(format!("{n}: computed again from what was signed{unchecked}"))?;
         }
-        for problem in &found.problems {
+        for problem in &problems {
             out.line(format!("wrong: {problem}"))?;
         }
         let synced = session.synced_workspace()?;
@@ -73,7 +73,8 @@ impl VerifyCommand {
         for warning in warnings.iter().filter(|it| !alarms.contains(it)) {
             out.line(format!("note: {warning}"))?;
         }
-        let ok = found.problems.is_empty() && alarms.is_empty();
+        let ok = problems.is_empty() && alarms.is_empty();
+        let found = VerifyJson { report: &found, problems: &problems };
         out.json(json!({
             "ok": ok, "workspace": workspace, "found": found, "alarms": alarms, "warnings": warnings,
         }))?;
@@ -92,7 +93,7 @@ impl VerifyCommand {
             };
             return out.line(verdict);
         }
-        let n = words::count(found.problems.len(), "thing is", "things are");
+        let n = words::count(problems.len(), "thing is", "things are");
         let remedy = "What is readable is kept. Sync with somebody: what is missing comes back";
         Err(Failure::failed(format!("{n} wrong"), remedy))
     }
@@ -306,4 +307,12 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
         findings.push(good_finding("workspaces", "none yet"));
     }
     findings
+}
+
+/// Result of a verification, with its problems as sentences.
+#[derive(serde::Serialize)]
+struct VerifyJson<'a> {
+    #[serde(flatten)]
+    report: &'a VerifyReport,
+    problems: &'a [String],
 }

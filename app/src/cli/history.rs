@@ -93,11 +93,12 @@ fn print_event(
     out: &mut CliOutput,
 ) -> Result<Value, Failure> {
     let what = explain::describe_event(&event.what);
-    let suffix = event.reject_reason.map_or_else(String::new, |it| format!(" (no effect: {it})"));
+    let reason = event.reject_reason.map(explain::describe_reject_reason);
+    let suffix = reason.map_or_else(String::new, |it| format!(" (no effect: {it})"));
     out.line(format!("{}  {}{suffix}", local_time::format_minute(event.at), what))?;
     Ok(json!({
         "at": event.at, "by": event.by, "name": words::author(workspace, event.by),
-        "text": what, "reject_reason": event.reject_reason.map(|it| it.to_string()),
+        "text": what, "reject_reason": reason,
     }))
 }
 

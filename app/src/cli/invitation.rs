@@ -38,7 +38,10 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{advice, news},
+    text::{
+        advice::{self, english_refusal},
+        news,
+    },
 };
 
 /// Maximum size of a ticket file, in bytes.
@@ -371,7 +374,7 @@ impl JoinCommand {
         let reply = match wait_for_reply(session.call_node(command), out).await {
             // Only the inviting device knows whether the ticket is for a new member, who needs a name.
             Err(Failure::Command(CommandError::Ticket(why)))
-                if self.me.is_none() && why == EditRefusal::nameless_member().to_string() =>
+                if self.me.is_none() && why == english_refusal(&EditRefusal::nameless_member()) =>
             {
                 let headline = "This ticket brings in a new member, who needs a name";
                 return Err(Failure::usage(headline, "Add --me NAME"));

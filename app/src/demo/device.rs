@@ -18,6 +18,7 @@ use muster_sync::node::{
 };
 
 use super::{DemoError, content::DemoPerson};
+use crate::text::advice::english_refusal;
 
 /// A running device.
 pub(super) struct DemoDevice {
@@ -47,9 +48,14 @@ impl DemoDevice {
             DemoNetwork::Loopback => (NetworkMode::Loopback, true),
         };
         let data_dir = dir.join(person.folder);
-        let node = node::start_node(NodeOptions { data_dir, mode: Some(mode), network })
-            .await
-            .map_err(|err| DemoError::Command(person.name.to_owned(), err))?;
+        let node = node::start_node(NodeOptions {
+            data_dir,
+            mode: Some(mode),
+            network,
+            describe_refusal: english_refusal,
+        })
+        .await
+        .map_err(|err| DemoError::Command(person.name.to_owned(), err))?;
         Ok(Self { person, node })
     }
 

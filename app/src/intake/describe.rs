@@ -13,7 +13,7 @@ use super::{
     preview::{AnswerChange, IntakeObstacle, PreviewedResponse},
     response_reader::{FileProblem, FileProblemReason},
 };
-use crate::text::{i18n::tr, labels};
+use crate::text::{explain::describe_answer_error, i18n::tr, labels};
 
 /// Summarizes a response: “9 answers by Ben Adler, 1 line not understood, 2 differ from earlier ones”.
 pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
@@ -162,7 +162,7 @@ pub fn file_problem(problem: &FileProblem) -> String {
                 }
                 PageAnswersError::Newer => tr!("page-file-newer").to_owned(),
                 PageAnswersError::OtherReview => tr!("page-file-other-review").to_owned(),
-                PageAnswersError::Answer(err) => err.to_string(),
+                PageAnswersError::Answer(err) => describe_answer_error(err),
             };
             format!("{name}: {why}")
         }

@@ -40,20 +40,21 @@ pub struct PageAnswers {
 }
 
 /// Encrypted answers that can’t be read.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PageAnswersError {
-    #[error(transparent)]
-    Encrypted(#[from] OpenAnswersError),
+    Encrypted(OpenAnswersError),
     /// The content doesn't have the page's format.
-    #[error("the encrypted text holds no answers of a web page")]
     Content,
-    #[error("the page was made by a newer version of Muster")]
     Newer,
-    #[error("the answers belong to a review that isn’t in this workspace")]
     OtherReview,
     /// An answer doesn’t fit its question.
-    #[error(transparent)]
-    Answer(#[from] AnswerError),
+    Answer(AnswerError),
+}
+
+impl From<OpenAnswersError> for PageAnswersError {
+    fn from(err: OpenAnswersError) -> Self {
+        Self::Encrypted(err)
+    }
 }
 
 /// Returns the encrypted files in a text, which a mail program may have quoted or wrapped.
@@ -98,7 +99,7 @@ impl PageAnswers {
         let at = self.at.min(now);
         let answers = self.answers.iter().map(|(question, value, note)| {
             let answer = Answer { note: note.clone(), ..Answer::new(value.clone()) };
-            framework.check_answer(question, &answer)?;
+            framework.check_answer(question, &answer).map_err(PageAnswersError::Answer)?;
             Ok((question.clone(), AnswerEntry::new(answer.value, Some(answer.note))))
         });
         let answers = answers.collect::<Result<_, PageAnswersError>>()?;

@@ -21,8 +21,8 @@ use super::{
     options::{EmptySections, ReportExtent, ReportOptions, ReportSection},
 };
 use crate::text::{
-    i18n::{self, Locale, tr},
-    labels,
+    i18n::tr,
+    labels::{self, lower_first},
 };
 
 /// Composes the document for `options`.
@@ -204,17 +204,4 @@ pub(super) fn question_title(question: &QuestionFacts) -> String {
 /// Returns `name`, which may be a role. If it is empty, as in an anonymous report, returns “Somebody”.
 fn name_or_role(name: &str) -> &str {
     if name.is_empty() { tr!("reports-somebody") } else { name }
-}
-
-/// Returns `text` for the middle of a sentence, with a lower-case first letter if the language requires it.
-fn lower_first(text: &str) -> String {
-    match i18n::current_locale() {
-        Locale::English | Locale::Pseudo => {
-            let mut characters = text.chars();
-            characters
-                .next()
-                .map_or_else(String::new, |it| it.to_lowercase().chain(characters).collect())
-        }
-        Locale::German => text.to_owned(),
-    }
 }

@@ -6,7 +6,7 @@ use std::io::ErrorKind;
 
 use super::{
     explain,
-    i18n::tr,
+    i18n::{in_english, tr},
     labels::{self, capitalize},
 };
 use muster_model::workspace::Workspace;
@@ -15,6 +15,7 @@ use muster_sync::{
     files::FileError,
     identity::IdentityError,
     node::command::{AddressError, CommandError, RelayError, SyncSummary},
+    refusal::EditRefusal,
     store::StoreError,
     ticket::TicketError,
     wire::DisconnectReason,
@@ -90,6 +91,22 @@ pub fn on_command(err: &CommandError) -> Advice {
             Advice::new(tr!("advice-no-randomness", why = why), tr!("advice-no-randomness-remedy"))
         }
         CommandError::Stopped => Advice::new(tr!("advice-stopped"), tr!("advice-stopped-remedy")),
+    }
+}
+
+/// Returns the English sentence of a refusal, for `NodeOptions::describe_refusal`.
+pub fn english_refusal(why: &EditRefusal) -> String {
+    in_english(|| explain::describe_refusal(why))
+}
+
+/// Returns the English sentence of `err`, without a remedy.
+pub(crate) fn english_error(err: &CommandError) -> String {
+    if let CommandError::Refused(why) = err {
+        english_refusal(why)
+    } else if let CommandError::Bundle(why) = err {
+        in_english(|| headlines::bundle_headline(why))
+    } else {
+        err.to_string()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Sentences for values of the model and of the sync crate: results, events, refusals, warnings and import problems.
 //!
-//! The sentences here are translated. For results, refusals and imports, those crates also have `Display` texts in
-//! English, which the command line prints. Tests check that the English translations equal these texts.
+//! The sentences here are translated, and the command line prints them in English. For import problems, the model
+//! also has `Display` texts in English. Tests check that the English translations equal these texts.
 
 mod clause;
 mod conditions;
@@ -26,11 +26,11 @@ pub(crate) use self::{
     conditions::describe_condition,
     events::describe_event,
     import::{import_problem, import_remedy, is_english_only},
-    refusal::describe_refusal,
+    refusal::{describe_answer_error, describe_refusal},
     reject_reasons::describe_reject_reason,
     warning::{
-        describe_alarm, describe_exceeded_invitations, describe_notes, describe_own_losses,
-        describe_problems, describe_removal, describe_warning,
+        describe_alarm, describe_bundle_refusals, describe_exceeded_invitations, describe_notes,
+        describe_own_losses, describe_problems, describe_removal, describe_warning,
     },
 };
 

@@ -19,7 +19,7 @@ use muster_model::{
 use crate::{
     system::local_time,
     text::{
-        i18n::{self, tr},
+        i18n::{self, Locale, tr},
         xray,
     },
 };
@@ -120,6 +120,19 @@ pub fn device_name(workspace: &Workspace, device: Option<DeviceId>) -> String {
 pub fn capitalize(text: &str) -> String {
     let mut characters = text.chars();
     characters.next().map_or_else(String::new, |it| it.to_uppercase().chain(characters).collect())
+}
+
+/// Returns `text` for the middle of a sentence, with a lower-case first letter if the language requires it.
+pub(crate) fn lower_first(text: &str) -> String {
+    match i18n::current_locale() {
+        Locale::English | Locale::Pseudo => {
+            let mut characters = text.chars();
+            characters
+                .next()
+                .map_or_else(String::new, |it| it.to_lowercase().chain(characters).collect())
+        }
+        Locale::German => text.to_owned(),
+    }
 }
 
 /// Returns the label for a role.

@@ -456,7 +456,12 @@ mod tests {
     /// Starts a node in an empty folder. The receiver gets a message whenever the node wakes the window.
     fn start_node(data_dir: &Path) -> (NodeThread, Receiver<()>) {
         let (wake_sender, woken) = sync_channel(64);
-        let options = NodeOptions { data_dir: data_dir.to_owned(), mode: None, network: false };
+        let options = NodeOptions {
+            data_dir: data_dir.to_owned(),
+            mode: None,
+            network: false,
+            describe_refusal: crate::text::advice::english_refusal,
+        };
         let node = NodeThread::start(options, move || {
             // If the queue is full, the window is about to wake anyway.
             let _is_full = wake_sender.try_send(());

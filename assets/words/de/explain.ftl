@@ -374,6 +374,7 @@ explain-warning-refused = eine Änderung von { $by } wurde abgelehnt: { $why }
 explain-warning-review-alarm = { $who } in „{ $review }“: { $what }
 explain-warning-signature-broken = die Freigabe von { $by } für „{ $review }“ hält nicht: beim Nachrechnen ergab sich etwas anderes, und zwar { $what }
 explain-warning-more = … und { $n } weitere
+explain-problem-signature-broken = die Freigabe von { $by } für „{ $review }“: es ergab sich etwas anderes als freigegeben, und zwar { $what }
 explain-warning-invalid-record = Eintrag { $row } im Speicher: { $why }
 explain-warning-invalid-envelope = der Umschlag { $envelope } des Geräts { $device } wurde beiseitegelegt: { $why }
 explain-warning-unusable-key = der Schlüssel { $key }, den das Gerät { $device } an dieses schickte, lässt sich nicht öffnen

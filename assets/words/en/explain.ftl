@@ -1,4 +1,4 @@
-# Sentences about results, events, refusals and warnings. In English they are the same as in files and on the command line.
+# Sentences about results, events, refusals and warnings. The command line and JSON files use the English ones.
 
 explain-rounded-exactly = { $rounded } (exactly { $exactly })
 explain-at-top = the highest tier is reached
@@ -371,6 +371,7 @@ explain-warning-refused = a change by { $by } was refused: { $why }
 explain-warning-review-alarm = { $who } in “{ $review }”: { $what }
 explain-warning-signature-broken = the signature of { $by } under “{ $review }” does not hold: { $what } came out otherwise when computed again
 explain-warning-more = … and { $n } more
+explain-problem-signature-broken = the signature of { $by } under “{ $review }”: { $what } came out otherwise than signed
 explain-warning-invalid-record = record { $row } of the log: { $why }
 explain-warning-invalid-envelope = envelope { $envelope } of device { $device } was set aside: { $why }
 explain-warning-unusable-key = the key { $key } that device { $device } sent to this device does not open

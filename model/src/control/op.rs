@@ -62,8 +62,7 @@ pub struct ControlBody {
 }
 
 /// Error for control envelopes that can't be decoded.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("it was made by a newer version of Muster, or is damaged")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ControlBodyError;
 
 impl ControlBody {

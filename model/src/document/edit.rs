@@ -62,15 +62,11 @@ pub enum EditError {
 }
 
 /// Reason why a new edit can't be prepared on this device.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InvalidEdit {
-    #[error("there is nothing to write")]
     Empty,
-    #[error("“{0}” is answered twice")]
     Twice(NodeId),
-    #[error("the same is set twice")]
     SetTwice,
-    #[error("this is too much for one change")]
     TooLarge,
 }
 

@@ -1,7 +1,5 @@
 //! Check that an answer fits its question: a valid level, number or text, within the limits of length.
 
-use std::fmt;
-
 use super::{Framework, Node, OpenAnswerKind, Permission};
 use crate::{
     answer::{Answer, AnswerValue},
@@ -16,13 +14,11 @@ pub const MAX_TEXT_KIB: usize = 32;
 pub const MAX_EVIDENCE: usize = 64;
 
 /// Reason why an answer doesn't fit its question.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AnswerError {
     /// The framework has no such question.
-    #[error("the framework has no question “{0}”")]
     NoQuestion(NodeId),
     /// The scale has no such option.
-    #[error("question “{question}” has no level “{option}”: use one of {known}")]
     NoOption {
         question: NodeId,
         option: OptionId,
@@ -30,28 +26,20 @@ pub enum AnswerError {
         known: String,
     },
     /// A level was given, but the question takes text or a number.
-    #[error("question “{0}” is an open question: it takes {1}, not a level")]
     LevelForOpenQuestion(NodeId, AcceptedInput),
     /// Text or a number was given, but the question takes a level.
-    #[error("question “{0}” takes a level, not free text or a number")]
     LevelRequired(NodeId),
     /// Not applicable is not allowed here.
-    #[error("question “{0}” can't be “not applicable”")]
     NotApplicableDenied(NodeId),
     /// Not applicable without a reason.
-    #[error("question “{0}”: “not applicable” needs a reason")]
     NoReason(NodeId),
     /// The answer to an open question isn't of the kind that it accepts: text, a number, or a share from 0 to 100.
-    #[error("question “{0}” takes {1}")]
     WrongKindOfInput(NodeId, AcceptedInput),
     /// A text is too long.
-    #[error("question “{0}”: the {1} is longer than {MAX_TEXT_KIB} KiB, about ten pages")]
     TooLong(NodeId, AnswerPart),
     /// There is too much evidence.
-    #[error("question “{0}”: an answer has at most {MAX_EVIDENCE} pieces of evidence")]
     TooMuchEvidence(NodeId),
     /// The date of a test or of evidence is in the future.
-    #[error("question “{0}”: {1} is in the future, so nothing can be proven by it yet")]
     InFuture(NodeId, Date),
 }
 
@@ -86,27 +74,6 @@ impl AcceptedInput {
             OpenAnswerKind::Percent => Self::Share,
             OpenAnswerKind::Number => Self::Number,
         }
-    }
-}
-
-impl fmt::Display for AcceptedInput {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Text => "free text",
-            Self::Share => "a share from 0 to 100",
-            Self::Number => "a number",
-        })
-    }
-}
-
-impl fmt::Display for AnswerPart {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Note => "note",
-            Self::Evidence => "evidence",
-            Self::Text => "text",
-            Self::Reason => "reason",
-        })
     }
 }
 

@@ -18,13 +18,11 @@ use crate::{
 pub const MAX_DIGITS: usize = 30;
 
 /// Reason why a value can't be set.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SettingError {
     /// The framework has no such node.
-    #[error("the framework has no dimension or question “{0}”")]
     NoNode(NodeId),
     /// The node has no such level.
-    #[error("“{node}” has no level “{target_level}” to aim at: use one of {known}")]
     NoTargetLevel {
         node: NodeId,
         target_level: Name,
@@ -32,27 +30,22 @@ pub enum SettingError {
         known: String,
     },
     /// The node has no levels.
-    #[error("“{0}” has no levels to aim at")]
     NoLevels(NodeId),
     /// The framework has no such baseline.
-    #[error("the framework has no baseline “{name}”: {}", list_available(.known))]
     NoBaseline {
         name: Name,
         /// Available values.
         known: Vec<Name>,
     },
     /// The framework has no such fact.
-    #[error("the framework counts no “{id}”: {}", list_available(.known))]
     NoFact {
         id: Name,
         /// Available values.
         known: Vec<Name>,
     },
     /// The number is too long.
-    #[error("the number for “{0}” has more than {MAX_DIGITS} characters")]
     TooLong(Name),
     /// Facts belong to a review, and there is none yet.
-    #[error("“{0}” is counted for a review, and there is none yet")]
     NoReview(Name),
 }
 
@@ -263,9 +256,4 @@ fn target_id<'a>(target: &AvailableTarget<'a>) -> &'a Name {
         AvailableTarget::Option(it) => &it.id,
         AvailableTarget::Rung(it) => &it.id,
     }
-}
-
-fn list_available(names: &[Name]) -> String {
-    let names: Vec<&str> = names.iter().map(Name::as_str).collect();
-    if names.is_empty() { "it has none".to_owned() } else { format!("it has {}", names.join(", ")) }
 }

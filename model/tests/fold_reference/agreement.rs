@@ -4,7 +4,9 @@
 use std::{collections::BTreeMap, fmt::Write as _};
 
 use muster_model::{
-    control::{ControlState, JoinClaim, fold_history, history_event::EventKind},
+    control::{
+        ControlState, JoinClaim, fold::RejectReason, fold_history, history_event::EventKind,
+    },
     ids::{EnvelopeId, WorkspaceId},
     workspace::HistoryLine,
 };
@@ -99,15 +101,15 @@ impl Coverage {
         let is_renamed = |it: &&HistoryLine| matches!(it.what.kind, EventKind::Renamed { .. });
         self.add("renamed", effective().filter(is_renamed).count());
         for (situation, reason) in [
-            ("author removed", "author had been removed"),
-            ("device revoked", "device had been revoked"),
-            ("unaware of a removal", "person it names had been removed"),
-            ("unaware that a review is removed", "review was removed"),
-            ("overruled", "more senior"),
-            ("signed unasked", "not asked to sign"),
+            ("author removed", RejectReason::AuthorRemoved),
+            ("device revoked", RejectReason::DeviceRevoked),
+            ("unaware of a removal", RejectReason::MemberRemoved),
+            ("unaware that a review is removed", RejectReason::ReviewRemoved),
+            ("overruled", RejectReason::Overruled),
+            ("signed unasked", RejectReason::NotAsked),
         ] {
             let reasons = control.log.iter().filter_map(|it| it.reject_reason);
-            self.add(situation, reasons.filter(|it| it.to_string().contains(reason)).count());
+            self.add(situation, reasons.filter(|it| *it == reason).count());
         }
     }
 

@@ -128,7 +128,7 @@ fn a_replaced_cover_is_detected() {
 #[test]
 fn every_wrong_file_is_refused_with_its_reason() {
     let bytes = bundle_for_ana();
-    let error_text = |bytes: &[u8]| open_as(bytes, &ana()).unwrap_err().to_string();
+    let error_text = |bytes: &[u8]| format!("{:?}", open_as(bytes, &ana()).unwrap_err());
     let newer = {
         let mut newer = bytes.clone();
         newer[12] = 2;
@@ -144,13 +144,13 @@ fn every_wrong_file_is_refused_with_its_reason() {
         error_text(&[&bytes[..], b"x"].concat()),
     ];
     expect![[r"
-        this is not a Muster bundle
-        the file was cut off or altered
-        this is not a Muster bundle
-        the file was made by a newer version of Muster (format 2)
-        the file was cut off or altered
-        the file was cut off or altered
-        the file was cut off or altered
+        NotABundle
+        Damaged
+        NotABundle
+        Newer { found: 2 }
+        Damaged
+        Damaged
+        Damaged
     "]]
     .assert_eq(&format!("{}\n", errors.join("\n")));
 }

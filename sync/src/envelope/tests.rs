@@ -79,7 +79,7 @@ fn open_or_error(record: &[u8]) -> String {
         .and_then(|it| it.open_payload(&key()))
     {
         Ok(payload) => format!("opened {} bytes", payload.len()),
-        Err(err) => err.to_string(),
+        Err(err) => format!("{err:?}"),
     }
 }
 
@@ -224,21 +224,18 @@ fn every_missing_or_added_byte_is_detected() {
 fn a_newer_format_is_rejected_with_a_clear_message() {
     let mut record = lane_envelope(b"level 3").record().to_vec();
     record[12] = 2;
-    check_result(
-        &with_valid_checksum(&record),
-        &expect!["the envelope was made by a newer version of Muster (format 2)"],
-    );
+    check_result(&with_valid_checksum(&record), &expect!["NewerFormat(2)"]);
     record[12] = 0;
-    check_result(&with_valid_checksum(&record), &expect!["the envelope is damaged"]);
+    check_result(&with_valid_checksum(&record), &expect!["Damaged"]);
 }
 
 #[test]
 fn an_invalid_log_position_is_rejected() {
     let mut record = lane_envelope(b"level 3").record().to_vec();
     record[45..49].copy_from_slice(&0_u32.to_be_bytes());
-    check_result(&with_valid_checksum(&record), &expect!["the envelope is damaged"]);
+    check_result(&with_valid_checksum(&record), &expect!["Damaged"]);
     record[45..49].copy_from_slice(&1_u32.to_be_bytes());
-    check_result(&with_valid_checksum(&record), &expect!["the envelope is damaged"]);
+    check_result(&with_valid_checksum(&record), &expect!["Damaged"]);
 }
 
 #[test]
@@ -262,7 +259,7 @@ fn an_unknown_kind_is_kept() {
 fn a_signature_by_another_device_is_refused() {
     let eve = Signer::from_secret(&[6; 32]);
     let forged = with_valid_signature(&eve, lane_envelope(b"level 3").record());
-    check_result(&forged, &expect!["the envelope is not signed by its author for this workspace"]);
+    check_result(&forged, &expect!["Signature"]);
 }
 
 #[test]
@@ -274,10 +271,7 @@ fn a_weak_public_key_is_rejected() {
     record[13..45].copy_from_slice(&neutral);
     let at = record.len() - 64;
     record[at..].copy_from_slice(&[neutral, [0; 32]].concat());
-    check_result(
-        &with_valid_checksum(&record),
-        &expect!["the envelope is not signed by its author for this workspace"],
-    );
+    check_result(&with_valid_checksum(&record), &expect!["Signature"]);
 }
 
 #[test]
@@ -296,9 +290,9 @@ fn padding_other_than_the_defined_one_is_rejected() {
     check_result(&sealed_with(padded(b"level 3", 256)), &expect!["opened 7 bytes"]);
     let wrong = [padded(b"level 3", 512), vec![0; 256], vec![1; 256], padded(b"level 3", 256 * 9)];
     for padded in wrong {
-        check_result(&sealed_with(padded), &expect!["the envelope can't be opened with its key"]);
+        check_result(&sealed_with(padded), &expect!["NotSealed"]);
     }
-    check_result(&sealed_with(padded(b"level 3", 255)), &expect!["the envelope is damaged"]);
+    check_result(&sealed_with(padded(b"level 3", 255)), &expect!["Damaged"]);
 }
 
 #[test]

@@ -1,7 +1,10 @@
 //! Attached files in bundles: their selection for an export, and their import.
 
 use super::{FileError, WorkspaceFiles, parse_stored_file};
-use crate::{bundle::NeedFile, replica::BundleSummary};
+use crate::{
+    bundle::NeedFile,
+    replica::{BundleRefusal, BundleSummary},
+};
 
 /// Most bytes of files in one bundle; the rest goes into the next one.
 const MAX_BYTES: u64 = 256 << 20;
@@ -76,8 +79,8 @@ impl WorkspaceFiles {
 }
 
 fn add_refusal(err: &FileError, summary: &mut BundleSummary) {
-    let sentence = err.to_string();
-    if !summary.refused.contains(&sentence) {
-        summary.refused.push(sentence);
+    let refusal = BundleRefusal::File(err.to_string());
+    if !summary.refused.contains(&refusal) {
+        summary.refused.push(refusal);
     }
 }

@@ -11,11 +11,9 @@ use super::Signer;
 use crate::keys;
 
 /// A text that is not a recovery code.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryError {
-    #[error("this is not a recovery code: it has 28 letters and digits in groups of four")]
     NotACode,
-    #[error("the recovery code is mistyped")]
     Mistyped,
 }
 

@@ -119,9 +119,7 @@ fn the_encoding_of_sealed_keys_is_stable() {
 
     let mut newer = bytes.clone();
     newer[0] = 2;
-    let refused = KeysPayload::parse(&newer).unwrap_err().to_string();
-    expect!["these keys were handed out by a newer version of Muster (format 2)"]
-        .assert_eq(&refused);
+    assert_eq!(KeysPayload::parse(&newer), Err(EnvelopeFlaw::NewerKeys(2)));
     assert_eq!(
         KeysPayload::parse(&[bytes.as_slice(), &[0]].concat()),
         Err(EnvelopeFlaw::DamagedKeys)

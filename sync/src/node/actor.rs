@@ -130,7 +130,8 @@ impl NodeActor {
                         dir.remove_plain_key();
                     }
                     let locked = is_locked.then(|| dir.workspace());
-                    let (path, sentence) = (dir.folder().to_owned(), err.to_string());
+                    let (path, sentence) =
+                        (dir.folder().to_owned(), self.context.describe_error(&err));
                     self.unopened.push(UnopenedWorkspace { path, sentence, locked });
                 }
             }
@@ -237,7 +238,7 @@ impl NodeActor {
     async fn start_networks(&mut self) {
         for open in self.open_workspaces.values_mut() {
             if let Err(err) = open.update_network().await {
-                open.warn(err.to_string());
+                open.warn(self.context.describe_error(&err));
             }
         }
     }

@@ -18,10 +18,10 @@ use muster_model::{
 pub use crate::relay::{Relay, RelayError, RelayToken, RelayUrl};
 use crate::{
     answer_opener::AnswerOpener,
-    bundle::{NeedFile, Passphrase},
+    bundle::{BundleError, NeedFile, Passphrase},
     identity::{RecoverySecret, SignedStatement},
     refusal::EditRefusal,
-    replica::{BundleSummary, WriteError},
+    replica::{BundleSummary, VerifyProblem, WriteError},
     ticket::Ticket,
 };
 
@@ -72,17 +72,13 @@ pub struct DeviceAddress {
 }
 
 /// A text that is not an address of a device.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AddressError {
-    #[error("an address looks like ENDPOINT@IP:PORT, as `muster address` prints it")]
     Shape,
-    #[error("the part before the @ is not a device's key of 64 hexadecimal digits")]
     Endpoint,
-    #[error("“{0}” is not an IP address and port, like 192.168.1.20:7300 or [fe80::1]:7300")]
     Socket(String),
     /// The relay URL in it is invalid.
-    #[error(transparent)]
-    Relay(#[from] RelayError),
+    Relay(RelayError),
 }
 
 impl DeviceAddress {
@@ -112,7 +108,7 @@ impl FromStr for DeviceAddress {
         let mut address = Self { endpoint: *endpoint.as_bytes(), sockets: Vec::new(), relay: None };
         for location in sockets.split(',').map(str::trim) {
             if location.contains("://") {
-                address.relay = Some(location.parse()?);
+                address.relay = Some(location.parse().map_err(AddressError::Relay)?);
             } else {
                 let invalid_socket = || AddressError::Socket(location.chars().take(60).collect());
                 address.sockets.push(location.parse().ok().ok_or_else(invalid_socket)?);
@@ -442,8 +438,9 @@ pub struct VerifyReport {
     pub files: usize,
     /// Files that answers name and that are not here, or are damaged.
     pub files_missing: usize,
-    /// Problems, one sentence each.
-    pub problems: Vec<String>,
+    /// Problems, in the order in which they were found.
+    #[serde(skip)]
+    pub problems: Vec<VerifyProblem>,
     /// Warnings about data that is missing here.
     #[serde(skip)]
     pub losses: Vec<Warning>,
@@ -462,8 +459,9 @@ pub enum CommandError {
     NoWorkspace,
     #[error("the workspace can't be opened: {0}")]
     Unopened(String),
-    #[error(transparent)]
-    Refused(#[from] EditRefusal),
+    /// `Display` leaves out the reason, whose sentence only the package `app` has.
+    #[error("the edit was refused")]
+    Refused(EditRefusal),
     #[error("nobody answers at the addresses in the ticket")]
     Unreachable,
     /// A device was reached whose version has no protocol in common with this one.
@@ -486,8 +484,9 @@ pub enum CommandError {
     NetworkBusy,
     #[error("the folder {} can't be used: {source}", path.display())]
     DataDir { path: PathBuf, source: std::io::Error },
-    #[error(transparent)]
-    Bundle(#[from] crate::bundle::BundleError),
+    /// `Display` leaves out the reason, as for `Refused`.
+    #[error("the bundle can't be used")]
+    Bundle(BundleError),
     #[error(transparent)]
     File(#[from] crate::files::FileError),
     #[error(transparent)]
@@ -500,6 +499,18 @@ pub enum CommandError {
     NoRandomness(#[from] super::randomness::RandomnessError),
     #[error("Muster is shutting down")]
     Stopped,
+}
+
+impl From<EditRefusal> for CommandError {
+    fn from(why: EditRefusal) -> Self {
+        Self::Refused(why)
+    }
+}
+
+impl From<BundleError> for CommandError {
+    fn from(err: BundleError) -> Self {
+        Self::Bundle(err)
+    }
 }
 
 impl From<WriteError> for CommandError {
@@ -520,4 +531,6 @@ pub struct NodeOptions {
     pub mode: Option<NetworkMode>,
     /// Whether to start the network for workspaces whose mode allows it.
     pub network: bool,
+    /// Returns the English sentence of a refusal. The node sends it to a device whose join request is refused.
+    pub describe_refusal: fn(&EditRefusal) -> String,
 }

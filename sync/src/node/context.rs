@@ -8,7 +8,12 @@ use tokio::{
     time::Instant,
 };
 
-use super::{actor::JoinOutcome, command::NodeOptions, open_workspace::LinkId, state::NodeEvent};
+use super::{
+    actor::JoinOutcome,
+    command::{CommandError, NodeOptions},
+    open_workspace::LinkId,
+    state::NodeEvent,
+};
 use crate::{
     net::{IncomingConnection, NetError, PeerConnection},
     wire::DisconnectReason,
@@ -53,6 +58,15 @@ impl NodeContext {
     /// Returns the time since the node was started.
     pub(super) fn now(&self) -> Duration {
         self.started.elapsed()
+    }
+
+    /// Returns the English sentence of `err`.
+    pub(super) fn describe_error(&self, err: &CommandError) -> String {
+        if let CommandError::Refused(why) = err {
+            (self.options.describe_refusal)(why)
+        } else {
+            err.to_string()
+        }
     }
 
     pub(super) fn send_event(&self, event: NodeEvent) {

@@ -44,7 +44,7 @@ use crate::{
     files::{FileStore, WorkspaceFiles},
     identity::Identity,
     net::{JoinRateLimiter, NetworkPolicy},
-    replica::{Replica, WriteError},
+    replica::{Replica, VerifyProblem, WriteError},
     store::{SqliteStore, StoreError},
     wire::DisconnectReason,
 };
@@ -287,9 +287,9 @@ impl OpenWorkspace {
         let references = self.files.referenced_files();
         for file in &damaged {
             let name = references.get(file).map_or_else(|| file.short(), |it| it.file.name.clone());
-            report.problems.push(format!(
+            report.problems.push(VerifyProblem::Other(format!(
                 "the attached file “{name}” is damaged; it is fetched again from whoever has it"
-            ));
+            )));
         }
         let local_files = self.files.local_files();
         report.files = local_files.len().saturating_add(damaged.len());
@@ -335,7 +335,7 @@ impl OpenWorkspace {
             Err(err) => Err(err),
         };
         if let Err(err) = followed {
-            self.warn(err.to_string());
+            self.warn(self.context.describe_error(&err));
         }
     }
 

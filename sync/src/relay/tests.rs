@@ -7,7 +7,7 @@ use super::*;
 fn parse_or_error(text: &str) -> String {
     match text.parse::<RelayUrl>() {
         Ok(url) => url.to_string(),
-        Err(err) => err.to_string(),
+        Err(err) => format!("{err:?}"),
     }
 }
 

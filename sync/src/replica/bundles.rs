@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_model::{
     ids::{DeviceId, EnvelopeId, WorkspaceId},
     time::Timestamp,
-    workspace::snapshot_diff::SnapshotDiff,
+    workspace::{snapshot_diff::SnapshotDiff, warning::EnvelopeFlaw},
 };
 
 use super::Replica;
@@ -37,7 +37,17 @@ pub struct BundleSummary {
     /// Of these, new here.
     pub new_files: usize,
     /// Reasons for refused envelopes or files, each once.
-    pub refused: Vec<String>,
+    #[serde(skip)]
+    pub refused: Vec<BundleRefusal>,
+}
+
+/// Reason why a part of a bundle was refused.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum BundleRefusal {
+    /// An envelope is invalid.
+    Envelope(EnvelopeFlaw),
+    /// An attached file can't be stored: the reason, in English.
+    File(String),
 }
 
 impl Replica {
@@ -166,14 +176,15 @@ impl Replica {
     pub fn import_records(&mut self, records: &[Vec<u8>]) -> Result<BundleSummary, StoreError> {
         let before = self.snapshot();
         let (known, unread) = (self.count_complete(), self.count_unread());
-        let mut refused: Vec<String> = Vec::new();
+        let mut refused = Vec::new();
         for page in records.chunks(super::PAGE) {
-            for result in self.accept_records(page)? {
-                refused.extend(result.err().map(|err| err.to_string()));
+            for flaw in self.accept_records(page)?.into_iter().filter_map(Result::err) {
+                let refusal = BundleRefusal::Envelope(flaw);
+                if !refused.contains(&refusal) {
+                    refused.push(refusal);
+                }
             }
         }
-        refused.sort();
-        refused.dedup();
         let new = self.count_complete().saturating_sub(known);
         Ok(BundleSummary {
             envelopes: records.len(),

@@ -13,6 +13,7 @@ use crate::{
     envelope::{EnvelopeDraft, EnvelopeKind, NO_PREV, VerifiedEnvelope, seal_envelope},
     identity::Identity,
     keys::ContentKey,
+    refusal::EditRefusal,
 };
 
 /// The end of a log: the number and id of its last envelope.
@@ -50,7 +51,7 @@ impl LogWriter<'_> {
         let nonce = self.crypto.random_bytes()?;
         let draft = EnvelopeDraft { seq, prev, stream, kind, nonce };
         let sealed = seal_envelope(self.identity.signer(), self.workspace, &draft, key, payload);
-        let envelope = sealed.map_err(|flaw| WriteError::Refused(flaw.to_string().into()))?;
+        let envelope = sealed.map_err(|flaw| WriteError::Refused(EditRefusal::Envelope(flaw)))?;
         self.head = LogHead { seq, id: envelope.id() };
         Ok(envelope)
     }

@@ -114,7 +114,7 @@ impl Replica {
             let Some(record) = self.store.read_record(*id)? else { continue };
             match SealedEnvelope::parse(&record).and_then(|it| it.verify(self.workspace)) {
                 Ok(envelope) => bare.push(envelope.without_payload()),
-                Err(err) => tracing::warn!(%err, id = %id.short(), "not destroyed"),
+                Err(err) => tracing::warn!(?err, id = %id.short(), "not destroyed"),
             }
         }
         self.store.begin()?;

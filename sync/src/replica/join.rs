@@ -3,7 +3,7 @@
 use muster_model::{
     control::{
         JoinClaim,
-        fold::RecoveryCode,
+        fold::{RecoveryCode, RejectReason},
         op::{ControlOp, DeviceCard},
     },
     ids::{DeviceId, EnvelopeId, InviteId, WorkspaceId},
@@ -122,14 +122,9 @@ impl JoinAnswer {
 
 impl Replica {
     /// Answers a join request, and admits the device if its ticket allows that.
-    pub fn answer_join_request(&mut self, request: &JoinRequest, now: Timestamp) -> JoinAnswer {
-        match self.decide_join_request(request, now) {
-            Ok(answer) => answer,
-            Err(err) => JoinAnswer::Refused(err.to_string()),
-        }
-    }
-
-    fn decide_join_request(
+    ///
+    /// The caller turns an error into [`JoinAnswer::Refused`].
+    pub fn answer_join_request(
         &mut self,
         request: &JoinRequest,
         now: Timestamp,
@@ -285,7 +280,7 @@ impl Replica {
 /// Refuses an invitation that was revoked, has expired or is used up.
 pub(super) fn check_usable(invite: &Invite, now: Timestamp) -> Result<(), WriteError> {
     if invite.revoked {
-        return refuse_edit("the invitation was revoked");
+        return refuse_edit(RejectReason::InviteRevoked);
     }
     if now >= invite.expires {
         return refuse_edit(format!("it expired on {}", invite.expires));

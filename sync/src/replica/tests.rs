@@ -17,9 +17,10 @@ use muster_model::{
     },
 };
 
-use super::{JoinAnswer, JoinRequest, Replica, WorkspaceFounding};
+use super::{JoinAnswer, JoinRequest, Replica, WorkspaceFounding, WriteError};
 use crate::{
     identity::Identity,
+    refusal::EditRefusal,
     store::{EnvelopeStore as _, SqliteStore},
     ticket::Ticket,
 };
@@ -90,7 +91,7 @@ fn join_request(ticket: &Ticket, identity: &Identity, name: &str) -> JoinRequest
 fn join(host: &mut Replica, name: &str, seed: u8, join_as: JoinAs) -> Replica {
     let ticket = invite(host, join_as, seed);
     let identity = Identity::from_seed([seed; 32]);
-    let answer = host.answer_join_request(&join_request(&ticket, &identity, name), NOW);
+    let answer = host.answer_join_request(&join_request(&ticket, &identity, name), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Admitted { .. }), "{answer:?}");
     let store = Box::new(SqliteStore::in_memory().unwrap());
     let mut joined = Replica::open(ticket.workspace, identity, store).unwrap();
@@ -169,6 +170,19 @@ fn only_review(workspace: &Workspace) -> &muster_model::workspace::Review {
     workspace.reviews.values().next().unwrap()
 }
 
+/// Returns the reason why an edit or a join request was refused.
+fn refusal<T: std::fmt::Debug>(result: Result<T, WriteError>) -> EditRefusal {
+    let Err(WriteError::Refused(why)) = result else { panic!("{result:?}") };
+    why
+}
+
+/// Returns the reason of a refusal that exists as English text only.
+fn refusal_words(result: Result<JoinAnswer, WriteError>) -> String {
+    let why = refusal(result);
+    let EditRefusal::Words(words) = why else { panic!("{why:?}") };
+    words
+}
+
 #[test]
 fn three_members_see_equal_answers_only_after_the_reveal() {
     let mut ana = new_workspace();
@@ -245,35 +259,32 @@ fn a_ticket_admits_one_device_to_its_workspace() {
     let (ben, eve) = (Identity::from_seed([2; 32]), Identity::from_seed([3; 32]));
     assert!(matches!(
         ana.answer_join_request(&join_request(&ticket, &ben, "Ben"), NOW),
-        JoinAnswer::Admitted { .. }
+        Ok(JoinAnswer::Admitted { .. })
     ));
     // Asking again is no second use.
     assert!(matches!(
         ana.answer_join_request(&join_request(&ticket, &ben, "Ben"), NOW),
-        JoinAnswer::Admitted { .. }
+        Ok(JoinAnswer::Admitted { .. })
     ));
-    let refused = |answer: JoinAnswer| match answer {
-        JoinAnswer::Refused(why) => why,
-        JoinAnswer::Preview(_) | JoinAnswer::Admitted { .. } | JoinAnswer::Waiting { .. } => {
-            panic!("let in")
-        }
-    };
     assert_eq!(
-        refused(ana.answer_join_request(&join_request(&ticket, &eve, "Eve"), NOW)),
+        refusal_words(ana.answer_join_request(&join_request(&ticket, &eve, "Eve"), NOW)),
         "it was already used"
     );
     let late = invite(&mut ana, JoinAs::NewMember, 10);
     let after_expiry = NOW.plus_millis(2_000_000);
     assert!(
-        refused(ana.answer_join_request(&join_request(&late, &eve, "Eve"), after_expiry))
+        refusal_words(ana.answer_join_request(&join_request(&late, &eve, "Eve"), after_expiry))
             .starts_with("it expired on")
     );
     let mut stolen = join_request(&late, &eve, "Eve");
     stolen.card = ben.device_card("laptop");
-    assert!(refused(ana.answer_join_request(&stolen, NOW)).starts_with("the proof"));
+    assert!(refusal_words(ana.answer_join_request(&stolen, NOW)).starts_with("the proof"));
     let mut foreign = join_request(&late, &eve, "Eve");
     foreign.workspace = WorkspaceId::from_bytes([7; 32]);
-    assert_eq!(refused(ana.answer_join_request(&foreign, NOW)), "it is for another workspace");
+    assert_eq!(
+        refusal_words(ana.answer_join_request(&foreign, NOW)),
+        "it is for another workspace"
+    );
 }
 
 #[test]
@@ -287,8 +298,10 @@ fn a_rejected_edit_stores_nothing() {
     let edit = Edit::Answer { review: id, answers: vec![(question, Some(bad))] };
     assert!(ana.commit_edit(edit, NOW).is_err());
     ana.commit_edit(Edit::Reveal(id), NOW).unwrap();
-    let err = ana.commit_edit(Edit::Reveal(id), NOW).unwrap_err();
-    assert_eq!(err.to_string(), "the review is revealed already");
+    assert_eq!(
+        refusal(ana.commit_edit(Edit::Reveal(id), NOW)),
+        RejectReason::AlreadyRevealed.into()
+    );
     assert_eq!(all_records(&mut ana).len(), before.0 + 1);
     assert_verified(&mut ana);
 }

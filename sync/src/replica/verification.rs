@@ -2,12 +2,34 @@
 
 use muster_model::{
     ids::{MemberId, ReviewId},
-    signing::{Signature, SignatureClaim, SignatureStatus},
-    workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
+    signing::{Signature, SignatureClaim, SignatureStatus, SignedPart},
+    workspace::{
+        LaneAccess, LaneView, Workspace,
+        warning::{EnvelopeFlaw, Warning},
+    },
 };
 
 use super::{PAGE, Replica};
 use crate::{identity::SignedStatement, node::command::VerifyReport, store::StoreError};
+
+/// A problem that the verification found.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum VerifyProblem {
+    /// A record of the log is invalid.
+    InvalidRecord { row: u64, why: EnvelopeFlaw },
+    /// The result that was computed again differs from the signed one.
+    BrokenSignature {
+        /// Name of the member who signed.
+        signer: String,
+        /// Title of the review.
+        review: String,
+        part: SignedPart,
+        /// Name of the member whose answers differ, if `part` is a lane.
+        whose: Option<String>,
+    },
+    /// A description in English.
+    Other(String),
+}
 
 impl Replica {
     /// Checks every signature, rebuilds the state and compares it with the current one.
@@ -24,7 +46,7 @@ impl Replica {
             |it: &Workspace| Workspace { warnings: Vec::new(), expired: Vec::new(), ..it.clone() };
         if without_warnings(&shown) != without_warnings(&rebuilt) {
             let sentence = "what was shown differed from what the log says; it was built again";
-            report.problems.push(sentence.to_owned());
+            report.problems.push(VerifyProblem::Other(sentence.to_owned()));
         }
         // `verify_log` has already reported damaged records.
         let losses = rebuilt.warnings.iter().filter(|it| it.is_loss());
@@ -47,8 +69,8 @@ impl Replica {
             row = last.row;
             for stored in page {
                 report.envelopes = report.envelopes.saturating_add(1);
-                if let Err(err) = stored.verify_fully(self.workspace) {
-                    report.problems.push(format!("record {} of the log: {err}", stored.row));
+                if let Err(why) = stored.verify_fully(self.workspace) {
+                    report.problems.push(VerifyProblem::InvalidRecord { row: stored.row, why });
                 }
             }
         }
@@ -71,17 +93,24 @@ impl Replica {
                     SignatureStatus::Unchecked(_) => {
                         report.signatures_unchecked = report.signatures_unchecked.saturating_add(1);
                     }
-                    SignatureStatus::Broken(mismatch) => {
-                        let part = mismatch.describe_part(&name_of);
-                        report.problems.push(format!(
-                            "the signature of {signer} under “{title}”: {part} came out otherwise than signed"
-                        ));
+                    SignatureStatus::Broken(part) => {
+                        let whose = match part {
+                            SignedPart::Lane(member) => Some(name_of(member)),
+                            SignedPart::Inputs | SignedPart::Result | SignedPart::Tier => None,
+                        };
+                        let (signer, review) = (signer.clone(), title.to_owned());
+                        report.problems.push(VerifyProblem::BrokenSignature {
+                            signer,
+                            review,
+                            part,
+                            whose,
+                        });
                     }
                 }
                 if !self.is_proof_valid(*review, signature) {
-                    report.problems.push(format!(
+                    report.problems.push(VerifyProblem::Other(format!(
                         "the signature of {signer} under “{title}” carries a proof that does not fit it"
-                    ));
+                    )));
                 }
             }
         }

@@ -39,14 +39,20 @@ use crate::{
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     /// The edit is invalid or not allowed.
-    #[error(transparent)]
-    Refused(#[from] EditRefusal),
+    #[error("the edit was refused")]
+    Refused(EditRefusal),
     /// The log could not be written.
     #[error(transparent)]
     Store(#[from] StoreError),
     /// The operating system gives no randomness.
     #[error(transparent)]
     NoRandomness(#[from] RandomnessError),
+}
+
+impl From<EditRefusal> for WriteError {
+    fn from(why: EditRefusal) -> Self {
+        Self::Refused(why)
+    }
 }
 
 /// Ids of the envelopes that were written, in order, or the reason why there are none.

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 use muster_model::{control::JoinClaim, ids::DeviceId};
 
 use super::*;
-use crate::{crypto_provider::SystemCrypto, identity::Identity};
+use crate::{crypto_provider::SystemCrypto, identity::Identity, node::command::AddressError};
 
 fn host(byte: u8, sockets: &[&str]) -> DeviceAddress {
     let sockets = sockets.iter().map(|it| it.parse().unwrap()).collect();
@@ -28,7 +28,7 @@ fn ticket() -> Ticket {
 fn check_parsed(text: &str, expect: &Expect) {
     let read = match text.parse::<Ticket>() {
         Ok(ticket) => format!("{ticket:?}"),
-        Err(err) => err.to_string(),
+        Err(err) => format!("{err:?}"),
     };
     expect.assert_eq(&read);
 }
@@ -75,19 +75,16 @@ fn a_ticket_is_read_despite_line_breaks_and_spaces() {
 
 #[test]
 fn text_other_than_a_ticket_is_identified() {
-    check_parsed("", &expect!["there is no ticket in this text"]);
-    check_parsed("# only a comment\n\n", &expect!["there is no ticket in this text"]);
-    check_parsed(
-        "https://example.org/x",
-        &expect!["this is a web address, not a ticket; tickets begin with “muster1”"],
-    );
-    check_parsed("hello", &expect!["this is not a ticket; tickets begin with “muster1”"]);
-    check_parsed("mustard", &expect!["this is not a ticket; tickets begin with “muster1”"]);
-    check_parsed("muster", &expect!["the ticket is incomplete or mistyped"]);
-    check_parsed("muster1", &expect!["the ticket is incomplete or mistyped"]);
-    check_parsed("muster1ééé", &expect!["the ticket is incomplete or mistyped"]);
-    check_parsed("muster2abc", &expect!["the ticket was made by a newer version of Muster"]);
-    check_parsed(&"a".repeat(70_000), &expect!["this is too long for a ticket"]);
+    check_parsed("", &expect!["Empty"]);
+    check_parsed("# only a comment\n\n", &expect!["Empty"]);
+    check_parsed("https://example.org/x", &expect!["WebAddress"]);
+    check_parsed("hello", &expect!["NotATicket"]);
+    check_parsed("mustard", &expect!["NotATicket"]);
+    check_parsed("muster", &expect!["Damaged"]);
+    check_parsed("muster1", &expect!["Damaged"]);
+    check_parsed("muster1ééé", &expect!["Damaged"]);
+    check_parsed("muster2abc", &expect!["Newer"]);
+    check_parsed(&"a".repeat(70_000), &expect!["TooLong"]);
 }
 
 #[test]
@@ -260,19 +257,13 @@ fn an_address_is_read_as_it_is_printed() {
 #[test]
 fn an_invalid_address_is_rejected_with_its_reason() {
     let key = "03".repeat(32);
-    let describe = |text: &str| text.parse::<DeviceAddress>().unwrap_err().to_string();
-    expect!["an address looks like ENDPOINT@IP:PORT, as `muster address` prints it"]
-        .assert_eq(&describe("192.168.1.20:7300"));
-    expect!["the part before the @ is not a device's key of 64 hexadecimal digits"]
-        .assert_eq(&describe("abc@192.168.1.20:7300"));
-    expect![
-        "“192.168.1.20” is not an IP address and port, like 192.168.1.20:7300 or [fe80::1]:7300"
-    ]
-    .assert_eq(&describe(&format!("{key}@192.168.1.20")));
-    expect!["“” is not an IP address and port, like 192.168.1.20:7300 or [fe80::1]:7300"]
-        .assert_eq(&describe(&format!("{key}@")));
-    expect!["an address looks like ENDPOINT@IP:PORT, as `muster address` prints it"]
-        .assert_eq(&describe(&format!("{key}@{}", "1.1.1.1:1,".repeat(100))));
+    let error_of = |text: &str| text.parse::<DeviceAddress>().unwrap_err();
+    let socket = |text: &str| AddressError::Socket(text.to_owned());
+    assert_eq!(error_of("192.168.1.20:7300"), AddressError::Shape);
+    assert_eq!(error_of("abc@192.168.1.20:7300"), AddressError::Endpoint);
+    assert_eq!(error_of(&format!("{key}@192.168.1.20")), socket("192.168.1.20"));
+    assert_eq!(error_of(&format!("{key}@")), socket(""));
+    assert_eq!(error_of(&format!("{key}@{}", "1.1.1.1:1,".repeat(100))), AddressError::Shape);
 }
 
 #[test]

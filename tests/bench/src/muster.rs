@@ -114,7 +114,12 @@ fn current_review(workspace: &Workspace) -> &Review {
 pub fn measure_start(data_dir: &Path) -> StartMeasurement {
     let started_at = Instant::now();
     runtime().block_on(async {
-        let options = NodeOptions { data_dir: data_dir.to_owned(), mode: None, network: false };
+        let options = NodeOptions {
+            data_dir: data_dir.to_owned(),
+            mode: None,
+            network: false,
+            describe_refusal: |why| format!("{why:?}"),
+        };
         let node = node::start_node(options).await.unwrap();
         let workspace = current_workspace(&node).unwrap();
         let review = current_review(&workspace);
@@ -141,6 +146,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         data_dir: data_dir.to_owned(),
         mode: Some(NetworkMode::Loopback),
         network: true,
+        describe_refusal: |why| format!("{why:?}"),
     };
     runtime().block_on(async {
         let founder = node::start_node(options(data_dir)).await.unwrap();

@@ -74,7 +74,7 @@ async fn import_bundle(node: &TestNode, bytes: Vec<u8>) -> usize {
     let CommandReply::BundleImported { summary, .. } = node.call(import).await else {
         panic!("the bundle is imported")
     };
-    assert_eq!(summary.refused, Vec::<String>::new());
+    assert_eq!(summary.refused, []);
     summary.new
 }
 

@@ -3,7 +3,10 @@
 use std::path::Path;
 
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster::{text::screen::Screen, window::app::App};
+use muster::{
+    text::{advice::english_refusal, screen::Screen},
+    window::app::App,
+};
 use muster_model::{
     answer::AnswerValue,
     control::op::{Role, Secrecy},
@@ -27,7 +30,12 @@ use super::{
 };
 
 fn offline_options(data_dir: &Path) -> NodeOptions {
-    NodeOptions { data_dir: data_dir.to_owned(), mode: Some(NetworkMode::Off), network: false }
+    NodeOptions {
+        data_dir: data_dir.to_owned(),
+        mode: Some(NetworkMode::Off),
+        network: false,
+        describe_refusal: english_refusal,
+    }
 }
 
 /// Opens a window whose node is online, so that it can make tickets.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use egui_kittest::Harness;
-use muster::window::app::App;
+use muster::{text::advice::english_refusal, window::app::App};
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
@@ -56,8 +56,12 @@ pub(super) fn block_on<T>(work: impl Future<Output = T>) -> T {
 }
 
 pub(super) async fn start_online(dir: &Path) -> NodeHandle {
-    let options =
-        NodeOptions { data_dir: dir.to_owned(), mode: Some(NetworkMode::Loopback), network: true };
+    let options = NodeOptions {
+        data_dir: dir.to_owned(),
+        mode: Some(NetworkMode::Loopback),
+        network: true,
+        describe_refusal: english_refusal,
+    };
     node::start_node(options).await.unwrap()
 }
 
@@ -101,7 +105,12 @@ impl TwoDevices {
     /// Opens the window on Mara's laptop, without a network.
     pub(super) fn open_window(&self) -> Harness<'static, App> {
         let data_dir = self.data_dir(LAPTOP);
-        let options = NodeOptions { data_dir, mode: Some(NetworkMode::Off), network: false };
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Off),
+            network: false,
+            describe_refusal: english_refusal,
+        };
         let mut window = open_with_node(options);
         window.state_mut().state_mut().open(self.workspace);
         window.run();
@@ -202,7 +211,12 @@ pub(super) fn question() -> NodeId {
 pub(super) fn answer_offline(devices: &TwoDevices, device: &str, level: &str) {
     block_on(async {
         let data_dir = devices.data_dir(device);
-        let options = NodeOptions { data_dir, mode: Some(NetworkMode::Off), network: false };
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Off),
+            network: false,
+            describe_refusal: english_refusal,
+        };
         let node = node::start_node(options).await.unwrap();
         let review = *synced_workspace(&node).reviews.keys().next().unwrap();
         let answer = Answer::new(AnswerValue::Option(level.parse().unwrap()));

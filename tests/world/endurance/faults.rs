@@ -38,7 +38,9 @@ impl From<WriteError> for StepError {
     fn from(err: WriteError) -> Self {
         match err {
             WriteError::Store(err) => err.into(),
-            WriteError::Refused(_) | WriteError::NoRandomness(_) => Self::Refused(err.to_string()),
+            WriteError::Refused(_) | WriteError::NoRandomness(_) => {
+                Self::Refused(format!("{err:?}"))
+            }
         }
     }
 }
@@ -183,7 +185,7 @@ impl FaultTest {
         let ana = self.world.device("ana");
         let trigger = ana.trigger.clone();
         let verified = trigger.without_faults(|| ana.replica.verify()).unwrap();
-        assert_eq!(verified.problems, Vec::<String>::new(), "{context}");
+        assert_eq!(verified.problems, [], "{context}");
         let lost = self.saved.iter().find(|it| !ana.replica.index().contains(it));
         assert_eq!(lost, None, "reported as saved and lost: {context}");
     }

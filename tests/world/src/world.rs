@@ -262,11 +262,11 @@ impl World {
         let card = identity.device_card(name);
         let request = JoinRequest::to_join(&ticket, card, person, identity.signer());
         let mut answer = host.answer_join_request(&request, now);
-        if matches!(answer, JoinAnswer::Waiting { .. }) {
+        if matches!(answer, Ok(JoinAnswer::Waiting { .. })) {
             host.commit_edit(Edit::Accept(identity.device_id()), now).expect("an owner can accept");
             answer = host.answer_join_request(&request, now);
         }
-        let JoinAnswer::Admitted { genesis } = answer else { return };
+        let Ok(JoinAnswer::Admitted { genesis }) = answer else { return };
         let genesis = SealedEnvelope::parse(&genesis)
             .and_then(|it| it.verify_with(&*crypto, ticket.workspace));
         let (store, trigger) =

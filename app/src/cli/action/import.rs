@@ -17,7 +17,10 @@ use crate::{
         answer::import::{SheetImportMode, read_sheet_file, refuse_sheet},
     },
     system::local_time,
-    text::labels,
+    text::{
+        advice::headlines::plan_headline,
+        labels::{self, lower_first},
+    },
 };
 
 /// Options of an import of actions.
@@ -151,7 +154,8 @@ impl PlanSession<'_> {
             let entries = self.row_changes(row, consent, out)?;
             for it in &entries {
                 it.check_entry(&self.planning.framework).map_err(|err| {
-                    let headline = format!("Line {}: {err}", row.line);
+                    let headline =
+                        format!("Line {}: {}", row.line, lower_first(&plan_headline(&err)));
                     Failure::failed(headline, "Nothing was changed; correct the sheet")
                 })?;
             }

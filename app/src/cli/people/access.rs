@@ -80,7 +80,7 @@ impl RecoverCommand {
         let text = files::read_stdin(MAX_CODE)?;
         let note = RecoveryNote::parse(&String::from_utf8_lossy(&text)).map_err(|err| {
             let remedy = "Compare it with the paper: 28 letters and digits, in groups of four";
-            Failure::failed(labels::capitalize(&err.to_string()), remedy)
+            Failure::failed(advice::headlines::recovery_headline(err), remedy)
         })?;
         let (code, named_workspace) = (note.code, self.id.or(note.workspace));
         let workspace = match (&recovery_host, named_workspace) {
@@ -166,7 +166,7 @@ async fn sync_before_removal(
         }
         Ok(Some(summary)) if summary.idle => return None,
         Ok(Some(summary)) => advice::on_unfinished_sync(workspace, &summary).headline,
-        Err(err) => labels::capitalize(&err.to_string()),
+        Err(err) => labels::capitalize(&advice::english_error(&err)),
     };
     Some(format!(
         "{reason}. What {author} wrote and neither this device nor an owner or facilitator has received yet will not \

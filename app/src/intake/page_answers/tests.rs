@@ -54,7 +54,7 @@ fn mail_programs_may_quote_wrap_and_correct_the_text() {
 fn other_devices_can_not_open_the_answers() {
     let file = &find(ENCRYPTED)[0];
     let refused = PageAnswers::open(file, &opener(8)).unwrap_err();
-    assert_eq!(refused.to_string(), "the answers are encrypted for other devices");
+    assert_eq!(refused, PageAnswersError::Encrypted(OpenAnswersError::OtherDevices));
 }
 
 #[test]

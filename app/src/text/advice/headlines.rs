@@ -1,5 +1,5 @@
-//! Translated headlines for errors of the sync and model crates. In English, each equals the text that the error
-//! displays.
+//! Translated headlines for errors of the sync and model crates. If the error also has a `Display` text, the
+//! English headline equals it.
 
 use muster_model::plan::PlanError;
 use muster_sync::{

@@ -10,7 +10,7 @@ use muster_model::{
 };
 use muster_sync::refusal::{EditRefusal, LimitedText, NamedItem};
 
-use super::describe_reject_reason;
+use super::{describe_reject_reason, warning::describe_flaw};
 use crate::text::{advice, i18n::tr, labels};
 
 /// Explains why an edit was refused. The sentence has no full stop.
@@ -71,6 +71,7 @@ pub(crate) fn describe_refusal(it: &EditRefusal) -> String {
         EditRefusal::Setting(why) => return describe_setting_error(why),
         EditRefusal::Plan(why) => return advice::headlines::plan_headline(why),
         EditRefusal::InvalidEdit(why) => return describe_invalid_edit(why),
+        EditRefusal::Envelope(flaw) => return describe_flaw(flaw),
         EditRefusal::Words(text) => text,
     }
     .to_owned()
@@ -119,7 +120,8 @@ fn describe_taken_name(what: NamedItem, name: &str) -> String {
     }
 }
 
-fn describe_answer_error(it: &AnswerError) -> String {
+/// Explains why an answer doesn't fit its question.
+pub(crate) fn describe_answer_error(it: &AnswerError) -> String {
     match it {
         AnswerError::NoQuestion(id) => tr!("explain-refusal-no-question", question = id.as_str()),
         AnswerError::NoOption { question, option, known } => tr!(

@@ -21,7 +21,10 @@ use muster_model::{
         warning::{ChangeRefusal, DeviceExit, EnvelopeFlaw, PackFlaw, Warning},
     },
 };
-use muster_sync::node::command::VerifyReport;
+use muster_sync::{
+    node::command::VerifyReport,
+    replica::{BundleRefusal, VerifyProblem},
+};
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
 use crate::text::{i18n::tr, labels};
@@ -75,7 +78,34 @@ pub(crate) fn describe_own_losses(workspace: &Workspace) -> Vec<String> {
 
 /// Describes every problem that a check of the log found. The sentences have no full stops.
 pub(crate) fn describe_problems(report: &VerifyReport) -> Vec<String> {
-    report.problems.iter().cloned().chain(report.losses.iter().map(describe_warning)).collect()
+    let problems = report.problems.iter().map(describe_problem);
+    problems.chain(report.losses.iter().map(describe_warning)).collect()
+}
+
+fn describe_problem(it: &VerifyProblem) -> String {
+    match it {
+        VerifyProblem::InvalidRecord { row, why } => {
+            tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))
+        }
+        VerifyProblem::BrokenSignature { signer, review, part, whose } => {
+            let what = describe_signed_part(*part, whose.as_ref());
+            tr!("explain-problem-signature-broken", by = signer, review = review, what = what)
+        }
+        VerifyProblem::Other(text) => text.clone(),
+    }
+}
+
+/// Explains why parts of a bundle were refused: envelopes in alphabetical order, then files.
+pub(crate) fn describe_bundle_refusals(all: &[BundleRefusal]) -> Vec<String> {
+    let (mut envelopes, mut files) = (Vec::new(), Vec::new());
+    for it in all {
+        match it {
+            BundleRefusal::Envelope(flaw) => envelopes.push(describe_flaw(flaw)),
+            BundleRefusal::File(why) => files.push(why.clone()),
+        }
+    }
+    envelopes.sort();
+    [envelopes, files].concat()
 }
 
 /// Describes a warning. The sentence has no full stop.
@@ -210,7 +240,7 @@ fn describe_edit_error(it: &EditError) -> String {
     .to_owned()
 }
 
-fn describe_flaw(it: &EnvelopeFlaw) -> String {
+pub(super) fn describe_flaw(it: &EnvelopeFlaw) -> String {
     match it {
         EnvelopeFlaw::Damaged => tr!("explain-flaw-damaged"),
         EnvelopeFlaw::NewerFormat(format) => {

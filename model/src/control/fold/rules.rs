@@ -22,102 +22,54 @@ use crate::{
     time::Timestamp,
 };
 
-/// Reason why an operation has no effect.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error,
-)]
+/// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum RejectReason {
-    #[error("a workspace begins only once")]
     AlreadyFounded,
-    #[error("the beginning of the workspace names another device than the one that signed it")]
     FoundedByOther,
-    #[error("it does not follow from the beginning of this workspace")]
     OtherWorkspace,
-    #[error("its author is not a member")]
     NotMember,
-    #[error("only an owner may do this")]
     NotOwner,
-    #[error("only a facilitator or an owner may do this")]
     NotFacilitator,
-    #[error("this invitation is not theirs to decide on")]
     NotTheirInvite,
-    #[error("the person it names is not a member")]
     NoSuchMember,
-    #[error("there is such an invitation already")]
     InviteExists,
-    #[error("an invitation needs at least one use")]
     NoUses,
-    #[error("there is no such invitation")]
     NoSuchInvite,
-    #[error("its author had not seen the invitation")]
     InviteUnseen,
-    #[error("the invitation was revoked")]
     InviteRevoked,
-    #[error("ticket expired")]
     TicketExpired,
-    #[error("ticket already used")]
     TicketUsed,
-    #[error("the device is a member’s already")]
     AlreadyAdmitted,
-    #[error("the joiner did not prove to hold the ticket and the device, under this name")]
     NoProof,
-    #[error("a guest’s device is admitted only by the device that holds its keys")]
     ForeignRecorder,
-    #[error("the device was refused")]
     Refused,
-    #[error("too many devices wait with this ticket")]
     TooManyWaiting,
-    #[error("that device is not waiting")]
     NotWaiting,
-    #[error("there is no such assessment")]
     NoSuchAssessment,
-    #[error("what was in the assessment is destroyed")]
     Destroyed,
-    #[error("one of its reviews is not closed")]
     StillOpen,
-    #[error("there is no such review")]
     NoSuchReview,
-    #[error("the review is closed")]
     Closed,
-    #[error("the review is revealed already")]
     AlreadyRevealed,
-    #[error("the review is not revealed yet")]
     NotRevealed,
-    #[error("an observer does not answer")]
     Observer,
-    #[error("the key was not announced by whose lane it is")]
     ForeignKey,
-    #[error("a key is handed out openly only in an open review or after the reveal")]
     SealedReview,
-    #[error("its author has no lane in the review")]
     NoLane,
-    #[error("an id of this workspace exists twice")]
     DuplicateId,
-    #[error("its author had been removed")]
     AuthorRemoved,
-    #[error("its device had been revoked")]
     DeviceRevoked,
-    #[error("the person it names had been removed")]
     MemberRemoved,
-    #[error("the person it names is removed already")]
     AlreadyRemoved,
-    #[error("the device is revoked already")]
     AlreadyRevoked,
-    #[error("there is no such device")]
     NoSuchDevice,
-    #[error("somebody more senior gave them another role at the same time")]
     Overruled,
-    #[error("it depends on what it takes away")]
     Circular,
-    #[error("its author was not asked to sign")]
     NotAsked,
-    #[error("only the owner of a device can rename it")]
     NotTheirDevice,
-    #[error("the review was removed")]
     ReviewRemoved,
-    #[error("a review that somebody signed can't be removed")]
     SignedOff,
-    #[error("it was made by a newer version of Muster")]
     Newer,
 }
 

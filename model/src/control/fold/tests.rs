@@ -405,7 +405,7 @@ pub(crate) fn control_text(control: &ControlState) -> String {
     }
     for line in &control.log {
         if let Some(reject_reason) = &line.reject_reason {
-            writeln!(out, "void: {}: {reject_reason}", event_text(&line.what)).unwrap();
+            writeln!(out, "void: {}: {reject_reason:?}", event_text(&line.what)).unwrap();
         }
     }
     if control.needs_new_key {

@@ -65,6 +65,7 @@ impl NodeActor {
     fn answer_request_file(&mut self, bytes: &[u8], decision: JoinDecision) -> CommandResult {
         let file = RequestFile::parse(bytes)?;
         let workspace = file.workspace;
+        let context = self.context.clone();
         let open = self.open_workspace(workspace)?;
         open.replica.refresh()?;
         let Some(request) = open.replica.open_request_file(&file) else {
@@ -73,6 +74,8 @@ impl NodeActor {
         };
         let device = request.card.device;
         let answer = open.write(|it| Ok(it.answer_join_request(&request, clock::now())))?;
+        let answer =
+            answer.unwrap_or_else(|err| JoinAnswer::Refused(context.describe_error(&err.into())));
         let name = open.replica.requester_name(&request);
         let bytes = match (answer, decision) {
             (JoinAnswer::Admitted { .. }, _) => Some(open.pack_for_device(&device)?),

@@ -170,6 +170,8 @@ impl OpenWorkspace {
         }
         let Some(request) = JoinRequest::parse(request) else { return };
         let answer = self.replica.answer_join_request(&request, clock::now());
+        let answer = answer
+            .unwrap_or_else(|err| JoinAnswer::Refused(self.context.describe_error(&err.into())));
         let admitted = matches!(answer, JoinAnswer::Admitted { .. });
         let is_waiting = matches!(answer, JoinAnswer::Waiting { .. });
         let (device, name) = (request.card.device, self.replica.requester_name(&request));

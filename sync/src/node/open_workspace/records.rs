@@ -113,7 +113,7 @@ impl OpenWorkspace {
         if self.check_writable().is_ok()
             && let Err(err) = self.replica.write_due_operations(clock::now())
         {
-            tracing::warn!(%err, "keys could not be distributed");
+            tracing::warn!(?err, "keys could not be distributed");
         }
         let new_ids = self.replica.drain_new_envelopes();
         if new_ids.is_empty() {

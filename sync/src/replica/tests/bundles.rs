@@ -79,7 +79,7 @@ fn bundles_in_both_directions_make_both_replicas_equal() {
     for (to, file) in [(&mut ben, out), (&mut ana, back)] {
         let opened = to.open_bundle(&file, None).unwrap();
         let summary = to.import_records(&opened.records).unwrap();
-        assert_eq!(summary.refused, [""; 0]);
+        assert_eq!(summary.refused, []);
     }
     let (a, b) = (ana.snapshot(), ben.snapshot());
     assert_eq!(a.reviews[&review].fingerprint, b.reviews[&review].fingerprint);

@@ -121,12 +121,12 @@ fn destroying_an_assessment_needs_closed_reviews_and_an_owner() {
     let assessment = only_assessment(&mut ana);
     sync(&mut ana, &mut ben);
     answer_all(&mut ben, id, 2);
-    let refused = ana.commit_edit(Edit::Destroy(assessment), NOW).unwrap_err().to_string();
-    assert_eq!(refused, "one of its reviews is not closed");
+    let refused = refusal(ana.commit_edit(Edit::Destroy(assessment), NOW));
+    assert_eq!(refused, RejectReason::StillOpen.into());
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let refused = ben.commit_edit(Edit::Destroy(assessment), NOW).unwrap_err().to_string();
-    assert_eq!(refused, "only an owner may do this");
+    let refused = refusal(ben.commit_edit(Edit::Destroy(assessment), NOW));
+    assert_eq!(refused, RejectReason::NotOwner.into());
     assert_eq!(count_missing_contents(&mut ana) + count_missing_contents(&mut ben), 0);
 }
 
@@ -145,8 +145,8 @@ fn content_written_before_learning_of_its_destruction_is_erased_on_arrival() {
     sync(&mut ben, &mut ana);
     assert_eq!(content_count(&mut ben) + content_count(&mut ana), 0);
     assert_eq!(snapshot_and_digest(&mut ana).1, snapshot_and_digest(&mut ben).1);
-    let refused = ana.commit_edit(Edit::CloseReview(id), NOW).unwrap_err().to_string();
-    assert_eq!(refused, "what was in the assessment is destroyed");
+    let refused = refusal(ana.commit_edit(Edit::CloseReview(id), NOW));
+    assert_eq!(refused, RejectReason::Destroyed.into());
 }
 
 #[test]

@@ -10,7 +10,6 @@ use muster_model::{
 };
 
 use super::*;
-use crate::{refusal::EditRefusal, replica::WriteError};
 
 fn add_guest(host: &mut Replica, name: &str) -> MemberId {
     let edit = GuestEdit::Add { name: name.to_owned(), dimensions: Vec::new() };
@@ -110,8 +109,8 @@ fn two_facilitators_record_for_one_guest() {
     let review = open_review(&mut ana, Secrecy::Blind, &[jana]);
     sync(&mut ana, &mut ben);
     let levels = levels();
-    let refused = record_answer(&mut ben, jana, review, &levels[1]).unwrap_err();
-    assert_eq!(refused.to_string(), "only a facilitator or an owner may do this");
+    let refused = refusal(record_answer(&mut ben, jana, review, &levels[1]));
+    assert_eq!(refused, RejectReason::NotFacilitator.into());
     ana.commit_edit(Edit::SetRole { member: ben_id, role: Role::Facilitator }, NOW).unwrap();
     record_answer(&mut ana, jana, review, &levels[1]).unwrap();
     sync(&mut ana, &mut ben);
@@ -188,7 +187,7 @@ fn a_guest_who_joins_takes_over_their_answers() {
     ana.commit_edit(invite, NOW).unwrap();
     let identity = Identity::from_seed([7; 32]);
     // A further device needs no name.
-    let asked = ana.answer_join_request(&join_request(&ticket, &identity, ""), NOW);
+    let asked = ana.answer_join_request(&join_request(&ticket, &identity, ""), NOW).unwrap();
     assert!(matches!(asked, JoinAnswer::Waiting { .. }), "{asked:?}");
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
     let store = Box::new(SqliteStore::in_memory().unwrap());
@@ -201,7 +200,7 @@ fn a_guest_who_joins_takes_over_their_answers() {
     let devices: Vec<_> = joined.devices.iter().map(|it| it.device).collect();
     assert_eq!((joined.guest, devices), (false, vec![identity.device_id()]));
     let refused = record_answer(&mut ana, jana, review, &levels[2]).unwrap_err();
-    assert!(matches!(refused, WriteError::Refused(EditRefusal::NotAGuest { .. })), "{refused}");
+    assert!(matches!(refused, WriteError::Refused(EditRefusal::NotAGuest { .. })), "{refused:?}");
     answer_all(&mut own, review, 3);
     sync(&mut ana, &mut own);
     assert!(recorded_levels(&mut ana, jana).iter().all(|it| it.1.is_none()));
@@ -214,19 +213,14 @@ fn guests_are_rejected_where_they_are_not_allowed() {
     let jana = add_guest(&mut ana, "Jana");
     let review = open_review(&mut ana, Secrecy::Strict, &[me]);
     let levels = levels();
-    let refused = [
-        record_answer(&mut ana, jana, review, &levels[1]).unwrap_err(),
-        ana.commit_edit(Edit::SetRole { member: jana, role: Role::Owner }, NOW).unwrap_err(),
-        ana.commit_edit(
-            Edit::Guest(GuestEdit::Add { name: "jana ".to_owned(), dimensions: Vec::new() }),
-            NOW,
-        )
-        .unwrap_err(),
-    ];
-    let refused: Vec<String> = refused.iter().map(ToString::to_string).collect();
-    expect_test::expect![[r"
-        a strict review has no guests: whoever records their answers would know them before the reveal
-        a guest only answers: other roles need Muster on a device of their own
-        another member is already called “jana”: add something that tells them apart, such as the department"]]
-    .assert_eq(&refused.join("\n"));
+    assert_eq!(
+        refusal(record_answer(&mut ana, jana, review, &levels[1])),
+        EditRefusal::StrictHasNoGuests
+    );
+    let promotion = Edit::SetRole { member: jana, role: Role::Owner };
+    assert_eq!(refusal(ana.commit_edit(promotion, NOW)), EditRefusal::GuestRole);
+    let namesake = Edit::Guest(GuestEdit::Add { name: "jana ".to_owned(), dimensions: Vec::new() });
+    let taken =
+        EditRefusal::NameTaken { what: crate::refusal::NamedItem::Member, name: "jana".to_owned() };
+    assert_eq!(refusal(ana.commit_edit(namesake, NOW)), taken);
 }

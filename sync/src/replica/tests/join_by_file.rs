@@ -9,7 +9,11 @@ fn request_file(ticket: &Ticket, identity: &Identity, name: &str) -> Vec<u8> {
 }
 
 /// Hands a request file to a member; `None` if it doesn't open there.
-fn answer_request_file(host: &mut Replica, file: &[u8], now: Timestamp) -> Option<JoinAnswer> {
+fn answer_request_file(
+    host: &mut Replica,
+    file: &[u8],
+    now: Timestamp,
+) -> Option<Result<JoinAnswer, WriteError>> {
     let request = host.open_request_file(&RequestFile::parse(file).unwrap())?;
     Some(host.answer_join_request(&request, now))
 }
@@ -36,7 +40,7 @@ fn the_answer_to_a_request_file_admits_only_the_device_that_asked() {
     let file = request_file(&ticket, &ben, "Benjamin");
     assert!(!file.windows(8).any(|it| it == b"Benjamin"), "outsiders read no name");
     for _ in 0..2 {
-        let answer = answer_request_file(&mut ana, &file, NOW).unwrap();
+        let answer = answer_request_file(&mut ana, &file, NOW).unwrap().unwrap();
         assert!(matches!(answer, JoinAnswer::Admitted { .. }), "{answer:?}");
         assert_eq!(ana.snapshot().members.len(), 2, "a replayed request admits nobody else");
     }
@@ -62,27 +66,24 @@ fn a_request_file_is_valid_as_long_as_its_ticket() {
     let mut ana = new_workspace();
     let ben = Identity::from_seed([2; 32]);
     let [late, revoked] = [4, 5].map(|seed| invite(&mut ana, JoinAs::NewMember, seed));
-    let refused = |answer: Option<JoinAnswer>| match answer {
-        Some(JoinAnswer::Refused(why)) => why,
-        other => panic!("{other:?}"),
-    };
     let after_expiry = NOW.plus_millis(2_000_000);
     let file = request_file(&late, &ben, "Ben");
     assert!(
-        refused(answer_request_file(&mut ana, &file, after_expiry)).starts_with("it expired on")
+        refusal_words(answer_request_file(&mut ana, &file, after_expiry).unwrap())
+            .starts_with("it expired on")
     );
     let revoked_file = request_file(&revoked, &ben, "Ben");
     ana.commit_edit(Edit::RevokeInvite(revoked.invite_id()), NOW).unwrap();
     assert_eq!(
-        refused(answer_request_file(&mut ana, &revoked_file, NOW)),
-        "the invitation was revoked"
+        refusal(answer_request_file(&mut ana, &revoked_file, NOW).unwrap()),
+        RejectReason::InviteRevoked.into()
     );
 
     let unknown = Ticket { secret: [9; 16], ..late.clone() };
-    assert_eq!(answer_request_file(&mut ana, &request_file(&unknown, &ben, "Ben"), NOW), None);
+    assert!(answer_request_file(&mut ana, &request_file(&unknown, &ben, "Ben"), NOW).is_none());
     let mut altered = file.clone();
     *altered.last_mut().unwrap() ^= 1;
-    assert_eq!(answer_request_file(&mut ana, &altered, NOW), None);
+    assert!(answer_request_file(&mut ana, &altered, NOW).is_none());
     assert_eq!(ana.snapshot().members.len(), 1);
 }
 
@@ -92,7 +93,7 @@ fn a_bundle_without_an_admission_admits_no_device() {
     let ticket = invite(&mut ana, JoinAs::NewMember, 2);
     let ben = Identity::from_seed([2; 32]);
     let (before, need) = (all_records(&mut ana), ana.need_file());
-    answer_request_file(&mut ana, &request_file(&ticket, &ben, "Ben"), NOW).unwrap();
+    answer_request_file(&mut ana, &request_file(&ticket, &ben, "Ben"), NOW).unwrap().unwrap();
     let (later, _) = ana.pack_bundle(Some(&need), None, NOW, &[]).unwrap();
     for records in [before, open_bundle_as(&later, ticket.workspace, &ben).unwrap()] {
         let admission = Replica::preview_admission(ticket.workspace, &ben, &records).unwrap();

@@ -23,8 +23,7 @@ fn the_admitting_device_can_not_change_the_name_of_the_new_member() {
         name: "Cleo, head of finance".to_owned(),
         proof: request.proof.clone(),
     };
-    let err = ben.commit_op(forged.clone(), NOW).unwrap_err();
-    assert!(err.to_string().contains("under this name"), "{err}");
+    assert_eq!(refusal(ben.commit_op(forged.clone(), NOW)), RejectReason::NoProof.into());
     let parents = ben.control().next_parents();
     let payload = ControlBody { parents, at: NOW, op: forged }.encode();
     let key = ben.current_key().unwrap();
@@ -36,7 +35,7 @@ fn the_admitting_device_can_not_change_the_name_of_the_new_member() {
         |it: &Warning| matches!(it, Warning::NoEffect { why: RejectReason::NoProof, .. });
     assert!(shown.warnings.iter().any(has_no_proof), "{:?}", shown.warnings);
     // The ticket can still be used, with the signed name.
-    assert!(matches!(ana.answer_join_request(&request, NOW), JoinAnswer::Admitted { .. }));
+    assert!(matches!(ana.answer_join_request(&request, NOW), Ok(JoinAnswer::Admitted { .. })));
     assert!(ana.snapshot().members.values().any(|it| it.name == "Cleo"));
 }
 
@@ -46,8 +45,8 @@ fn previewing_a_ticket_does_not_join() {
     let ticket = invite(&mut ana, JoinAs::NewMember, 3);
     let cleo = Identity::from_seed([3; 32]);
     let preview = JoinRequest::for_preview(&ticket, cleo.device_card("pad"), cleo.signer());
-    assert!(matches!(ana.answer_join_request(&preview, NOW), JoinAnswer::Preview(_)));
+    assert!(matches!(ana.answer_join_request(&preview, NOW), Ok(JoinAnswer::Preview(_))));
     let join = JoinRequest { is_preview: false, ..preview };
-    assert!(matches!(ana.answer_join_request(&join, NOW), JoinAnswer::Refused(_)));
+    assert!(matches!(ana.answer_join_request(&join, NOW), Err(WriteError::Refused(_))));
     assert_eq!(ana.snapshot().members.len(), 1);
 }

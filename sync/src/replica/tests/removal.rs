@@ -102,8 +102,7 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
         Edit::Answer { review: id, answers: vec![(question.clone(), None)] },
         Edit::Comment { review: id, question, text: "still here".to_owned() },
     ] {
-        let refused = ben.commit_edit(edit, NOW).unwrap_err().to_string();
-        assert!(refused.starts_with("you were removed from this workspace"), "{refused}");
+        assert_eq!(refusal(ben.commit_edit(edit, NOW)), EditRefusal::MemberRemoved);
     }
     for it in [&mut ana, &mut cleo] {
         assert_eq!(comments(it), ["hello", "without Ben"]);
@@ -410,7 +409,8 @@ fn a_member_who_lost_every_device_recovers_their_identity() {
     };
     ana.commit_edit(edit, NOW).unwrap();
     let identity = Identity::from_seed([8; 32]);
-    let answer = ana.answer_join_request(&join_request(&ticket, &identity, "whoever"), NOW);
+    let answer =
+        ana.answer_join_request(&join_request(&ticket, &identity, "whoever"), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Waiting { .. }), "{answer:?}");
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
     let store = Box::new(SqliteStore::in_memory().unwrap());
@@ -430,7 +430,7 @@ fn a_member_who_lost_every_device_recovers_their_identity() {
     assert_eq!(ben.snapshot().device_exit, Some(DeviceExit::Revoked));
     assert!(matches!(
         ana.answer_join_request(&join_request(&ticket, ben.identity(), "Ben"), NOW),
-        JoinAnswer::Refused(_)
+        Err(WriteError::Refused(_))
     ));
 }
 
@@ -452,13 +452,13 @@ fn an_owner_can_recover_through_any_member() {
         JoinRequest::with_code(founding.workspace, code, card, identity.signer())
     };
     let other = RecoverySecret::from_bytes([7; 16]);
-    assert!(matches!(ben.answer_join_request(&ask(&other), NOW), JoinAnswer::Refused(_)));
+    assert!(matches!(ben.answer_join_request(&ask(&other), NOW), Err(WriteError::Refused(_))));
     let mut forged = ask(&code);
     forged.proof = ask(&other).proof;
-    assert!(matches!(ben.answer_join_request(&forged, NOW), JoinAnswer::Refused(_)));
+    assert!(matches!(ben.answer_join_request(&forged, NOW), Err(WriteError::Refused(_))));
     let preview = JoinRequest { is_preview: true, ..ask(&code) };
-    assert!(matches!(ben.answer_join_request(&preview, NOW), JoinAnswer::Refused(_)));
-    assert!(matches!(ben.answer_join_request(&ask(&code), NOW), JoinAnswer::Admitted { .. }));
+    assert!(matches!(ben.answer_join_request(&preview, NOW), Err(WriteError::Refused(_))));
+    assert!(matches!(ben.answer_join_request(&ask(&code), NOW), Ok(JoinAnswer::Admitted { .. })));
     let store = Box::new(SqliteStore::in_memory().unwrap());
     let mut back = Replica::open(founding.workspace, identity.clone(), store).unwrap();
     sync(&mut ben, &mut back);
@@ -470,8 +470,7 @@ fn an_owner_can_recover_through_any_member() {
     assert!(!devices(&mut back).contains(&lost));
 
     // A member's device can use the recovery code too.
-    let err = ben.recover_ownership(&other, NOW).unwrap_err();
-    assert_eq!(err.to_string(), "this is not the recovery code of this workspace");
+    assert_eq!(refusal(ben.recover_ownership(&other, NOW)), EditRefusal::OtherCode);
     ben.recover_ownership(&code, NOW).unwrap();
     assert_eq!(ben.snapshot().my_role(), Some(Role::Owner));
 }
@@ -485,8 +484,7 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
     store.append_envelopes(&founding.envelopes).unwrap();
     let mut ana = Replica::open(founding.workspace, identity, Box::new(store)).unwrap();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
-    let err = ben.replace_recovery_code(NOW).unwrap_err();
-    assert_eq!(err.to_string(), "only an owner may do this");
+    assert_eq!(refusal(ben.replace_recovery_code(NOW)), RejectReason::NotOwner.into());
     let new = RecoverySecret::parse(&ana.replace_recovery_code(NOW).unwrap()).unwrap();
     sync(&mut ana, &mut ben);
 
@@ -496,11 +494,9 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
         let ask = JoinRequest::with_code(founding.workspace, code, card, identity.signer());
         ben.answer_join_request(&ask, NOW)
     };
-    let refused = JoinAnswer::Refused("this recovery code was replaced by a new one".to_owned());
-    assert_eq!(ask_to_join(&old), refused);
-    assert!(matches!(ask_to_join(&new), JoinAnswer::Admitted { .. }));
-    let err = ben.recover_ownership(&old, NOW).unwrap_err();
-    assert_eq!(err.to_string(), "this recovery code was replaced by a new one");
+    assert_eq!(refusal(ask_to_join(&old)), EditRefusal::CodeReplaced);
+    assert!(matches!(ask_to_join(&new), Ok(JoinAnswer::Admitted { .. })));
+    assert_eq!(refusal(ben.recover_ownership(&old, NOW)), EditRefusal::CodeReplaced);
     ben.recover_ownership(&new, NOW).unwrap();
     assert_eq!(ben.snapshot().my_role(), Some(Role::Owner));
     // The next start reads the same.
@@ -517,11 +513,7 @@ fn the_last_owner_can_not_leave_or_be_demoted() {
         Edit::RevokeDevice(device),
         Edit::SetRole { member: ana_id, role: Role::Facilitator },
     ] {
-        let err = ana.commit_edit(edit, NOW).unwrap_err();
-        assert_eq!(
-            err.to_string(),
-            "no owner would be left, and only the recovery code would help: make another member an owner first"
-        );
+        assert_eq!(refusal(ana.commit_edit(edit, NOW)), EditRefusal::LastOwner);
     }
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let ben_id = member_id(&mut ben);
@@ -551,7 +543,7 @@ fn later_envelopes_of_a_removed_device_are_ignored_whatever_position_they_claim(
     ben.commit_edit(Edit::Submit(id), NOW).unwrap();
     let ticket = invite(&mut ben, JoinAs::OwnDevice, 5);
     let friend = Identity::from_seed([5; 32]);
-    ben.answer_join_request(&join_request(&ticket, &friend, "Friend"), NOW);
+    drop(ben.answer_join_request(&join_request(&ticket, &friend, "Friend"), NOW));
     ben.commit_op(ControlOp::CloseReview { review: id, counted: CountedHeads::default() }, NOW)
         .unwrap_err();
     send_records(&mut ben, &mut ana);

@@ -137,7 +137,7 @@ fn admit_new_device(ana: &mut Replica, ben: MemberId) -> Replica {
     };
     ana.commit_edit(edit, NOW).unwrap();
     let identity = Identity::from_seed([7; 32]);
-    ana.answer_join_request(&join_request(&ticket, &identity, "Ben"), NOW);
+    ana.answer_join_request(&join_request(&ticket, &identity, "Ben"), NOW).unwrap();
     ana.commit_edit(Edit::Accept(identity.device_id()), NOW).unwrap();
     open_and_sync(ana, identity)
 }
@@ -147,7 +147,7 @@ fn recover_on_new_device(host: &mut Replica, code: &str) -> Replica {
     let (identity, code) = (Identity::from_seed([9; 32]), RecoverySecret::parse(code).unwrap());
     let card = identity.device_card("new laptop");
     let request = JoinRequest::with_code(host.workspace(), &code, card, identity.signer());
-    assert!(matches!(host.answer_join_request(&request, NOW), JoinAnswer::Admitted { .. }));
+    assert!(matches!(host.answer_join_request(&request, NOW), Ok(JoinAnswer::Admitted { .. })));
     open_and_sync(host, identity)
 }
 

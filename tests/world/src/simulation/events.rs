@@ -306,7 +306,7 @@ impl Simulation {
         let name = self.name(to);
         match self.world.device(&name).replica.accept_records(records) {
             Ok(summary) => match summary.into_iter().find_map(Result::err) {
-                Some(err) => Err(format!("{name} rejects a valid record: {err}")),
+                Some(err) => Err(format!("{name} rejects a valid record: {err:?}")),
                 None => self.announce_new(to % self.names.len(), None),
             },
             Err(err) => self.restart_after_disk_error(to % self.names.len(), &err),
@@ -317,7 +317,7 @@ impl Simulation {
     fn exchange_bundle(&mut self, from: usize, to: usize) -> Result<(), String> {
         let (sender, receiver) = (self.name(from), self.name(to));
         let describe_error =
-            |err: &dyn std::error::Error| format!("a bundle from {sender} to {receiver}: {err}");
+            |err: &dyn std::fmt::Debug| format!("a bundle from {sender} to {receiver}: {err:?}");
         for name in [&sender, &receiver] {
             self.world.device(name).trigger.disarm();
         }

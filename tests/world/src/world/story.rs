@@ -72,10 +72,10 @@ impl World {
                     note: note.to_owned(),
                 };
                 let written = self.answer(name, review, &sample);
-                return written.map(drop).map_err(|err| err.to_string());
+                return written.map(drop).map_err(|err| format!("{err:?}"));
             }
         };
-        self.edit(name, edit).map(drop).map_err(|err| err.to_string())
+        self.edit(name, edit).map(drop).map_err(|err| format!("{err:?}"))
     }
 
     /// Describes the answers that each device shows in `review`, one line each.

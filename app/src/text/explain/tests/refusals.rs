@@ -1,4 +1,4 @@
-//! Tests of the sentences about refused edits and failed imports.
+//! Tests of the sentences about refused edits, invalid input and failed imports.
 
 use muster_model::{
     control::fold::RejectReason,
@@ -10,10 +10,15 @@ use muster_model::{
     import::{ImportFault, ImportHint},
     plan::PlanError,
 };
-use muster_sync::refusal::{EditRefusal, NamedItem};
+use muster_sync::{
+    bundle::BundleError,
+    node::command::AddressError,
+    refusal::{EditRefusal, NamedItem},
+    ticket::TicketError,
+};
 
 use super::*;
-use crate::text::labels::capitalize;
+use crate::text::{advice, labels::capitalize};
 
 /// Refusals of a single answer, setting or action.
 fn invalid_entries() -> Vec<EditRefusal> {
@@ -58,6 +63,59 @@ fn invalid_entries() -> Vec<EditRefusal> {
     all
 }
 
+#[test]
+fn every_reject_reason_has_an_english_sentence() {
+    let all = [
+        RejectReason::AlreadyFounded,
+        RejectReason::FoundedByOther,
+        RejectReason::OtherWorkspace,
+        RejectReason::NotMember,
+        RejectReason::NotOwner,
+        RejectReason::NotFacilitator,
+        RejectReason::NotTheirInvite,
+        RejectReason::NoSuchMember,
+        RejectReason::InviteExists,
+        RejectReason::NoUses,
+        RejectReason::NoSuchInvite,
+        RejectReason::InviteUnseen,
+        RejectReason::InviteRevoked,
+        RejectReason::TicketExpired,
+        RejectReason::TicketUsed,
+        RejectReason::AlreadyAdmitted,
+        RejectReason::NoProof,
+        RejectReason::ForeignRecorder,
+        RejectReason::Refused,
+        RejectReason::TooManyWaiting,
+        RejectReason::NotWaiting,
+        RejectReason::NoSuchAssessment,
+        RejectReason::Destroyed,
+        RejectReason::StillOpen,
+        RejectReason::NoSuchReview,
+        RejectReason::Closed,
+        RejectReason::AlreadyRevealed,
+        RejectReason::NotRevealed,
+        RejectReason::Observer,
+        RejectReason::ForeignKey,
+        RejectReason::SealedReview,
+        RejectReason::NoLane,
+        RejectReason::DuplicateId,
+        RejectReason::AuthorRemoved,
+        RejectReason::DeviceRevoked,
+        RejectReason::MemberRemoved,
+        RejectReason::AlreadyRemoved,
+        RejectReason::AlreadyRevoked,
+        RejectReason::NoSuchDevice,
+        RejectReason::Overruled,
+        RejectReason::Circular,
+        RejectReason::NotAsked,
+        RejectReason::NotTheirDevice,
+        RejectReason::ReviewRemoved,
+        RejectReason::SignedOff,
+        RejectReason::Newer,
+    ];
+    expect_file!["reject_reasons.txt"].assert_eq(&lines(all.map(describe_reject_reason).map(text)));
+}
+
 /// Refusals of names.
 fn invalid_names() -> Vec<EditRefusal> {
     let named = [
@@ -79,7 +137,7 @@ fn invalid_names() -> Vec<EditRefusal> {
 }
 
 #[test]
-fn refusals_match_the_model_in_english_and_are_fully_german() {
+fn refusals_exist_in_both_languages() {
     let node = || "d0.q0".parse().unwrap();
     let all = [
         EditRefusal::Void(RejectReason::Closed),
@@ -130,15 +188,31 @@ fn refusals_match_the_model_in_english_and_are_fully_german() {
     ];
     let all = all.into_iter().chain(invalid_names()).chain(invalid_entries());
     let all: Vec<EditRefusal> = all.collect();
-    for it in &all {
-        let english = capitalize(&it.to_string()).replace('\'', "’");
-        assert_eq!(capitalize(&describe_refusal(it)), english);
-    }
+    let english: Vec<String> = all.iter().map(describe_refusal).collect();
     with_locale(Locale::German, || {
-        for it in &all {
-            assert_ne!(describe_refusal(it), it.to_string());
+        for (it, english) in all.iter().zip(&english) {
+            assert_ne!(describe_refusal(it), *english);
         }
     });
+    expect_file!["refusals.txt"].assert_eq(&lines(english));
+}
+
+#[test]
+fn invalid_tickets_addresses_and_bundles_have_english_headlines() {
+    let tickets = [
+        TicketError::Empty,
+        TicketError::WebAddress,
+        TicketError::NotATicket,
+        TicketError::TooLong,
+        TicketError::Damaged,
+        TicketError::Newer,
+    ];
+    let addresses = [AddressError::Shape, AddressError::Endpoint, AddressError::Socket(text("x"))];
+    let bundles = [BundleError::NotABundle, BundleError::Damaged, BundleError::Newer { found: 2 }];
+    let mut all = Vec::from(tickets.map(advice::on_ticket));
+    all.extend(addresses.iter().map(advice::on_address));
+    all.extend(bundles.iter().map(advice::on_bundle));
+    expect_file!["headlines.txt"].assert_eq(&lines(all.into_iter().map(|it| it.headline)));
 }
 
 #[test]

@@ -16,7 +16,7 @@ use super::{
     draw_progress, send_request,
 };
 use crate::{
-    text::{advice::Advice, i18n::tr, labels, screen::Screen},
+    text::{advice::Advice, explain::describe_bundle_refusals, i18n::tr, labels, screen::Screen},
     theme::{self, icon},
     window::{
         command::Intent,
@@ -181,7 +181,7 @@ fn draw_summary(ui: &mut Ui, summary: &BundleSummary) {
     for line in data::describe_details(summary) {
         text::small(ui, &line);
     }
-    for sentence in &summary.refused {
+    for sentence in describe_bundle_refusals(&summary.refused) {
         ui.add_space(theme::XS);
         let headline = tr!("bundles-turned-away", sentence = sentence);
         feedback::warning_card(ui, &headline, tr!("bundles-rest-fine"));

@@ -4,7 +4,7 @@ use egui::Ui;
 use muster_model::plan::{self, Action};
 
 use crate::{
-    text::{i18n::tr, labels},
+    text::{advice::headlines::plan_headline, i18n::tr},
     theme::{self, icon},
     window::widgets::{Button, field, form, prose::prose, text},
 };
@@ -32,7 +32,7 @@ pub(super) fn ui(
     }
     let field = field::area(ui, tr!("plan-comment"), tr!("plan-comment-hint"), 2, typed);
     let is_entered = form::is_entered(ui, &field);
-    let problem = plan::check_comment(typed).err().map(|it| labels::capitalize(&it.to_string()));
+    let problem = plan::check_comment(typed).err().map(|it| plan_headline(&it));
     let problem = match problem {
         Some(_) if typed.trim().is_empty() => Some(tr!("plan-comment-empty").to_owned()),
         other => other,

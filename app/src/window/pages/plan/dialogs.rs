@@ -8,7 +8,7 @@ use muster_model::{
 };
 
 use crate::{
-    text::{i18n::tr, labels, screen::Screen},
+    text::{advice::headlines::plan_headline, i18n::tr, labels, screen::Screen},
     theme::{self, icon},
     window::{
         command::Intent,
@@ -123,7 +123,7 @@ fn comment_problem(form: &ActionForm) -> Option<String> {
     if form.comment.trim().is_empty() {
         return None;
     }
-    plan::check_comment(&form.comment).err().map(|it| labels::capitalize(&it.to_string()))
+    plan::check_comment(&form.comment).err().map(|it| plan_headline(&it))
 }
 
 /// Requests to save the changed fields of an action, and its new comment.

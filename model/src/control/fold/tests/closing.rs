@@ -86,9 +86,9 @@ fn a_sealed_review_can_be_revealed_after_it_was_closed() {
             “2026 H2” Closed as of 1970-04-11
               cleo: it
               ben: it; 1 keys, 1 open, counts
-            void: cleo: Submitted(Some("2026 H2")): the review is closed
-            void: fay: Revealed(Some("2026 H2")): the review is revealed already
-            void: fay: Revealed(Some("2026 H2")): the review is closed
+            void: cleo: Submitted(Some("2026 H2")): Closed
+            void: fay: Revealed(Some("2026 H2")): AlreadyRevealed
+            void: fay: Revealed(Some("2026 H2")): Closed
         "#]],
     );
 }
@@ -117,10 +117,10 @@ fn operations_concurrent_with_the_closing_have_no_effect() {
             “2026 H2” Closed as of 1970-04-11
               cleo: it
               ben: it; 1 keys, 1 open, counts
-            void: ana: Revealed(Some("2026 H2")): the review is closed
-            void: ana: Revealed(Some("2026 H2")): the review is closed
-            void: ana: Assigned { member: "gus", add: NameSummary { first: ["it"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: the review is closed
-            void: ben: Submitted(Some("2026 H2")): the review is closed
+            void: ana: Revealed(Some("2026 H2")): Closed
+            void: ana: Revealed(Some("2026 H2")): Closed
+            void: ana: Assigned { member: "gus", add: NameSummary { first: ["it"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: Closed
+            void: ben: Submitted(Some("2026 H2")): Closed
         "#]],
     );
 }

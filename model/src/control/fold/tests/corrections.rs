@@ -29,7 +29,7 @@ fn review(control: &ControlState, label: &str) -> ReviewRecord {
 /// The reasons why operations had no effect.
 fn reject_reasons(control: &ControlState) -> Vec<String> {
     let voids = control.log.iter().filter_map(|it| it.reject_reason);
-    voids.map(|it| it.to_string()).collect()
+    voids.map(|it| format!("{it:?}")).collect()
 }
 
 #[test]
@@ -102,13 +102,13 @@ fn corrections_without_the_required_role_are_rejected() {
         ",
     );
     expect_test::expect![[r"
-        only an owner may do this
-        only a facilitator or an owner may do this
-        only the owner of a device can rename it
-        only a facilitator or an owner may do this
-        only a facilitator or an owner may do this
-        only a facilitator or an owner may do this
-        only a facilitator or an owner may do this
+        NotOwner
+        NotFacilitator
+        NotTheirDevice
+        NotFacilitator
+        NotFacilitator
+        NotFacilitator
+        NotFacilitator
     "]]
     .assert_eq(&(reject_reasons(&control).join("\n") + "\n"));
     assert_eq!((control.name.as_str(), review(&control, "x2").title.as_str()), ("Acne", "2026 H2"));
@@ -141,7 +141,7 @@ fn a_closed_review_can_be_renamed_but_has_no_due_date_to_move() {
         d1 fay dates x2 2027-03-01
         ",
     );
-    assert_eq!(reject_reasons(&control), ["the review is closed"]);
+    assert_eq!(reject_reasons(&control), ["Closed"]);
     assert_eq!(
         (review(&control, "x2").title.as_str(), review(&control, "x2").due),
         ("First half", None)
@@ -158,7 +158,7 @@ fn a_review_opened_by_mistake_can_be_removed_and_restored() {
         r2 fay renames review x3 Again
         ",
     );
-    assert_eq!(reject_reasons(&control), ["the review was removed", "the review was removed"]);
+    assert_eq!(reject_reasons(&control), ["ReviewRemoved", "ReviewRemoved"]);
     assert!(control.review(ReviewId::of_op(op("x3"))).is_none());
     assert!(control.review(ReviewId::of_op(op("x2"))).is_some());
     let control = state_after("r1 fay drops x2\n b1 fay restores x2\n s1 ben submits x2 h1");
@@ -169,11 +169,11 @@ fn a_review_opened_by_mistake_can_be_removed_and_restored() {
 #[test]
 fn only_an_owner_removes_a_revealed_review_and_a_signed_one_cannot_be_removed() {
     let revealed = "v1 fay reveals x2 ben=h1\n r1 fay drops x2\n";
-    assert_eq!(reject_reasons(&state_after(revealed)), ["only an owner may do this"]);
+    assert_eq!(reject_reasons(&state_after(revealed)), ["NotOwner"]);
     let by_owner = state_after(&format!("{revealed} r2 ana drops x2"));
     assert!(by_owner.review(ReviewId::of_op(op("x2"))).is_none());
     let signed = state_after("v1 fay reveals x2 ben=h1\n s1 fay signs x2 fine\n r1 ana drops x2");
-    assert_eq!(reject_reasons(&signed), ["a review that somebody signed can't be removed"]);
+    assert_eq!(reject_reasons(&signed), ["SignedOff"]);
 }
 
 #[test]

@@ -96,10 +96,10 @@ fn a_removal_voids_operations_that_the_remover_had_not_seen() {
             “2026 H2” Open as of 1970-01-01
               ben: it; 0 keys, 0 open, submitted 1 times
               dot: it
-            void: ben: Submitted(Some("2026 H2")): its author had been removed
-            void: ben: PreparedDevice(None): its author had been removed
-            void: ben: Submitted(Some("2026 H2")): its author had been removed
-            void: Joined("phone"): its author had been removed
+            void: ben: Submitted(Some("2026 H2")): AuthorRemoved
+            void: ben: PreparedDevice(None): AuthorRemoved
+            void: ben: Submitted(Some("2026 H2")): AuthorRemoved
+            void: Joined("phone"): AuthorRemoved
             a new key is due
         "#]],
     );
@@ -234,9 +234,9 @@ fn operations_that_depend_on_a_voided_invitation_are_void_too() {
         ",
         expect![[r#"
             fay Facilitator on  removed
-            void: fay: Invited(Respondent, 1): its author had been removed
-            void: Joined("eve"): there is no such invitation
-            void: ?: Submitted(None): its author is not a member
+            void: fay: Invited(Respondent, 1): AuthorRemoved
+            void: Joined("eve"): NoSuchInvite
+            void: ?: Submitted(None): NotMember
             a new key is due
         "#]],
     );
@@ -248,7 +248,7 @@ fn of_two_owners_who_remove_each_other_the_senior_stays() {
         "a cy <k removes bo\nb bo <k removes cy",
         expect![[r#"
         cy Owner on  removed
-        void: cy: Removed("bo"): its author had been removed
+        void: cy: Removed("bo"): AuthorRemoved
         a new key is due
     "#]],
     );
@@ -257,7 +257,7 @@ fn of_two_owners_who_remove_each_other_the_senior_stays() {
         "a cy <k removes bo\nt bo <k invites t respondent\nu bo <t invites u respondent\nb bo <u removes cy",
         expect![[r#"
             cy Owner on  removed
-            void: cy: Removed("bo"): its author had been removed
+            void: cy: Removed("bo"): AuthorRemoved
             a new key is due
         "#]],
     );
@@ -270,7 +270,7 @@ fn a_ring_of_removals_is_broken_by_the_most_senior() {
         expect![[r#"
         ana Owner on  removed
         bo Owner on  removed
-        void: bo: Removed("cy"): its author had been removed
+        void: bo: Removed("cy"): AuthorRemoved
         a new key is due
     "#]],
     );
@@ -292,7 +292,7 @@ fn a_demotion_voids_concurrent_operations_of_the_old_role() {
             “2026 H2” Closed as of 1970-01-01
               ben: it
               fay: it; 0 keys, 0 open, submitted 1 times
-            void: fay: Closed(Some("2026 H2")): only a facilitator or an owner may do this
+            void: fay: Closed(Some("2026 H2")): NotFacilitator
         "#]],
     );
 }
@@ -303,7 +303,7 @@ fn of_concurrent_role_changes_the_senior_owner_wins() {
         "a cy <k makes fay observer\nb bo <k makes fay owner",
         expect![[r#"
         fay Owner on fay
-        void: cy: ChangedRole("fay", Observer): somebody more senior gave them another role at the same time
+        void: cy: ChangedRole("fay", Observer): Overruled
     "#]],
     );
 }
@@ -326,10 +326,10 @@ fn a_lost_device_is_revoked_by_its_owner_or_an_owner_and_never_comes_back() {
         ",
         expect![[r#"
             ben Respondent on laptop
-            void: ben: PreparedDevice(None): its device had been revoked
-            void: dot: Revoked("phone", Some("ben")): only an owner may do this
-            void: ben: BeganAssessment("Nonsense"): its device had been revoked
-            void: JoinedWithDevice("ben"): its device had been revoked
+            void: ben: PreparedDevice(None): DeviceRevoked
+            void: dot: Revoked("phone", Some("ben")): NotOwner
+            void: ben: BeganAssessment("Nonsense"): DeviceRevoked
+            void: JoinedWithDevice("ben"): DeviceRevoked
             a new key is due
         "#]],
     );
@@ -349,9 +349,9 @@ fn a_removed_member_returns_only_with_an_invitation_that_follows_the_removal() {
         ",
         expect![[r#"
             ben Respondent on ben3
-            void: cy: PreparedDevice(Some("ben")): the person it names had been removed
-            void: Joined("ben4"): there is no such invitation
-            void: JoinedWithDevice("ben"): the invitation was revoked
+            void: cy: PreparedDevice(Some("ben")): MemberRemoved
+            void: Joined("ben4"): NoSuchInvite
+            void: JoinedWithDevice("ben"): InviteRevoked
             a new key is due
         "#]],
     );
@@ -373,9 +373,9 @@ fn invitations_by_a_removed_member_are_revoked_until_an_owner_renews_them() {
         expect![[r#"
             fay Facilitator on  removed
             finn Respondent on finn
-            void: Joined("eve"): the invitation was revoked
-            void: Joined("finn"): the invitation was revoked
-            void: ben: RenewedInvite(Role(Respondent)): only an owner may do this
+            void: Joined("eve"): InviteRevoked
+            void: Joined("finn"): InviteRevoked
+            void: ben: RenewedInvite(Role(Respondent)): NotOwner
             a new key is due
         "#]],
     );
@@ -395,9 +395,9 @@ fn the_recovery_code_brings_a_removed_founder_back() {
         expect![[r#"
             ana Owner on rescue
             bo Owner on  removed
-            void: bo: RevokedUnknown: its author had been removed
-            void: Recovered(Some("ana")): the joiner did not prove to hold the ticket and the device, under this name
-            void: Recovered(Some("ana")): the device is a member’s already
+            void: bo: RevokedUnknown: AuthorRemoved
+            void: Recovered(Some("ana")): NoProof
+            void: Recovered(Some("ana")): AlreadyAdmitted
             a new key is due
         "#]],
     );
@@ -411,8 +411,8 @@ fn the_recovery_code_brings_a_removed_founder_back() {
         ",
         expect![[r#"
             ana Owner on rescue
-            void: ana: Removed("cy"): its device had been revoked
-            void: ana: Revoked("rescue", None): its device had been revoked
+            void: ana: Removed("cy"): DeviceRevoked
+            void: ana: Revoked("rescue", None): DeviceRevoked
             a new key is due
         "#]],
     );
@@ -421,7 +421,7 @@ fn the_recovery_code_brings_a_removed_founder_back() {
         expect![[r#"
         ben Owner on ben
         dot Owner on dot
-        void: Recovered(Some("dot")): the device is a member’s already
+        void: Recovered(Some("dot")): AlreadyAdmitted
     "#]],
     );
 }
@@ -437,8 +437,8 @@ fn a_replaced_recovery_code_works_only_concurrently_with_its_replacement() {
         ",
         expect![[r#"
             ana Owner on ana two
-            void: fay: ReplacedRecoveryCode: only an owner may do this
-            void: Recovered(Some("ana")): the joiner did not prove to hold the ticket and the device, under this name
+            void: fay: ReplacedRecoveryCode: NotOwner
+            void: Recovered(Some("ana")): NoProof
         "#]],
     );
     // A thief with the founder's device makes a new code while the founder comes back with the old one.
@@ -450,7 +450,7 @@ fn a_replaced_recovery_code_works_only_concurrently_with_its_replacement() {
         ",
         expect![[r"
             ana Owner on rescue
-            void: ana: ReplacedRecoveryCode: its device had been revoked
+            void: ana: ReplacedRecoveryCode: DeviceRevoked
             a new key is due
         "]],
     );
@@ -502,7 +502,7 @@ fn the_recovery_code_makes_a_new_owner_after_the_last_one_has_left() {
             bo Owner on  removed
             cy Owner on  removed
             fay Owner on fay
-            void: fay: ChangedRole("fay", Owner): only an owner may do this
+            void: fay: ChangedRole("fay", Owner): NotOwner
             a new key is due
         "#]],
     );

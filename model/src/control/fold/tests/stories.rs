@@ -128,8 +128,8 @@ fn concurrent_admissions_by_respondents_do_not_exceed_the_uses_of_a_ticket() {
             ben Respondent on ben
             cleo Respondent on cleo
             dan Respondent on dan
-            void: Joined("finn"): ticket already used
-            void: Joined("eve"): ticket already used
+            void: Joined("finn"): TicketUsed
+            void: Joined("eve"): TicketUsed
         "#]],
     );
 }
@@ -154,8 +154,8 @@ fn a_person_whom_a_facilitator_let_in_stays_though_the_ticket_is_revoked_or_used
             dan Respondent on dan
             eve Respondent on eve
             finn Respondent on finn
-            void: Joined("gil"): the invitation was revoked
-            void: Joined("hal"): ticket already used
+            void: Joined("gil"): InviteRevoked
+            void: Joined("hal"): TicketUsed
         "#]],
     );
     let joined = |script: &str, ticket: &str| {
@@ -196,12 +196,12 @@ fn expired_revoked_and_forged_tickets_are_rejected() {
         ",
         expect![[r#"
             in-time Respondent on in-time
-            void: Joined("unseen"): there is no such invitation
-            void: Joined("late"): ticket expired
-            void: Joined("thief"): the joiner did not prove to hold the ticket and the device, under this name
-            void: Joined("at-once"): the invitation was revoked
-            void: Joined("after"): the invitation was revoked
-            void: Joined("nobody"): there is no such invitation
+            void: Joined("unseen"): NoSuchInvite
+            void: Joined("late"): TicketExpired
+            void: Joined("thief"): NoProof
+            void: Joined("at-once"): InviteRevoked
+            void: Joined("after"): InviteRevoked
+            void: Joined("nobody"): NoSuchInvite
         "#]],
     );
 }
@@ -232,14 +232,14 @@ fn inviting_and_admitting_need_a_sufficient_role() {
             watcher Observer on watcher
             eve Respondent on eve
             boss Owner on boss
-            void: fay: Invited(Facilitator, 1): only an owner may do this
-            void: ben: Invited(Respondent, 1): only a facilitator or an owner may do this
-            void: Joined("boss"): only a facilitator or an owner may do this
-            void: Joined("boss"): only an owner may do this
-            void: Joined("dan"): only a facilitator or an owner may do this
-            void: ben: Refused(Some("dan")): only a facilitator or an owner may do this
-            void: ana: Invited(Respondent, 0): an invitation needs at least one use
-            void: ana: Invited(Respondent, 1): there is such an invitation already
+            void: fay: Invited(Facilitator, 1): NotOwner
+            void: ben: Invited(Respondent, 1): NotFacilitator
+            void: Joined("boss"): NotFacilitator
+            void: Joined("boss"): NotOwner
+            void: Joined("dan"): NotFacilitator
+            void: ben: Refused(Some("dan")): NotFacilitator
+            void: ana: Invited(Respondent, 0): NoUses
+            void: ana: Invited(Respondent, 1): InviteExists
         "#]],
     );
 }
@@ -258,8 +258,8 @@ fn a_refused_device_does_not_come_back_with_the_same_ticket() {
         ",
         expect![[r#"
             dan waits
-            void: ben: ReceivedRequest("dan"): the device was refused
-            void: ben: Refused(None): that device is not waiting
+            void: ben: ReceivedRequest("dan"): Refused
+            void: ben: Refused(None): NotWaiting
         "#]],
     );
 }
@@ -285,11 +285,11 @@ fn only_the_member_or_an_owner_adds_a_device_to_a_member() {
             ben Respondent on ben ben2 ben3 ben4
             cleo Respondent on cleo
             otto Observer on otto
-            void: JoinedWithDevice("ben"): this invitation is not theirs to decide on
-            void: cleo: PreparedDevice(Some("ben")): this invitation is not theirs to decide on
-            void: fay: PreparedDevice(Some("ben")): this invitation is not theirs to decide on
-            void: JoinedWithDevice("ben"): the device is a member’s already
-            void: ana: PreparedDevice(Some("somebody")): the person it names is not a member
+            void: JoinedWithDevice("ben"): NotTheirInvite
+            void: cleo: PreparedDevice(Some("ben")): NotTheirInvite
+            void: fay: PreparedDevice(Some("ben")): NotTheirInvite
+            void: JoinedWithDevice("ben"): AlreadyAdmitted
+            void: ana: PreparedDevice(Some("somebody")): NoSuchMember
         "#]],
     );
 }
@@ -308,14 +308,14 @@ fn operations_by_non_members_or_outside_the_genesis_have_no_effect() {
         x8 eve <x7 admits eve me
         ",
         expect![[r#"
-            void: ana: BeganAssessment("Rootless"): it does not follow from the beginning of this workspace
-            void: ana: BeganAssessment("Rootless too"): it does not follow from the beginning of this workspace
-            void: eve: Founded("Other"): a workspace begins only once
-            void: ?: BeganAssessment("Takeover"): its author is not a member
-            void: eve: Founded("Other"): a workspace begins only once
-            void: ana: Founded("Again"): a workspace begins only once
-            void: ?: Invited(Owner, 1): its author is not a member
-            void: Joined("eve"): its author is not a member
+            void: ana: BeganAssessment("Rootless"): OtherWorkspace
+            void: ana: BeganAssessment("Rootless too"): OtherWorkspace
+            void: eve: Founded("Other"): AlreadyFounded
+            void: ?: BeganAssessment("Takeover"): NotMember
+            void: eve: Founded("Other"): AlreadyFounded
+            void: ana: Founded("Again"): AlreadyFounded
+            void: ?: Invited(Owner, 1): NotMember
+            void: Joined("eve"): NotMember
         "#]],
     );
 }
@@ -384,21 +384,21 @@ fn respondents_do_not_run_reviews_and_observers_do_not_answer() {
         expect![[r#"
             “2026 H2” Closed as of 1970-01-01
               ben: it
-            void: ben: BeganAssessment("Programme"): only a facilitator or an owner may do this
-            void: ben: OpenedReview("2026 H2"): only a facilitator or an owner may do this
-            void: fay: OpenedReview("2026 H2"): there is no such assessment
-            void: ben: Assigned { member: "ben", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: only a facilitator or an owner may do this
-            void: fay: Assigned { member: "otto", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: an observer does not answer
-            void: otto: AnnouncedKey(Some("2026 H2")): an observer does not answer
-            void: ben: Revealed(Some("2026 H2")): only a facilitator or an owner may do this
-            void: ben: Closed(Some("2026 H2")): only a facilitator or an owner may do this
-            void: otto: Submitted(Some("2026 H2")): an observer does not answer
-            void: cleo: Submitted(Some("2026 H2")): its author has no lane in the review
-            void: ben: SetKey: only a facilitator or an owner may do this
-            void: fay: Closed(Some("2026 H2")): the review is closed
-            void: ben: Submitted(Some("2026 H2")): the review is closed
-            void: fay: Assigned { member: "ben", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: the review is closed
-            void: fay: Revealed(Some("2026 H2")): the review is closed
+            void: ben: BeganAssessment("Programme"): NotFacilitator
+            void: ben: OpenedReview("2026 H2"): NotFacilitator
+            void: fay: OpenedReview("2026 H2"): NoSuchAssessment
+            void: ben: Assigned { member: "ben", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: NotFacilitator
+            void: fay: Assigned { member: "otto", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: Observer
+            void: otto: AnnouncedKey(Some("2026 H2")): Observer
+            void: ben: Revealed(Some("2026 H2")): NotFacilitator
+            void: ben: Closed(Some("2026 H2")): NotFacilitator
+            void: otto: Submitted(Some("2026 H2")): Observer
+            void: cleo: Submitted(Some("2026 H2")): NoLane
+            void: ben: SetKey: NotFacilitator
+            void: fay: Closed(Some("2026 H2")): Closed
+            void: ben: Submitted(Some("2026 H2")): Closed
+            void: fay: Assigned { member: "ben", add: NameSummary { first: ["people"], more: 0 }, remove: NameSummary { first: [], more: 0 }, review: Some("2026 H2") }: Closed
+            void: fay: Revealed(Some("2026 H2")): Closed
         "#]],
     );
 }
@@ -424,11 +424,11 @@ fn a_lane_key_is_announced_by_its_owner_and_passed_on_by_anybody() {
         expect![[r#"
             “2026 H2” Revealed as of 1970-01-01
               ben: it; 2 keys, 3 open, counts
-            void: cleo: PassedKey("ben", Some("2026 H2")): the key was not announced by whose lane it is
-            void: fay: PassedKey("ben", Some("2026 H2")): a key is handed out openly only in an open review or after the reveal
-            void: fay: OpenedAnswers(Some("2026 H2")): the review is not revealed yet
-            void: fay: Revealed(Some("2026 H2")): the review is revealed already
-            void: cleo: OpenedAnswers(Some("2026 H2")): its author has no lane in the review
+            void: cleo: PassedKey("ben", Some("2026 H2")): ForeignKey
+            void: fay: PassedKey("ben", Some("2026 H2")): SealedReview
+            void: fay: OpenedAnswers(Some("2026 H2")): NotRevealed
+            void: fay: Revealed(Some("2026 H2")): AlreadyRevealed
+            void: cleo: OpenedAnswers(Some("2026 H2")): NoLane
         "#]],
     );
 }
@@ -448,7 +448,7 @@ fn a_lane_key_concurrent_with_the_closing_is_accepted() {
             “2026 H2” Closed as of 1970-01-01
               cleo: it
               ben: it; 2 keys, 0 open
-            void: cleo: AnnouncedKey(Some("2026 H2")): the review is closed
+            void: cleo: AnnouncedKey(Some("2026 H2")): Closed
         "#]],
     );
 }
@@ -519,8 +519,8 @@ fn concurrent_team_changes_are_both_kept_until_a_later_one_replaces_them() {
             ben Respondent on ben in Plant | Office
             cleo Respondent on cleo
             otto Observer on otto
-            void: ben: JoinedTeam("cleo", "Mine"): only a facilitator or an owner may do this
-            void: cleo: LeftTeam("cleo"): only a facilitator or an owner may do this
+            void: ben: JoinedTeam("cleo", "Mine"): NotFacilitator
+            void: cleo: LeftTeam("cleo"): NotFacilitator
         "#]],
     );
     check_team(

@@ -302,9 +302,8 @@ fn only_those_asked_and_facilitators_sign_and_only_after_the_reveal() {
     world.does("zb ben signs r").does("zq ben signs q");
     let events = world.views("ana").snapshot(&has_every_key).events;
     let voids: Vec<String> =
-        events.iter().filter_map(|it| Some(it.reject_reason?.to_string())).collect();
-    expect![[r#"["its author was not asked to sign", "its author was not asked to sign"]"#]]
-        .assert_eq(&format!("{voids:?}"));
+        events.iter().filter_map(|it| Some(format!("{:?}", it.reject_reason?))).collect();
+    expect![[r#"["NotAsked", "NotAsked"]"#]].assert_eq(&format!("{voids:?}"));
     // A facilitator may sign an open review without being asked, and a blind one only after the reveal.
     world.does("zf fay signs q").does("zg fay signs r");
     let control = world.views("ana").control().clone();

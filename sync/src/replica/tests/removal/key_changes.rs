@@ -47,7 +47,7 @@ fn a_member_who_joins_during_a_key_change_receives_the_new_key() {
     // Ana removes X and creates a key. Ben doesn't know that yet, and admits Dora with the old one.
     ana.commit_edit(Edit::Remove(x_id), NOW).unwrap();
     let identity = Identity::from_seed([4; 32]);
-    let answer = ben.answer_join_request(&join_request(&ticket, &identity, "Dora"), NOW);
+    let answer = ben.answer_join_request(&join_request(&ticket, &identity, "Dora"), NOW).unwrap();
     assert!(matches!(answer, JoinAnswer::Admitted { .. }), "{answer:?}");
     let store = Box::new(SqliteStore::in_memory().unwrap());
     let mut dora = Replica::open(ticket.workspace, identity, store).unwrap();
