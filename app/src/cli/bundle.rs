@@ -19,7 +19,7 @@ use super::{
     session::{CliSession, unexpected_reply},
     words::count,
 };
-use crate::text::{explain::describe_bundle_refusals, news};
+use crate::text::{explain::describe_bundle_refusals, i18n::tr, news};
 
 /// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
 const MAX_BUNDLE: u64 = (1 << 30) + (64 << 20);
@@ -86,7 +86,7 @@ impl BundleCommand {
                 let passphrase = read_passphrase(passphrase.as_ref())?;
                 let access_note = match &passphrase {
                     Some(_) => "Whoever has the passphrase can open it.",
-                    None => "Only the devices of members can open it; anybody may carry it.",
+                    None => tr!("bundles-packed-members"),
                 };
                 let workspace = session.synced_workspace()?.workspace.id;
                 let command = NodeCommand::ExportBundle { workspace, need, passphrase };
@@ -210,7 +210,7 @@ async fn import_bundle(
         out.line(format!("Turned away: {sentence}"))?;
     }
     if mode == BundleImportMode::DryRun {
-        out.note("Nothing was changed.")?;
+        out.note(tr!("bundles-nothing-changed"))?;
     }
     let summary = SummaryJson { summary: &summary, refused };
     out.json(

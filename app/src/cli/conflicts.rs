@@ -22,7 +22,10 @@ use super::{
     session::{CliSession, ReviewContext},
     words,
 };
-use crate::{system::local_time, text::labels};
+use crate::{
+    system::local_time,
+    text::{i18n::tr, labels},
+};
 
 /// List values that were edited concurrently on two devices, and choose between them
 ///
@@ -251,10 +254,10 @@ fn first_resolvable_conflict(
         None => Ok(conflict),
         Some(ResolveRefusal::ForeignAnswer(member)) => {
             let name = words::member(workspace, member);
-            Err(Failure::failed(format!("Only {name} can choose: it is their answer"), ""))
+            Err(Failure::failed(tr!("conflicts-only-theirs", name = name), ""))
         }
         Some(ResolveRefusal::NotFacilitator) => {
-            Err(Failure::failed("A facilitator or owner chooses for the group", ""))
+            Err(Failure::failed(tr!("conflicts-facilitator"), ""))
         }
     }
 }

@@ -29,7 +29,10 @@ use super::{
     session::{CliSession, ReviewContext, check_early_look, unexpected_reply},
     words,
 };
-use crate::{system::local_time, text::file_status};
+use crate::{
+    system::local_time,
+    text::{file_status, i18n::tr},
+};
 
 /// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
 const MIN_PREFIX_CHARS: usize = 4;
@@ -211,7 +214,7 @@ fn read_evidence(
 ) -> Result<AttachedFile, Failure> {
     current_answer(context, &question.id)?;
     if !path.exists() {
-        let headline = format!("There is no file {}", path.display());
+        let headline = tr!("files-no-file", path = path.display().to_string());
         let remedy =
             "A link begins with https://; words go with `muster answer Q --evidence WORDS`";
         return Err(Failure::failed(headline, remedy));

@@ -30,7 +30,7 @@ use self::matching::{
     MatchQuality, list_names, match_any_word, match_ending, match_name, match_printed, pick_match,
 };
 use super::{failure::Failure, words};
-use crate::{review::exercise::scenario_text, system::local_time};
+use crate::{review::exercise::scenario_text, system::local_time, text::i18n::tr};
 
 /// Finds the given workspace, or the only one. Locked workspaces are counted, so that a command never changes
 /// another one by mistake.
@@ -428,7 +428,7 @@ pub(super) fn target_level(
     found.map(AvailableTarget::as_target).ok_or_else(|| {
         let name = words::node(framework, node);
         if levels.is_empty() {
-            return Failure::usage(format!("“{name}” has no levels to aim at"), "");
+            return Failure::usage(tr!("explain-setting-no-levels", place = name), "");
         }
         let mut known: Vec<String> = Vec::new();
         for text in levels.iter().map(|it| words::target_level(framework, node, &it.as_target())) {

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     review,
-    text::{explain, labels, result_json},
+    text::{explain, i18n::tr, labels, result_json},
 };
 
 /// Maximum number of questions that are listed without `--all`.
@@ -48,7 +48,7 @@ impl GapsCommand {
         context.check_early_look(self.early.into())?;
         let Some(inputs) = &context.review.inputs else {
             let remedy = "Sync first: part of the review is not here";
-            return Err(Failure::failed("There is no result yet", remedy));
+            return Err(Failure::failed(tr!("results-sign-no-result"), remedy));
         };
         let lift = if inputs.targets.is_empty() {
             None

@@ -21,7 +21,7 @@ use super::{
     session::{CliSession, unexpected_reply},
     words,
 };
-use crate::text::{advice::Advice, explain};
+use crate::text::{advice::Advice, explain, i18n::tr};
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
 ///
@@ -94,7 +94,7 @@ impl VerifyCommand {
             return out.line(verdict);
         }
         let n = words::count(problems.len(), "thing is", "things are");
-        let remedy = "What is readable is kept. Sync with somebody: what is missing comes back";
+        let remedy = tr!("advice-store-damaged-remedy");
         Err(Failure::failed(format!("{n} wrong"), remedy))
     }
 }
@@ -234,7 +234,11 @@ fn check_writable(data_dir: &Path) -> HealthFinding {
         Ok(()) => good_finding(subject, format!("{place} can be written")),
         Err(err) => bad_finding(
             subject,
-            format!("{place} can't be written: {}", crate::text::advice::io_message(&err)),
+            tr!(
+                "files-not-written",
+                path = place.to_string(),
+                why = crate::text::advice::io_message(&err)
+            ),
         )
         .with_remedy(
             "Correct its permissions, free some space, or choose another folder with --data-dir",

@@ -40,6 +40,7 @@ use crate::{
     system::local_time,
     text::{
         advice::{self, english_refusal},
+        i18n::tr,
         news,
     },
 };
@@ -187,7 +188,7 @@ impl InviteCommand {
         let code = || QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L);
         if let Some(path) = &self.out {
             files::write_file(path, ticket.file_text().as_bytes(), self.force.into())?;
-            out.note(format!("The ticket is in {}", path.display()))?;
+            out.note(tr!("invite-saved", path = path.display().to_string()))?;
         }
         if let Some(path) = &self.qr_svg {
             let picture = code().map_err(too_long)?.render::<svg::Color<'_>>().build();
@@ -560,7 +561,7 @@ fn read_ticket(given: &str) -> Result<Ticket, Failure> {
     }
     // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
     if path.extension().is_some() && !given.contains("://") {
-        let headline = format!("There is no file {given}");
+        let headline = tr!("files-no-file", path = given);
         return Err(Failure::failed(headline, "Give the path of the ticket, or the ticket itself"));
     }
     find_ticket(given.as_bytes())

@@ -10,7 +10,10 @@ use serde_json::{Value, json};
 use super::{failure::Failure, network::device_owner, out::CliOutput, session::CliSession};
 use crate::{
     system::local_time,
-    text::advice::{self, headlines::disconnect_headline},
+    text::{
+        advice::{self, headlines::disconnect_headline},
+        i18n::tr,
+    },
 };
 
 /// Show when, how and with whom this device exchanged data
@@ -58,11 +61,11 @@ fn exchange_row(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Vec<Stri
     let who = describe_peer(synced, exchange);
     let outcome = match &exchange.outcome {
         ExchangeOutcome::Equal if exchange.device.is_none() => String::new(),
-        ExchangeOutcome::Equal => "both have the same".to_owned(),
-        ExchangeOutcome::Partly => "ended before all was exchanged".to_owned(),
+        ExchangeOutcome::Equal => tr!("people-exchange-equal").to_owned(),
+        ExchangeOutcome::Partly => tr!("people-exchange-partly").to_owned(),
         ExchangeOutcome::TurnedAway(reason) => advice::on_disconnect(&who, reason).headline,
         ExchangeOutcome::CutOff(reason) => {
-            format!("this device closed the connection: {}", disconnect_headline(reason))
+            tr!("people-exchange-hung-up", why = disconnect_headline(reason))
         }
     };
     vec![

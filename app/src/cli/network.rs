@@ -22,7 +22,7 @@ use super::{
     words,
     workspace::sync_status,
 };
-use crate::text::advice;
+use crate::text::{advice, i18n::tr};
 
 /// Maximum number of checks whether this device is connected to a relay.
 const MAX_RELAY_CHECKS: u32 = 60;
@@ -102,7 +102,7 @@ impl SyncCommand {
         }
         if names.is_empty() {
             let remedy = "Ask a colleague to run `muster serve`, or give the address of their device with --to";
-            return Err(Failure::failed("Nobody could be reached", remedy));
+            return Err(Failure::failed(tr!("shell-nobody-reached"), remedy));
         }
         if !summary.idle {
             return Err(Failure::Failed(advice::on_unfinished_sync(&synced.workspace, &summary)));

@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{explain, labels::join_names},
+    text::{explain, i18n::tr, labels::join_names},
 };
 
 #[derive(Debug, Subcommand)]
@@ -229,7 +229,7 @@ async fn set_team(
         format!("{} is in the team “{team}”", member.name)
     })?;
     if !synced.workspace.frameworks.values().any(|it| it.counts_teams()) {
-        out.line("No framework in use here counts by team: results stay as they are.")?;
+        out.line(tr!("people-teams-no-count"))?;
     }
     out.json(json!({ "member": id, "team": (!team.is_empty()).then_some(team) }))
 }

@@ -22,7 +22,7 @@ use crate::{
         template::ReportTemplate,
         template_folder,
     },
-    text::labels,
+    text::{i18n::tr, labels},
 };
 
 /// Format of a report, as an argument.
@@ -163,7 +163,7 @@ impl ReportCommand {
         }
         if !finished.doubtful.is_empty() {
             let list = finished.doubtful.join(", ");
-            out.note(format!("These words were kept and may point to people: {list}."))?;
+            out.note(tr!("report-doubtful", words = list))?;
         }
         out.json(json!({
             "possible_names": finished.doubtful,
@@ -188,7 +188,11 @@ impl ReportCommand {
     fn write_template(&self, out: &mut CliOutput) -> Result<(), Failure> {
         let Some(folder) = &self.write_template else { return Ok(()) };
         let written = template_folder::write_shipped(folder).map_err(|err| {
-            let headline = format!("{} can't be written: {err}", folder.display());
+            let headline = tr!(
+                "files-not-written",
+                path = folder.display().to_string(),
+                why = err.to_string()
+            );
             Failure::failed(headline, "Name a folder that can be written")
         })?;
         if written.is_empty() {

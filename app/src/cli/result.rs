@@ -34,7 +34,7 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{explain::describe_alarm, result_json},
+    text::{explain::describe_alarm, i18n::tr, result_json},
 };
 
 /// See the result: tier, coverage, dimensions, fingerprint, and why
@@ -272,7 +272,10 @@ impl ResultCommand {
         let partial = words::partial_result(current.workspace(), &current.review);
         let (context, moment) = self.context_at(session, current, out).await?;
         let outcome = context.review.result.as_ref().ok_or_else(|| {
-            Failure::failed("There is no result yet", "Sync first: part of the review is not here")
+            Failure::failed(
+                tr!("results-sign-no-result"),
+                "Sync first: part of the review is not here",
+            )
         })?;
         let assumed;
         let outcome = if self.what_if.is_empty() {

@@ -26,7 +26,10 @@ use super::{
     session::{CliSession, ReviewContext},
     words,
 };
-use crate::{system::local_time, text::explain::describe_alarm};
+use crate::{
+    system::local_time,
+    text::{explain::describe_alarm, i18n::tr},
+};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum ReviewCommand {
@@ -175,7 +178,7 @@ impl OpenReview {
         let mut created = saved.into_iter().map(ReviewId::of_op);
         let created = created.rfind(|it| synced.workspace.reviews.contains_key(it));
         let assigned = match (people, last) {
-            (0, _) => "Nobody is assigned yet.".to_owned(),
+            (0, _) => tr!("assign-nobody").to_owned(),
             (n, Some(last)) => format!(
                 "{} assigned as in “{}”: `muster assign --list` shows who answers what.",
                 words::count(n, "person is", "people are"),

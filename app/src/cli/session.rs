@@ -40,6 +40,7 @@ use crate::{
     review::early_access,
     system::{keychain, local_time},
     text::{
+        i18n::tr,
         labels::{self, join_names},
         late, news,
     },
@@ -590,5 +591,5 @@ async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result
 /// Creates the error for a reply of a type that the command doesn't expect.
 pub(super) fn unexpected_reply(reply: &CommandReply) -> Failure {
     tracing::error!(?reply, "unexpected reply");
-    Failure::failed("The node returned an unexpected reply", "Please report this")
+    Failure::failed("The node returned an unexpected reply", tr!("advice-report-this"))
 }

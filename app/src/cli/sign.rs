@@ -19,6 +19,7 @@ use super::{
 use crate::{
     system::local_time,
     text::{
+        i18n::tr,
         recording,
         sign_off::{self, SignOffRow},
         xray,
@@ -202,7 +203,7 @@ async fn sign_review(
     let earlier = sign_off.zip(context.workspace().me).and_then(|(it, me)| it.signature_of(me));
     let note = note.or_else(|| Some(earlier?.note.as_str())).unwrap_or_default();
     let result = review.result.as_ref().ok_or_else(|| {
-        Failure::failed("There is no result yet", "Sync first: part of the review is not here")
+        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })?;
     let (tier, coverage) = (words::tier(result.tier.as_ref()), &result.coverage);
     out.line(format!("{}: {tier}", review.title))?;

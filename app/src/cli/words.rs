@@ -196,8 +196,7 @@ pub(super) fn open_questions(framework: &Framework, questions: &[&Node]) -> Opti
 pub(super) fn absent_answers(workspace: &Workspace, review: &Review) -> Option<String> {
     let members = participation::members_with_unavailable_answers(workspace, review);
     let names: Vec<String> = members.into_iter().map(|it| member(workspace, it)).collect();
-    (!names.is_empty())
-        .then(|| format!("Answers that only another device can open: {}", names.join(", ")))
+    (!names.is_empty()).then(|| tr!("overview-absent", names = names.join(", ")))
 }
 
 /// Names the people with answers that count although nothing is assigned to them; `None` if there are none.

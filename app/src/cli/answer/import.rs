@@ -29,7 +29,7 @@ use crate::{
     },
     intake::{describe, preview::AnswerChange},
     system::local_time,
-    text::labels,
+    text::{i18n::tr, labels},
 };
 
 /// Effect of an import.
@@ -167,7 +167,8 @@ pub(in crate::cli) fn refuse_sheet(
     if let [problem] = problems {
         let place = SheetProblem { hint: String::new(), ..problem.clone() };
         let headline = labels::capitalize(&place.to_string());
-        let remedy = if problem.hint.is_empty() { "Nothing was changed" } else { &problem.hint };
+        let remedy =
+            if problem.hint.is_empty() { tr!("advice-nothing-changed") } else { &problem.hint };
         return Ok(Failure::failed(headline, labels::capitalize(remedy)));
     }
     for problem in problems {
@@ -315,7 +316,7 @@ impl SheetComparison {
         let new = self.count_new_answers();
         let changed = self.changes.len().saturating_sub(new);
         let end = match mode {
-            SheetImportMode::Preview => "Nothing was changed",
+            SheetImportMode::Preview => tr!("advice-nothing-changed"),
             SheetImportMode::Apply if self.changes.is_empty() => "There is nothing to change",
             SheetImportMode::Apply => saved,
         };

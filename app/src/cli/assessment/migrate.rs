@@ -36,7 +36,10 @@ use crate::{
         session::CliSession,
         words,
     },
-    text::migration::{changed_rule_names, skip_reason},
+    text::{
+        i18n::tr,
+        migration::{changed_rule_names, skip_reason},
+    },
 };
 
 /// Continue an assessment with another version of its framework, and show the effect on questions and answers
@@ -101,7 +104,7 @@ impl MigrateCommand {
         plan.print_plan(&answers, &assignments, out)?;
         let mut created = json!({ "assessment": null, "review": null });
         if self.dry_run {
-            out.note("Nothing was changed.")?;
+            out.note(tr!("bundles-nothing-changed"))?;
         } else {
             created = self.migrate(session, &plan, &assignments, out).await?;
         }
@@ -346,7 +349,7 @@ impl<'a> MigrationPlan<'a> {
         let rules = changed_rule_names(self.before, &self.after);
         if !rules.is_empty() {
             let rules = rules.join(", ");
-            out.line(format!("Also changed: {rules}. Equal answers may lead to another result."))?;
+            out.line(tr!("new-review-rules-changed", rules = rules))?;
         }
         Ok(())
     }
@@ -387,7 +390,7 @@ fn setting_name(before: &Framework, setting: &Setting) -> String {
     match setting {
         Setting::Target { node, .. } => {
             let name = before.node(node).map_or_else(|| node.to_string(), words::name);
-            format!("The target of {name}")
+            tr!("targets-the-target-of", place = name)
         }
         Setting::Baselines(_) => "The baseline".to_owned(),
         Setting::Fact { id, .. } => format!("The number {id}"),

@@ -13,7 +13,10 @@ use muster_model::{
 };
 use serde_json::{Value, json};
 
-use crate::cli::{failure::Failure, find, out::CliOutput, session::CliSession, words};
+use crate::{
+    cli::{failure::Failure, find, out::CliOutput, session::CliSession, words},
+    text::i18n::tr,
+};
 
 /// Limit the assessment to a baseline, or record numbers that were counted outside the questions
 ///
@@ -140,7 +143,7 @@ impl SetAssessment {
 fn parse_fact(context: &AssessmentContext<'_>, id: &str, number: &str) -> Result<Setting, Failure> {
     let id = find::fact(context.framework, id)?;
     if context.review.is_none() {
-        let headline = format!("“{id}” is counted for a review, and there is none yet");
+        let headline = tr!("explain-setting-no-review", name = id.to_string());
         return Err(Failure::failed(headline, "Open one first: `muster review open TITLE`"));
     }
     if number.is_empty() {

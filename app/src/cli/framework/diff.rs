@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use super::{framework_json, title};
 use crate::{
     cli::{failure::Failure, out::CliOutput, words},
-    text::migration::changed_rule_names,
+    text::{i18n::tr, migration::changed_rule_names},
 };
 
 /// Joins the short names of questions.
@@ -146,10 +146,7 @@ pub(super) fn print_difference(
     }
     let rules = changed_rule_names(before, after);
     if !rules.is_empty() {
-        out.line(format!(
-            "\nAlso changed: {}. Equal answers may lead to another result.",
-            rules.join(", ")
-        ))?;
+        out.line(format!("\n{}", tr!("new-review-rules-changed", rules = rules.join(", "))))?;
     }
     out.json(json!({
         "before": framework_json(before), "after": framework_json(after), "counts": counts_json(&counts),

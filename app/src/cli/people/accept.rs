@@ -27,7 +27,7 @@ use super::{
     },
     describe_request, warn_of_namesakes,
 };
-use crate::text::news;
+use crate::text::{i18n::tr, news};
 
 /// Admit a person who asks to join
 ///
@@ -62,7 +62,7 @@ impl AcceptCommand {
                 self.answer_file(session, bytes, &beside, out).await
             }
             (None, Some(_)) if !Path::new(&self.who).exists() => {
-                let headline = format!("There is no file {}", self.who);
+                let headline = tr!("files-no-file", path = &self.who);
                 Err(Failure::usage(headline, "Leave --out out to accept a request by name"))
             }
             (None, Some(_)) => {

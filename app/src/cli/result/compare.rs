@@ -20,7 +20,7 @@ use crate::{
         session::{CliSession, check_early_look},
         words,
     },
-    text::result_json::comparison_json,
+    text::{i18n::tr, result_json::comparison_json},
 };
 
 /// Compare two reviews: what is better, worse, new, and why the tier changed
@@ -115,7 +115,7 @@ fn compared_side<'a>(
 /// Prints the conditions that made the tier change, as they were before and after.
 fn print_tier_reasons(comparison: &Comparison, out: &mut CliOutput) -> Result<(), Failure> {
     let describe = |it: &Option<ConditionOutcome>| {
-        it.as_ref().map_or_else(|| "no such condition".to_owned(), condition_text)
+        it.as_ref().map_or_else(|| tr!("reports-no-such-condition").to_owned(), condition_text)
     };
     for condition in comparison.flipped.iter().filter(|it| it.decided) {
         let tier = &condition.name;

@@ -17,7 +17,7 @@ use crate::{
         session::{CliSession, ReviewContext},
         words,
     },
-    text::explain::describe_no_lift,
+    text::{explain::describe_no_lift, i18n::tr},
 };
 
 /// See which answers would lead to the next tier
@@ -109,7 +109,7 @@ fn option_name(framework: &Framework, node: Option<&Node>, id: &OptionId) -> Str
 /// Returns the inputs from which the result was computed.
 fn scored_inputs(context: &ReviewContext) -> Result<&ScoringInputs, Failure> {
     context.review.inputs.as_deref().ok_or_else(|| {
-        Failure::failed("There is no result yet", "Sync first: part of the review is not here")
+        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })
 }
 

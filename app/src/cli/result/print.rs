@@ -16,6 +16,7 @@ use crate::{
     system::local_time,
     text::{
         explain::{self, describe_alarm},
+        i18n::tr,
         late,
     },
 };
@@ -99,7 +100,7 @@ impl ResultPrinter<'_> {
             let whose = if Some(lane.member) == workspace.me {
                 "your own answers".to_owned()
             } else {
-                format!("the answers of {}", words::member(workspace, lane.member))
+                tr!("results-pin-lane", name = words::member(workspace, lane.member))
             };
             if let Some(alarm) = lane.alarm {
                 let kind = if alarm.is_tampering() { "ALARM" } else { "Note" };
@@ -110,7 +111,7 @@ impl ResultPrinter<'_> {
             }
         }
         for it in late::late_decisions(workspace, &self.context.review) {
-            out.line(format!("Too late to count: {it}"))?;
+            out.line(tr!("overview-late-decision", what = it))?;
         }
         Ok(())
     }

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
 use crate::{
     cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
-    text::explain,
+    text::{explain, i18n::tr},
 };
 
 /// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
@@ -29,7 +29,7 @@ pub(super) fn print_teams(
 ) -> Result<(), Failure> {
     let (review, framework) = (&context.review, &context.framework);
     let inputs = review.inputs.as_deref().ok_or_else(|| {
-        Failure::failed("There is no result yet", "Sync first: part of the review is not here")
+        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })?;
     let teams = GroupBy::Team.members_by_group(inputs);
     if inputs.answers.is_empty() {

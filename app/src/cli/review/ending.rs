@@ -13,7 +13,7 @@ use crate::{
         words,
     },
     review::participation::members_with_lost_answers,
-    text::xray,
+    text::{i18n::tr, xray},
 };
 
 /// Something that the reveal or the closing would leave unfinished.
@@ -43,7 +43,7 @@ pub(super) async fn reveal_review(
         };
         let mut unfinished: Vec<UnfinishedPart> = Vec::new();
         if !missing.is_empty() {
-            let headline = format!("Not submitted yet: {}", missing.join(", "));
+            let headline = tr!("compare-not-submitted", n = missing.join(", "));
             unfinished.push(UnfinishedPart { headline, remedy });
         }
         unfinished.extend(unfinished_answers(&context));
@@ -124,7 +124,7 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
     if review.state == ReviewState::Open {
         let undecided = respondents_with_conflicts(context);
         if !undecided.is_empty() {
-            let headline = format!("Two answers to the same question: {}", undecided.join(", "));
+            let headline = tr!("overview-undecided", names = undecided.join(", "));
             let remedy = "They were written in two places at once. Each member chooses with `muster conflicts`, for a \
                           guest a facilitator. Or use --yes: then the answer that counts now stays";
             out.push(UnfinishedPart { headline, remedy });
@@ -133,7 +133,7 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
         let lost: Vec<String> =
             members.into_iter().map(|it| words::member(workspace, it)).collect();
         if !lost.is_empty() {
-            let headline = format!("Answers that were lost with a device: {}", lost.join(", "));
+            let headline = tr!("overview-lost-answers", names = lost.join(", "));
             let remedy = "They can answer again on another device, which `muster members reinvite` lets in. Or use --yes: \
                           then these answers are missing from the result for good";
             out.push(UnfinishedPart { headline, remedy });
