@@ -75,26 +75,14 @@ pub enum SignatureStatus {
 
 /// Missing input that is needed to check a signature.
 #[derive(
-    Debug,
-    Clone,
-    Copy,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    thiserror::Error,
-    serde::Serialize,
-    serde::Deserialize,
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
 pub enum MissingInput {
     /// Some answers or decisions have not arrived.
-    #[error("not everything that was signed has arrived here")]
     Changes,
     /// This device can't decrypt some of the answers.
-    #[error("some of the answers that were signed can't be read on this device")]
     Key,
     /// The framework pack has not arrived.
-    #[error("the framework has not arrived here")]
     Framework,
 }
 
@@ -185,18 +173,6 @@ impl Signature {
     /// Counts the changed answers, including agreed ones.
     pub fn changed_answers(&self) -> usize {
         self.changes.iter().filter(|it| it.is_answer()).count()
-    }
-}
-
-impl SignedPart {
-    /// Describes the part in English. `name` returns the name of a member.
-    pub fn describe_part(self, name: &dyn Fn(MemberId) -> String) -> String {
-        match self {
-            Self::Lane(member) => format!("the answers of {}", name(member)),
-            Self::Inputs => "what counted beside the answers".to_owned(),
-            Self::Result => "the figures".to_owned(),
-            Self::Tier => "the tier".to_owned(),
-        }
     }
 }
 

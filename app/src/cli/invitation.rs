@@ -38,7 +38,11 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{advice, news},
+    text::{
+        advice::{self, english_refusal},
+        i18n::tr,
+        news,
+    },
 };
 
 /// Maximum size of a ticket file, in bytes.
@@ -185,7 +189,7 @@ impl InviteCommand {
         let code = || QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L);
         if let Some(path) = &self.out {
             files::write_file(path, ticket.file_text().as_bytes(), self.force.into())?;
-            out.note(format!("The ticket is in {}", path.display()))?;
+            out.note(tr!("invite-saved", path = path.display().to_string()))?;
         }
         if let Some(path) = &self.qr_svg {
             let picture = code().map_err(too_long)?.render::<svg::Color<'_>>().build();
@@ -372,7 +376,7 @@ impl JoinCommand {
         let reply = match wait_for_reply(session.call_node(command), out).await {
             // Only the inviting device knows whether the ticket is for a new member, who needs a name.
             Err(Failure::Command(CommandError::Ticket(why)))
-                if self.me.is_none() && why == EditRefusal::nameless_member().to_string() =>
+                if self.me.is_none() && why == english_refusal(&EditRefusal::nameless_member()) =>
             {
                 let headline = "This ticket brings in a new member, who needs a name";
                 return Err(Failure::usage(headline, "Add --me NAME"));
@@ -558,7 +562,7 @@ fn read_ticket(given: &str) -> Result<Ticket, Failure> {
     }
     // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
     if path.extension().is_some() && !given.contains("://") {
-        let headline = format!("There is no file {given}");
+        let headline = tr!("files-no-file", path = given);
         return Err(Failure::failed(headline, "Give the path of the ticket, or the ticket itself"));
     }
     find_ticket(given.as_bytes())

@@ -22,7 +22,7 @@ use super::{
     words,
     workspace::sync_status,
 };
-use crate::text::advice;
+use crate::text::{advice, i18n::tr};
 
 /// Maximum number of checks whether this device is connected to a relay.
 const MAX_RELAY_CHECKS: u32 = 60;
@@ -140,7 +140,7 @@ fn no_exchange(workspace: &Workspace, dialled_endpoints: &[[u8; 32]]) -> Failure
     }
     let remedy =
         "Ask a colleague to run `muster serve`, or give the address of their device with --to";
-    Failure::failed("Nobody could be reached", remedy)
+    Failure::failed(tr!("shell-nobody-reached"), remedy)
 }
 
 pub(super) fn parse_addresses(texts: &[String]) -> Result<Vec<DeviceAddress>, Failure> {

@@ -51,37 +51,27 @@ pub(super) struct EditContent {
 }
 
 /// Reason why a received edit can't be applied to its document.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EditError {
     /// It follows an edit that is not here yet. It can be applied once that one is.
-    #[error("an earlier edit is not here yet")]
     Missing(EditId),
     /// The bytes aren't an edit, or are larger than an edit may be.
-    #[error("it can't be read")]
     Unreadable,
     /// It writes a key that such a document doesn't have, or one that belongs to another edit.
-    #[error("it writes something that doesn't belong there")]
     Misplaced,
     /// Its `start` isn't one more than the highest number in its parents.
-    #[error("its number doesn't continue those of the edits before it")]
     Misnumbered,
-    #[error("its device has written too many edits there")]
     TooMany,
     /// Automerge can't apply it.
-    #[error("it can't be applied")]
     Inapplicable,
 }
 
 /// Reason why a new edit can't be prepared on this device.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InvalidEdit {
-    #[error("there is nothing to write")]
     Empty,
-    #[error("“{0}” is answered twice")]
     Twice(NodeId),
-    #[error("the same is set twice")]
     SetTwice,
-    #[error("this is too much for one change")]
     TooLarge,
 }
 

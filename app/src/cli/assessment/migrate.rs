@@ -9,9 +9,8 @@ use std::sync::Arc;
 use muster_model::{
     compare::{
         carry_over::{CarryOver, carry_over},
-        rule_changes::changed_rule_names,
         succession::{MigratedAssignments, migrate_assignments},
-        versions::{self, AnswerMigration, MigrationRow, QuestionChange},
+        versions::{self, AnswerMigration, MigrationRow, QuestionChange, SkippedAnswer},
     },
     control::op::Secrecy,
     edit::Edit,
@@ -25,16 +24,22 @@ use muster_model::{
 use serde_json::{Value, json};
 
 use super::AssessmentArgument;
-use crate::cli::{
-    failure::Failure,
-    find,
-    framework::{
-        self,
-        diff::{self, MatchCounts},
+use crate::{
+    cli::{
+        failure::Failure,
+        find,
+        framework::{
+            self,
+            diff::{self, MatchCounts},
+        },
+        out::CliOutput,
+        session::CliSession,
+        words,
     },
-    out::CliOutput,
-    session::CliSession,
-    words,
+    text::{
+        i18n::tr,
+        migration::{changed_rule_names, skip_reason},
+    },
 };
 
 /// Continue an assessment with another version of its framework, and show the effect on questions and answers
@@ -99,7 +104,7 @@ impl MigrateCommand {
         plan.print_plan(&answers, &assignments, out)?;
         let mut created = json!({ "assessment": null, "review": null });
         if self.dry_run {
-            out.note("Nothing was changed.")?;
+            out.note(tr!("bundles-nothing-changed"))?;
         } else {
             created = self.migrate(session, &plan, &assignments, out).await?;
         }
@@ -108,7 +113,7 @@ impl MigrateCommand {
             "counts": diff::counts_json(&diff::count_changes(&question_matches(&answers))),
             "answers": answers.rows.iter().map(|it| it.answers).sum::<usize>(),
             "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
-            "rows": answers.rows, "skipped_answers": answers.skipped_answers,
+            "rows": answers.rows, "skipped_answers": answers.skipped_answers.iter().map(skipped_json).collect::<Vec<_>>(),
             "rules_changed": changed_rule_names(plan.before, &plan.after),
             "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.dropped_settings.len() },
             "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
@@ -344,7 +349,7 @@ impl<'a> MigrationPlan<'a> {
         let rules = changed_rule_names(self.before, &self.after);
         if !rules.is_empty() {
             let rules = rules.join(", ");
-            out.line(format!("Also changed: {rules}. Equal answers may lead to another result."))?;
+            out.line(tr!("new-review-rules-changed", rules = rules))?;
         }
         Ok(())
     }
@@ -364,7 +369,7 @@ impl<'a> MigrationPlan<'a> {
                 let who = who.unwrap_or_else(|| "agreed".to_owned());
                 let question =
                     diff::question_names(self.before, std::slice::from_ref(&it.question));
-                out.line(format!("  {question} ({who}): {}", it.why))?;
+                out.line(format!("  {question} ({who}): {}", skip_reason(it.why)))?;
             }
         }
         for (member, node) in &assignments.gone {
@@ -385,7 +390,7 @@ fn setting_name(before: &Framework, setting: &Setting) -> String {
     match setting {
         Setting::Target { node, .. } => {
             let name = before.node(node).map_or_else(|| node.to_string(), words::name);
-            format!("The target of {name}")
+            tr!("targets-the-target-of", place = name)
         }
         Setting::Baselines(_) => "The baseline".to_owned(),
         Setting::Fact { id, .. } => format!("The number {id}"),
@@ -394,4 +399,8 @@ fn setting_name(before: &Framework, setting: &Setting) -> String {
 
 fn question_matches(answers: &AnswerMigration) -> Vec<versions::QuestionMatch> {
     answers.rows.iter().map(|it| it.found.clone()).collect()
+}
+
+fn skipped_json(it: &SkippedAnswer) -> Value {
+    json!({ "question": it.question, "member": it.member, "answer": it.answer, "why": skip_reason(it.why) })
 }

@@ -12,12 +12,15 @@ use muster_model::{
 use serde_json::json;
 
 use super::condition_text;
-use crate::cli::{
-    failure::Failure,
-    find,
-    out::CliOutput,
-    session::{CliSession, check_early_look},
-    words,
+use crate::{
+    cli::{
+        failure::Failure,
+        find,
+        out::CliOutput,
+        session::{CliSession, check_early_look},
+        words,
+    },
+    text::{i18n::tr, result_json::comparison_json},
 };
 
 /// Compare two reviews: what is better, worse, new, and why the tier changed
@@ -81,7 +84,7 @@ impl CompareCommand {
         out.line("")?;
         out.table(&rows)?;
         print_changes(&comparison, out, &|it| describe(&it.id, words::question))?;
-        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison }))
+        out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison_json(&comparison) }))
     }
 }
 
@@ -112,7 +115,7 @@ fn compared_side<'a>(
 /// Prints the conditions that made the tier change, as they were before and after.
 fn print_tier_reasons(comparison: &Comparison, out: &mut CliOutput) -> Result<(), Failure> {
     let describe = |it: &Option<ConditionOutcome>| {
-        it.as_ref().map_or_else(|| "no such condition".to_owned(), condition_text)
+        it.as_ref().map_or_else(|| tr!("reports-no-such-condition").to_owned(), condition_text)
     };
     for condition in comparison.flipped.iter().filter(|it| it.decided) {
         let tier = &condition.name;

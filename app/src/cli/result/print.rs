@@ -14,7 +14,11 @@ use crate::{
     cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
     review::results::DueQuestion,
     system::local_time,
-    text::{explain::describe_alarm, late},
+    text::{
+        explain::{self, describe_alarm},
+        i18n::tr,
+        late,
+    },
 };
 
 /// Maximum number of due activities that are printed without `--explain`.
@@ -51,7 +55,7 @@ impl ResultPrinter<'_> {
         if main_ladder(outcome).is_some() {
             out.line(format!("\nTier: {}", words::tier(outcome.tier.as_ref())))?;
             if let Some(why) = &outcome.undetermined {
-                out.line(format!("  {why}"))?;
+                out.line(format!("  {}", explain::describe_clause(why)))?;
             }
         } else {
             out.line("\nThis framework names no overall tier.")?;
@@ -96,7 +100,7 @@ impl ResultPrinter<'_> {
             let whose = if Some(lane.member) == workspace.me {
                 "your own answers".to_owned()
             } else {
-                format!("the answers of {}", words::member(workspace, lane.member))
+                tr!("results-pin-lane", name = words::member(workspace, lane.member))
             };
             if let Some(alarm) = lane.alarm {
                 let kind = if alarm.is_tampering() { "ALARM" } else { "Note" };
@@ -107,7 +111,7 @@ impl ResultPrinter<'_> {
             }
         }
         for it in late::late_decisions(workspace, &self.context.review) {
-            out.line(format!("Too late to count: {it}"))?;
+            out.line(tr!("overview-late-decision", what = it))?;
         }
         Ok(())
     }
@@ -216,7 +220,7 @@ impl ResultPrinter<'_> {
             let reached = words::tier(ladder.reached.as_ref());
             out.line(format!("\n{}{part}: {reached}", ladder.title))?;
             if let Some(why) = &ladder.undetermined {
-                out.line(format!("  {why}"))?;
+                out.line(format!("  {}", explain::describe_clause(why)))?;
             }
             if let Some(possible_tiers) = &ladder.provisional {
                 out.line(format!("  provisional: {}", describe_range(possible_tiers)))?;
@@ -241,11 +245,11 @@ impl ResultPrinter<'_> {
             part.map_or_else(String::new, |it| format!(", {}", words::title(self.framework, it)));
         let value = match (&measure.value, &measure.blocked) {
             (Some(value), _) => self.limits.measure_figure(&measure.measure, value).to_string(),
-            (None, Some(why)) => format!("no value: {why}"),
+            (None, Some(why)) => format!("no value: {}", explain::describe_clause(why)),
             (None, None) => "no value".to_owned(),
         };
         out.line(format!("\n{}{part}: {value}", measure.title))?;
-        out.line(format!("  {}", measure.rule))?;
+        out.line(format!("  {}", explain::describe_rule(&measure.rule)))?;
         let used: Vec<String> = measure
             .used
             .iter()
@@ -254,8 +258,11 @@ impl ResultPrinter<'_> {
         if !used.is_empty() {
             out.line(format!("  used: {}", used.join(", ")))?;
         }
-        let excluded: Vec<String> =
-            measure.excluded.iter().map(|(name, why)| format!("{name} ({why})")).collect();
+        let excluded: Vec<String> = measure
+            .excluded
+            .iter()
+            .map(|(name, why)| format!("{name} ({})", explain::describe_clause(why)))
+            .collect();
         if !excluded.is_empty() {
             out.line(format!("  left out: {}", excluded.join(", ")))?;
         }
@@ -333,6 +340,7 @@ pub(in crate::cli) fn condition_text(condition: &ConditionOutcome) -> String {
     let figures =
         value.map(|it| format!(" (is {}{})", round_figure(it), margin.unwrap_or_default()));
     let separator = if condition.detail.is_empty() { "" } else { ": " };
-    let detail = condition.detail_text();
-    format!("{}{}{separator}{detail}", condition.text, figures.unwrap_or_default())
+    let (text, detail) =
+        (explain::describe_condition(&condition.text), explain::condition_details(condition));
+    format!("{text}{}{separator}{detail}", figures.unwrap_or_default())
 }

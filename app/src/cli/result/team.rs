@@ -12,7 +12,10 @@ use muster_model::{
 use serde_json::{Value, json};
 
 use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
-use crate::cli::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{
+    cli::{failure::Failure, out::CliOutput, session::ReviewContext, words},
+    text::{explain, i18n::tr},
+};
 
 /// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
 /// the result could reveal individual answers.
@@ -26,7 +29,7 @@ pub(super) fn print_teams(
 ) -> Result<(), Failure> {
     let (review, framework) = (&context.review, &context.framework);
     let inputs = review.inputs.as_deref().ok_or_else(|| {
-        Failure::failed("There is no result yet", "Sync first: part of the review is not here")
+        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })?;
     let teams = GroupBy::Team.members_by_group(inputs);
     if inputs.answers.is_empty() {
@@ -99,7 +102,7 @@ fn explain_lower_tier(
     whole: Option<&ReviewOutcome>,
 ) -> Option<String> {
     let whole_tier = whole?.tier.as_ref()?;
-    if let Some(why) = &outcome.undetermined {
+    if let Some(why) = outcome.undetermined.as_ref().map(explain::describe_clause) {
         let questions = words::count(left_out, "question counts", "questions count");
         let note = match left_out {
             0 => String::new(),

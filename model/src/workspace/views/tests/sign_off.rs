@@ -116,8 +116,9 @@ fn sign_off_text(world: &World, who: &str) -> String {
 fn status_text(it: SignatureStatus, name: &dyn Fn(&MemberId) -> String) -> String {
     match it {
         SignatureStatus::Holds => "holds".to_owned(),
-        SignatureStatus::Unchecked(lack) => lack.to_string(),
-        SignatureStatus::Broken(part) => part.describe_part(&|it| name(&it)),
+        SignatureStatus::Unchecked(lack) => format!("{lack:?}"),
+        SignatureStatus::Broken(SignedPart::Lane(member)) => format!("Lane({})", name(&member)),
+        SignatureStatus::Broken(part) => format!("{part:?}"),
     }
 }
 
@@ -301,9 +302,8 @@ fn only_those_asked_and_facilitators_sign_and_only_after_the_reveal() {
     world.does("zb ben signs r").does("zq ben signs q");
     let events = world.views("ana").snapshot(&has_every_key).events;
     let voids: Vec<String> =
-        events.iter().filter_map(|it| Some(it.reject_reason?.to_string())).collect();
-    expect![[r#"["its author was not asked to sign", "its author was not asked to sign"]"#]]
-        .assert_eq(&format!("{voids:?}"));
+        events.iter().filter_map(|it| Some(format!("{:?}", it.reject_reason?))).collect();
+    expect![[r#"["NotAsked", "NotAsked"]"#]].assert_eq(&format!("{voids:?}"));
     // A facilitator may sign an open review without being asked, and a blind one only after the reveal.
     world.does("zf fay signs q").does("zg fay signs r");
     let control = world.views("ana").control().clone();
