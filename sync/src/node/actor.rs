@@ -81,7 +81,7 @@ impl NodeActor {
         for dir in actor.workspace_dirs()? {
             match CachedWorkspace::read_file(&dir, actor.context.options.mode) {
                 Some(cached) => {
-                    drop(actor.cached_workspaces.insert(cached.synced.workspace.id, cached))
+                    drop(actor.cached_workspaces.insert(cached.synced.workspace.id, cached));
                 }
                 None => actor.loading_count = actor.loading_count.saturating_add(1),
             }

@@ -316,7 +316,8 @@ impl OpenWorkspace {
             report.files_missing += 1;
             if !damaged.contains(id) {
                 let name = &it.file.name;
-                report.problems.push(format!("the attached file “{name}” is not on this device"));
+                let problem = format!("the attached file “{name}” is not on this device");
+                report.problems.push(VerifyProblem::Other(problem));
             }
         }
         Ok(CommandReply::Verified(report))

@@ -30,7 +30,7 @@ pub(super) fn signed_review(
         SignatureStatus::Broken(differing_part) => {
             let differing_part =
                 describe_mismatch(differing_part, &|it| words::member(current.workspace(), it));
-            Some(format!("{differing_part} came out otherwise than signed"))
+            Some(format!("{differing_part} differs from what was signed"))
         }
     };
     if let Some(why) = why {

@@ -315,9 +315,9 @@ impl ReferenceFold<'_> {
         let (mut lost, mut readable) = (0, 0);
         for (submission, heads) in &lane.submissions {
             if lane.keys_by_submission[submission].iter().any(is_lost) {
-                lost |= heads
+                lost |= heads;
             } else {
-                readable |= heads
+                readable |= heads;
             }
         }
         counted & lost & !readable

@@ -68,7 +68,7 @@ pub fn receive_replies(ctx: &Context, cx: &mut PageContext<'_>, paths: Vec<PathB
 
 /// Previews a reply that was opened with Muster. If no workspace is shown, asks the user to open one.
 pub fn open_reply(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
-    if cx.workspace().is_none() && cx.node_state.reading == 0 {
+    if cx.workspace().is_none() && cx.node_state.loading_count == 0 {
         let headline = tr!("ask-open-workspace").to_owned();
         cx.push_intent(Intent::ShowMessage(ToastKind::Warning, headline, String::new()));
     }
