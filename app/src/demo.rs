@@ -21,21 +21,18 @@ use crate::text::{
 
 /// Error that ended the example early.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.advice().headline)]
 pub enum DemoError {
     /// The device of the named person failed to run a command.
     #[error("{}: {}", .0, crate::text::advice::english_error(.1))]
     Command(String, #[source] CommandError),
     /// A device sent another kind of reply than expected.
-    #[error("a device answered something else than was asked: {0}")]
     UnexpectedReply(String),
     /// Data that the example needs is missing.
-    #[error("the example builds on {0}, and it is not there")]
     Missing(String),
     /// The devices of the two named people did not exchange everything in time.
-    #[error("{0} and {1} did not come to an end with their exchange")]
     ExchangeIncomplete(String, String),
     /// The folder for the example isn't empty or can't be used.
-    #[error("{path} can't be used: {why}")]
     Folder {
         /// Folder of the example.
         path: PathBuf,

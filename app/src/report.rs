@@ -53,15 +53,13 @@ use crate::text::{
 
 /// A report could not be made. Nothing was written.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.advice().headline)]
 pub enum ReportError {
     /// The format isn't included in this build.
-    #[error("this program was built without reports as {0}")]
     NotBuilt(&'static str),
     /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
-    #[error("{0}: its content can't be limited to these sections")]
     NoSections(&'static str),
     /// The library for the format failed.
-    #[error("the report can't be written as {format}: {why}")]
     Format {
         /// Format of the report.
         format: &'static str,
@@ -69,10 +67,8 @@ pub enum ReportError {
         why: String,
     },
     /// The user's template can't be used.
-    #[error("the template can't be used: {0}")]
     Template(String),
     /// The finished file doesn't contain everything it should.
-    #[error("read again, the report holds {found} instead of {expected}")]
     Incomplete {
         /// Expected counts.
         expected: Box<ReportCounts>,
@@ -80,7 +76,6 @@ pub enum ReportError {
         found: Box<ReportCounts>,
     },
     /// The finished file doesn't contain every action.
-    #[error("read again, the file holds {found} actions instead of {expected}")]
     Actions {
         /// Expected number.
         expected: usize,
@@ -88,7 +83,6 @@ pub enum ReportError {
         found: usize,
     },
     /// The finished file can't be parsed.
-    #[error("read again, the report can't be understood: {0}")]
     Unreadable(String),
 }
 

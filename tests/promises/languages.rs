@@ -50,6 +50,9 @@ const TRANSLATED: &[&str] = &[
 /// Exceptions that still have to be translated. The list must not grow.
 const NOT_YET_TRANSLATED: &[&str] = &[];
 
+/// Beginning of the keys that only the translations have: the English is the `Display` text of an error.
+const WITHOUT_ENGLISH: &str = "errors-";
+
 /// File whose string literals are SVG markup, not texts for users.
 const MARKUP: &str = "charts/svg.rs";
 
@@ -260,11 +263,14 @@ fn the_window_shows_only_texts_from_tr() {
 #[test]
 fn every_message_in_the_sources_exists_and_every_message_is_used() {
     let english = read_messages("en");
+    let mut errors = read_messages("de").messages;
+    errors.retain(|key, _| key.starts_with(WITHOUT_ENGLISH));
     let mut problems = english.problems;
     let mut used_keys = BTreeSet::new();
     for (name, source) in sources() {
         for it in source.tr_calls() {
-            match english.messages.get(&it.key) {
+            let messages = if it.brings_english { &errors } else { &english.messages };
+            match messages.get(&it.key) {
                 None => problems.push(format!("{name}:{} there is no {}", it.line, it.key)),
                 Some(message) if message.args != it.args => {
                     let (given, wanted) = (&it.args, &message.args);
@@ -279,7 +285,7 @@ fn every_message_in_the_sources_exists_and_every_message_is_used() {
         }
     }
     assert!(used_keys.len() > 100, "the source folders were found");
-    let unused = english.messages.keys().filter(|it| !used_keys.contains(*it));
+    let unused = english.messages.keys().chain(errors.keys()).filter(|it| !used_keys.contains(*it));
     problems.extend(unused.map(|it| format!("{it} is never used")));
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
@@ -300,7 +306,12 @@ fn german_has_all_messages_with_the_same_arguments() {
             Some(_) => {}
         }
     }
-    let only_german = german.messages.keys().filter(|it| !english.messages.contains_key(*it));
+    let only_german = german
+        .messages
+        .keys()
+        .filter(|it| !english.messages.contains_key(*it) && !it.starts_with(WITHOUT_ENGLISH));
+    let twins = english.messages.keys().filter(|it| it.starts_with(WITHOUT_ENGLISH));
+    problems.extend(twins.map(|it| format!("the English of {it} belongs in `Display`")));
     problems.extend(only_german.map(|it| format!("only German has {it}")));
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

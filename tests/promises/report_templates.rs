@@ -99,7 +99,7 @@ fn an_invalid_template_is_refused_with_a_reason() {
     for (text, reason) in [(invalid.as_str(), "line "), ("only this", "its pages lack")] {
         let error = test.pdf_error(text);
         assert!(
-            error.starts_with("the template can't be used:") && error.contains(reason),
+            error.starts_with("The template can't be used:") && error.contains(reason),
             "{error}"
         );
     }

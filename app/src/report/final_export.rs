@@ -33,9 +33,13 @@ const MAX_NAME: usize = 60;
 
 /// Reason why the export is incomplete. Files that were written before are kept.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.advice().headline)]
 pub(crate) enum FinalExportError {
     /// The folder can't be created.
-    #[error("{} can't be made: {source}", path.display())]
+    #[error(
+        "{}",
+        tr!("advice-final-export-folder", path = path.display().to_string(), why = source.to_string())
+    )]
     Folder {
         /// Folder.
         path: PathBuf,
@@ -43,7 +47,10 @@ pub(crate) enum FinalExportError {
         source: io::Error,
     },
     /// A file can't be written, or exists already.
-    #[error("{} can't be written: {source}", path.display())]
+    #[error(
+        "{}",
+        tr!("advice-final-export-write", path = path.display().to_string(), why = source.to_string())
+    )]
     Write {
         /// File.
         path: PathBuf,
@@ -51,19 +58,16 @@ pub(crate) enum FinalExportError {
         source: io::Error,
     },
     /// The framework is missing, and answers can't be read without it.
-    #[error("the framework of this assessment has not arrived yet, so nothing can be written out")]
     NoFramework,
     /// A report can't be made.
     #[error(transparent)]
     Report(#[from] ReportError),
     /// A report can't be signed, or its signature isn't valid.
-    #[error("the report could not be signed")]
     NotSigned,
     /// The node refused a command.
     #[error(transparent)]
     Command(#[from] CommandError),
     /// Evidence isn't on this device.
-    #[error("evidence that is not on this device was not written out: {}", names.join(", "))]
     Missing {
         /// Names of the files.
         names: Vec<String>,

@@ -6,7 +6,7 @@ use std::io::ErrorKind;
 
 use super::{
     explain,
-    i18n::{in_english, tr},
+    i18n::{in_english, tr, tr_or},
     labels::{self, capitalize},
 };
 use muster_model::workspace::Workspace;
@@ -39,59 +39,65 @@ impl Advice {
 
 /// Explains a command that was refused or failed. It changed nothing.
 pub fn on_command(err: &CommandError) -> Advice {
-    match err {
+    let english = capitalize(&err.to_string());
+    let (headline, remedy) = match err {
         CommandError::NoWorkspace => {
-            Advice::new(tr!("advice-no-workspace"), tr!("advice-no-workspace-remedy"))
+            (tr_or!("errors-no-workspace", english), tr!("advice-no-workspace-remedy"))
         }
         CommandError::Unopened(why) => {
-            Advice::new(tr!("advice-unopened", why = why), tr!("advice-unopened-remedy"))
+            (tr!("advice-unopened", why = why), tr!("advice-unopened-remedy"))
         }
-        CommandError::Refused(why) => Advice::new(
+        CommandError::Refused(why) => (
             tr!("advice-refused", why = capitalize(&explain::describe_refusal(why))),
             tr!("advice-nothing-changed"),
         ),
         CommandError::Unreachable => {
-            Advice::new(tr!("advice-unreachable"), tr!("advice-unreachable-remedy"))
+            (tr_or!("errors-unreachable", english), tr!("advice-unreachable-remedy"))
         }
-        CommandError::Ticket(why) => Advice::new(
-            tr!("advice-ticket-refused", why = why),
+        CommandError::Ticket(why) => (
+            tr_or!("errors-ticket-refused", english, why = why),
             tr!("advice-ticket-refused-remedy"),
         ),
-        CommandError::Request(why) => Advice::new(
-            tr!("advice-request-refused", why = why),
+        CommandError::Request(why) => (
+            tr_or!("errors-request-refused", english, why = why),
             tr!("advice-request-refused-remedy"),
         ),
         CommandError::NetworkOff => {
-            Advice::new(tr!("advice-network-off"), tr!("advice-network-off-remedy"))
+            (tr_or!("errors-network-off", english), tr!("advice-network-off-remedy"))
         }
         CommandError::OtherVersion => {
-            Advice::new(tr!("advice-other-version"), tr!("advice-other-version-remedy"))
+            (tr!("advice-other-version").to_owned(), tr!("advice-other-version-remedy"))
         }
-        CommandError::NoRelay => Advice::new(tr!("advice-no-relay"), tr!("advice-no-relay-remedy")),
-        CommandError::Network(why) => Advice::new(
-            tr!("advice-network-broken", why = why),
+        CommandError::NoRelay => {
+            (tr_or!("errors-no-relay", english), tr!("advice-no-relay-remedy"))
+        }
+        CommandError::Network(why) => (
+            tr_or!("errors-network-broken", english, why = why),
             tr!("advice-network-broken-remedy"),
         ),
         CommandError::NetworkBusy => {
-            Advice::new(tr!("advice-network-busy"), tr!("advice-network-busy-remedy"))
+            (tr_or!("errors-network-busy", english), tr!("advice-network-busy-remedy"))
         }
-        CommandError::DataDir { path, source } => Advice::new(
-            tr!("advice-data-dir", path = path.display().to_string(), why = io_message(source)),
-            tr!("advice-data-dir-remedy"),
-        ),
-        CommandError::Bundle(err) => on_bundle(err),
-        CommandError::Store(err) => on_store(err),
-        CommandError::File(err) => on_file(err),
-        CommandError::Identity(err) => on_identity(err),
+        CommandError::DataDir { path, source } => {
+            let english = with_io_message(&english, source);
+            let (path, why) = (path.display().to_string(), io_message(source));
+            let headline = tr_or!("errors-data-dir", english, path = path, why = why);
+            (headline, tr!("advice-data-dir-remedy"))
+        }
+        CommandError::Bundle(err) => return on_bundle(err),
+        CommandError::Store(err) => return on_store(err),
+        CommandError::File(err) => return on_file(err),
+        CommandError::Identity(err) => return on_identity(err),
         CommandError::ReadOnly(why) => {
-            Advice::new(tr!("advice-read-only", why = why), tr!("advice-read-only-remedy"))
+            (tr_or!("errors-read-only", english, why = why), tr!("advice-read-only-remedy"))
         }
         CommandError::NoRandomness(err) => {
             let why = std::error::Error::source(err).map_or_else(String::new, ToString::to_string);
-            Advice::new(tr!("advice-no-randomness", why = why), tr!("advice-no-randomness-remedy"))
+            (tr_or!("errors-no-randomness", english, why = why), tr!("advice-no-randomness-remedy"))
         }
-        CommandError::Stopped => Advice::new(tr!("advice-stopped"), tr!("advice-stopped-remedy")),
-    }
+        CommandError::Stopped => (tr_or!("errors-stopped", english), tr!("advice-stopped-remedy")),
+    };
+    Advice::new(headline, remedy)
 }
 
 /// Returns the English sentence of a refusal, for `NodeOptions::describe_refusal`.
@@ -180,31 +186,34 @@ pub fn on_store(err: &StoreError) -> Advice {
 
 /// Explains an error with a key file.
 pub fn on_identity(err: &IdentityError) -> Advice {
+    let english = capitalize(&err.to_string());
     match err {
         IdentityError::Missing => Advice::new(tr!("advice-key-missing"), tr!("advice-key-restore")),
         IdentityError::Damaged => Advice::new(tr!("advice-key-damaged"), tr!("advice-key-restore")),
-        IdentityError::Newer { found } => {
-            Advice::new(tr!("advice-key-newer", found = found), tr!("advice-key-newer-remedy"))
-        }
+        IdentityError::Newer { found } => Advice::new(
+            tr_or!("errors-key-newer", english, found = found),
+            tr!("advice-key-newer-remedy"),
+        ),
         IdentityError::Locked => {
             Advice::new(tr!("advice-key-locked"), tr!("advice-key-locked-remedy"))
         }
         IdentityError::WrongPassphrase => {
-            Advice::new(tr!("advice-key-wrong"), tr!("advice-key-wrong-remedy"))
+            Advice::new(tr_or!("errors-key-wrong", english), tr!("advice-key-wrong-remedy"))
         }
         IdentityError::WeakPassphrase => {
-            Advice::new(tr!("advice-key-weak"), tr!("advice-longer-words"))
+            Advice::new(tr_or!("errors-key-weak", english), tr!("advice-longer-words"))
         }
         IdentityError::NotProtected(why) => Advice::new(
-            tr!("advice-key-not-protected", why = why),
+            tr_or!("errors-key-not-protected", english, why = why),
             tr!("advice-key-not-protected-remedy"),
         ),
         IdentityError::OtherKeys => {
-            Advice::new(tr!("advice-key-taken"), tr!("advice-key-taken-remedy"))
+            Advice::new(tr_or!("errors-key-taken", english), tr!("advice-key-taken-remedy"))
         }
-        IdentityError::Io(err) => {
-            Advice::new(tr!("advice-key-io", why = io_message(err)), tr!("advice-key-io-remedy"))
-        }
+        IdentityError::Io(err) => Advice::new(
+            tr_or!("errors-key-io", with_io_message(&english, err), why = io_message(err)),
+            tr!("advice-key-io-remedy"),
+        ),
     }
 }
 
@@ -316,6 +325,12 @@ pub fn is_full(err: &std::io::Error) -> bool {
 /// Returns the remedy for a file that can't be read or written.
 pub fn on_io(err: &std::io::Error) -> &'static str {
     if is_full(err) { tr!("advice-io-full") } else { tr!("advice-io-path") }
+}
+
+/// Returns `sentence`, which ends with `cause`, with the [`io_message`] of the cause in its place.
+fn with_io_message(sentence: &str, cause: &std::io::Error) -> String {
+    let start = sentence.strip_suffix(&cause.to_string());
+    start.map_or_else(|| sentence.to_owned(), |start| format!("{start}{}", io_message(cause)))
 }
 
 /// Describes an I/O error without the operating system's error number.

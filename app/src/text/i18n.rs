@@ -1,7 +1,8 @@
 //! Translations of the texts of window and reports: `tr!` returns a message in the current language.
 //!
 //! Messages are Fluent files in `assets/words`, one per area. Each key begins with the name of its file. English is
-//! complete, and is the fallback for messages that another language lacks.
+//! complete, and is the fallback for messages that another language lacks. Only the area `errors` has no English file:
+//! see `tr_or!`.
 //! A test checks that each key in the sources exists in every
 //! language with the same arguments, and that each message is used.
 //!
@@ -17,6 +18,7 @@ mod locale;
 
 use std::{
     cell::Cell,
+    fmt::Display,
     sync::atomic::{AtomicU8, Ordering},
 };
 
@@ -45,6 +47,17 @@ macro_rules! tr {
     };
 }
 pub(crate) use tr;
+
+/// Returns a message of the area `errors` in the current language, or else the English sentence that is given:
+/// `tr_or!("errors-import-not-csv", fault, why = why)`.
+///
+/// This is for errors of `model` and `sync` whose English sentence is their `Display` text.
+macro_rules! tr_or {
+    ($key:literal, $english:expr $(, $name:ident = $value:expr)* $(,)?) => {
+        $crate::text::i18n::translated_or($key, &$english, [$((stringify!($name), $crate::text::i18n::Arg::from($value))),*])
+    };
+}
+pub(crate) use tr_or;
 
 /// Returns the current language of this thread.
 pub fn current_locale() -> Locale {
@@ -91,6 +104,17 @@ pub fn with<const N: usize>(key: &'static str, args: [(&'static str, Arg<'_>); N
     found
         .or_else(|| MessageCatalog::new(Locale::English).with(key, &args))
         .unwrap_or_else(|| key.to_owned())
+}
+
+/// Returns the translation of a sentence that has no English message; use `tr_or!`.
+pub fn translated_or<const N: usize>(
+    key: &'static str,
+    english: &dyn Display,
+    args: [(&'static str, Arg<'_>); N],
+) -> String {
+    let catalog = MessageCatalog::new(current_locale());
+    let found = catalog.with(key, &args.into_iter().collect());
+    found.unwrap_or_else(|| catalog.untranslated(english.to_string()))
 }
 
 /// Writes the decimal point of `text` as the current language does: a comma in German.
@@ -159,6 +183,14 @@ mod tests {
             assert_eq!(tr!("settings-title"), "[Sééttîîñgš]");
             assert_eq!(tr!("home-open", name = "Northwind"), "[Óópééñ Northwind]");
         });
+    }
+
+    #[test]
+    fn an_error_is_its_own_english_text_unless_it_is_translated() {
+        let message = || tr_or!("errors-import-not-csv", "no CSV: x", why = "x");
+        assert_eq!(message(), "no CSV: x");
+        assert_eq!(with_locale(Locale::German, message), "das ist kein CSV: x");
+        assert_eq!(with_locale(Locale::Pseudo, message), "[ñöö CSV: x]");
     }
 
     #[test]

@@ -12,38 +12,27 @@ advice-report-check-update = Muster aktualisieren, dann erneut prüfen
 advice-report-check-ask-again =
     Bei denen, die sie geschrieben haben, die Datei neu anfordern und einander den Fingerabdruck vorlesen
 
-advice-no-workspace = Diesen Arbeitsbereich gibt es auf diesem Gerät nicht
 advice-no-workspace-remedy = Mit `muster workspace list` sehen, was hier ist, oder mit einem Ticket beitreten
 advice-unopened = Dieser Arbeitsbereich lässt sich nicht öffnen: { $why }
 advice-unopened-remedy = Vielleicht benutzt ihn gerade ein anderes Programm: gleich noch einmal versuchen
 advice-nothing-changed = Nichts wurde geändert
-advice-unreachable = Unter den Adressen im Ticket antwortet niemand
 advice-unreachable-remedy =
     Die einladende Person bitten, Muster mit eingeschaltetem Netz offen zu lassen, dann erneut versuchen
-advice-ticket-refused = Das Ticket wurde nicht angenommen: { $why }
 advice-ticket-refused-remedy = Ein neues Ticket anfordern
-advice-request-refused = Die Beitrittsanfrage wurde nicht angenommen: { $why }
 advice-request-refused-remedy = Soll die Person beitreten, ein neues Ticket für sie erstellen
-advice-network-off = Das Netz ist für diesen Arbeitsbereich ausgeschaltet
 advice-network-off-remedy = Einschalten mit `muster network lan`, oder für einen Abgleich mit `muster sync --once`
 advice-other-version =
     Auf dem Gerät, von dem das Ticket kommt, läuft eine andere Version von Muster, mit der diese nicht sprechen kann
 advice-other-version-remedy = Auf beiden dieselbe Version verwenden; die neuere öffnet, was die ältere geschrieben hat
-advice-no-relay = Für diesen Arbeitsbereich ist kein Relay gesetzt
 advice-no-relay-remedy =
     Angeben, welches: `muster network relay https://relay.example.org`, und `--token -`, falls es eines verlangt
-advice-network-broken = Das Netz lässt sich nicht verwenden: { $why }
 advice-network-broken-remedy = Die Arbeit ist hier gespeichert; sie geht hinaus, wenn das Netz wieder da ist
-advice-network-busy = Muster läuft schon auf diesem Datenordner und gleicht für ihn ab
 advice-network-busy-remedy =
     Laufen lassen: es sendet die Änderungen von selbst. Um von hier abzugleichen, es zuerst schließen
-advice-data-dir = Der Ordner { $path } lässt sich nicht verwenden: { $why }
 advice-data-dir-remedy = Prüfen, ob es ihn gibt und wem er gehört, oder mit --data-dir einen anderen wählen
-advice-read-only = Dieser Arbeitsbereich ist nur zum Lesen offen: { $why }
 advice-read-only-remedy = Was gespeichert ist, bleibt lesbar; siehe `muster doctor`
 advice-no-randomness-remedy =
     Ohne das ist kein Schlüssel sicher. Den Computer neu starten; bleibt es dabei, ihn nicht für Muster verwenden
-advice-stopped = Muster wird beendet
 advice-stopped-remedy = Neu starten
 
 advice-bundle-foreign = Ein Bündel wählen, das jemand mit Muster gepackt hat
@@ -65,7 +54,6 @@ advice-file-damaged = Sie wird vom nächsten Gerät, das sie hat, neu geholt
 advice-file-wrong-key = Die Person, die sie angehängt hat, bitten, sie neu anzuhängen
 advice-file-full = Speicherplatz freigeben, dann erneut versuchen; jede Antwort ist gespeichert
 advice-file-io-remedy = Das Laufwerk prüfen; jede Antwort, die als gespeichert gemeldet wurde, ist darauf
-advice-file-io = Die Datei lässt sich nicht verwenden: { $why }
 
 advice-io-full = Speicherplatz freigeben, dann erneut versuchen
 advice-io-path = Den Pfad prüfen und ob Sie ihn benutzen dürfen
@@ -90,20 +78,14 @@ advice-store-io-remedy = Das Laufwerk prüfen; was als gespeichert gemeldet wurd
 advice-key-missing = Die Schlüsseldatei dieses Arbeitsbereichs ist weg
 advice-key-restore = Aus einer Kopie wiederherstellen oder sich als weiteres Gerät neu einladen lassen
 advice-key-damaged = Die Schlüsseldatei dieses Arbeitsbereichs ist beschädigt
-advice-key-newer = Die Schlüsseldatei stammt von einer neueren Version von Muster (Format { $found })
 advice-key-newer-remedy = Jene oder eine neuere Version verwenden
 advice-key-locked = Die Schlüsseldatei dieses Arbeitsbereichs steht unter einer Passphrase
 advice-key-locked-remedy =
     `--unlock -` angeben und die Wörter über die Standardeingabe eingeben, oder in MUSTER_PASSPHRASE_FILE eine Datei
     nennen, die sie enthält
-advice-key-wrong = Die Passphrase öffnet die Schlüsseldatei nicht
 advice-key-wrong-remedy = Die Wörter prüfen, auch Großschreibung und Leerzeichen; nichts wurde geändert
-advice-key-weak = Die Passphrase ist zu kurz: wer die Schlüsseldatei kopiert, kann beliebig viele durchprobieren
-advice-key-not-protected = Die Schlüsseldatei ließ sich nicht schützen: { $why }
 advice-key-not-protected-remedy = Sie ist, wie sie war. Bitte melden
-advice-key-taken = Eine Schlüsseldatei gibt es schon, für ein anderes Gerät
 advice-key-taken-remedy = Mit --data-dir einen anderen Datenordner wählen
-advice-key-io = Die Schlüsseldatei lässt sich nicht verwenden: { $why }
 advice-key-io-remedy = Prüfen, wem der Datenordner gehört und ob sein Laufwerk in Ordnung ist
 
 advice-ticket-whole = Das ganze Ticket kopieren: ein Wort, das mit muster1 beginnt
@@ -152,7 +134,6 @@ advice-demo-busy = Der Computer ist vielleicht stark beschäftigt: erneut versuc
 advice-demo-empty-dir = Mit --dir einen leeren Ordner wählen
 
 advice-refused = Abgelehnt; auf Englisch: { $why }
-advice-no-randomness = Das Betriebssystem gibt keine Zufallszahlen her: { $why }
 advice-demo-unexpected = Ein Gerät hat etwas anderes geantwortet als gefragt: { $what }
 advice-demo-missing = Das Beispiel baut auf { $what } auf, und es ist nicht da
 advice-demo-unfinished = { $one } und { $other } kamen mit ihrem Austausch nicht zu Ende
@@ -170,14 +151,6 @@ advice-headline-bundle-wrong-passphrase = Die Passphrase öffnet das Bündel nic
 advice-headline-bundle-weak-passphrase = Die Passphrase ist zu kurz: wer das Bündel findet, kann beliebig viele durchprobieren
 advice-headline-bundle-other-workspace = Die Datei gehört zu einem anderen Arbeitsbereich
 advice-headline-bundle-not-sealed = Das Bündel ließ sich nicht versiegeln; auf Englisch: { $why }
-
-advice-headline-file-not-here = Die Datei ist noch nicht auf diesem Gerät
-advice-headline-file-too-large = Die Datei ist größer als 25 MiB
-advice-headline-file-over-quota = Die Dateien einer Person dürfen auf einem Gerät 512 MiB belegen; das wären mehr
-advice-headline-file-damaged = Die Datei ist auf diesem Gerät beschädigt
-advice-headline-file-wrong-key = Die Datei ist nicht, was die Antwort nennt: sie lässt sich nicht öffnen
-advice-headline-file-newer = Die Datei stammt von einer neueren Version von Muster (Format { $found })
-advice-headline-file-full = Das Laufwerk ist voll
 
 advice-headline-ticket-empty = In diesem Text steht kein Ticket
 advice-headline-ticket-web-address = Das ist eine Web-Adresse, kein Ticket; Tickets beginnen mit „muster1“
@@ -217,8 +190,6 @@ advice-headline-disconnect-leaving = dieses Gerät ging offline
 advice-headline-disconnect-stranger = das andere Gerät ist hier nicht als Mitglied bekannt
 advice-headline-disconnect-removed = das andere Gerät wurde aus dem Arbeitsbereich entfernt
 advice-headline-disconnect-other-version = auf dem anderen Gerät läuft eine andere Version von Muster, die dieses Gerät nicht versteht
-advice-headline-disconnect-flood = das andere Gerät sendet mehr, als vereinbart war
-advice-headline-disconnect-forged = das andere Gerät sendet Änderungen, die kein Mitglied unterschrieben hat
 advice-headline-disconnect-silent = vom anderen Gerät kam zu lange nichts
 advice-headline-disconnect-quota = das andere Gerät hat mehr geschrieben, als ein Gerät darf
 advice-headline-disconnect-full = hier sind zu viele Geräte verbunden

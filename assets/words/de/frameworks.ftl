@@ -153,5 +153,3 @@ frameworks-no-file = Darin ist keine Datei
 frameworks-format-list = Liste
 frameworks-format-tree = Baum
 frameworks-format-layout = Muster-Tabelle
-frameworks-onto-strangers = Keine der { $n } Fragen hat eine Kennung, die in der Quelle vorkommt
-frameworks-onto-unsound = Mit diesen Worten ist das Rahmenwerk nicht schlüssig; auf Englisch: { $why }

@@ -11,34 +11,23 @@ advice-report-check-json = Only a report in the format JSON can be checked. Ask 
 advice-report-check-update = Update Muster, then check it again
 advice-report-check-ask-again = Ask whoever wrote it for the file again, and read the fingerprint to each other
 
-advice-no-workspace = There is no such workspace on this device
 advice-no-workspace-remedy = See what is here with `muster workspace list`, or join it with a ticket
 advice-unopened = This workspace can't be opened: { $why }
 advice-unopened-remedy = Another program may be using it: try again in a moment
 advice-nothing-changed = Nothing was changed
-advice-unreachable = Nobody answers at the addresses in the ticket
 advice-unreachable-remedy = Ask the person who invited you to keep Muster open with the network on, then try again
-advice-ticket-refused = The ticket was not accepted: { $why }
 advice-ticket-refused-remedy = Ask for a new ticket
-advice-request-refused = The request to join was not accepted: { $why }
 advice-request-refused-remedy = If they are to join, make a new ticket for them
-advice-network-off = The network is switched off for this workspace
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
 advice-other-version = The device that made the ticket runs another version of Muster, which this one can't talk to
 advice-other-version-remedy = Use the same version on both; the newer one opens what the older one wrote
-advice-no-relay = No relay is set for this workspace
 advice-no-relay-remedy =
     Say which: `muster network relay https://relay.example.org`, and `--token -` if it asks for one
-advice-network-broken = The network can't be used: { $why }
 advice-network-broken-remedy = Your work is saved here; it goes out when the network is back
-advice-network-busy = Muster is already running on this data directory and syncs for it
 advice-network-busy-remedy = Leave it running: it sends your changes by itself. To sync from here, close it first
-advice-data-dir = The folder { $path } can't be used: { $why }
 advice-data-dir-remedy = Check that it exists and belongs to you, or choose another with --data-dir
-advice-read-only = This workspace is open read-only: { $why }
 advice-read-only-remedy = What is saved stays readable; see `muster doctor`
 advice-no-randomness-remedy = Without it no key is safe. Restart the computer; if it stays, do not use it for Muster
-advice-stopped = Muster is shutting down
 advice-stopped-remedy = Start it again
 
 advice-bundle-foreign = Choose a bundle that somebody packed with Muster
@@ -60,7 +49,6 @@ advice-file-damaged = It is fetched again from the next device that has it
 advice-file-wrong-key = Ask who attached it to attach it again
 advice-file-full = Free some space, then try again; every answer is saved
 advice-file-io-remedy = Check the disk; every answer that was reported as saved is on it
-advice-file-io = The file can't be used: { $why }
 
 advice-io-full = Free some space, then try again
 advice-io-path = Check the path and whether you may use it
@@ -84,19 +72,13 @@ advice-store-io-remedy = Check the disk; what was reported as saved is on it
 advice-key-missing = The key file of this workspace is gone
 advice-key-restore = Restore it from a copy, or have yourself invited again as a further device
 advice-key-damaged = The key file of this workspace is damaged
-advice-key-newer = The key file was made by a newer version of Muster (format { $found })
 advice-key-newer-remedy = Use that version, or a newer one
 advice-key-locked = The key file of this workspace is under a passphrase
 advice-key-locked-remedy =
     Say `--unlock -` and give the words on standard input, or name a file that holds them in MUSTER_PASSPHRASE_FILE
-advice-key-wrong = The passphrase does not open the key file
 advice-key-wrong-remedy = Check the words, also their case and spaces; nothing was changed
-advice-key-weak = The passphrase is too short: whoever copies the key file can try as many as they like
-advice-key-not-protected = The key file could not be protected: { $why }
 advice-key-not-protected-remedy = It is as it was. Please report this
-advice-key-taken = There is a key file already, for another device
 advice-key-taken-remedy = Choose another data directory with --data-dir
-advice-key-io = The key file can't be used: { $why }
 advice-key-io-remedy = Check who owns the data directory and whether its disk is fine
 
 advice-ticket-whole = Copy the whole ticket: one word that begins with muster1
@@ -144,7 +126,6 @@ advice-demo-busy = The machine may be very busy: try again
 advice-demo-empty-dir = Choose an empty directory with --dir
 
 advice-refused = { $why }
-advice-no-randomness = The operating system gives no randomness: { $why }
 advice-demo-unexpected = A device answered something else than was asked: { $what }
 advice-demo-missing = The example builds on { $what }, and it is not there
 advice-demo-unfinished = { $one } and { $other } did not come to an end with their exchange
@@ -163,14 +144,6 @@ advice-headline-bundle-weak-passphrase =
     The passphrase is too short: a bundle under a passphrase can be tried by anybody who finds it
 advice-headline-bundle-other-workspace = The file belongs to another workspace
 advice-headline-bundle-not-sealed = The bundle could not be sealed: { $why }
-
-advice-headline-file-not-here = The file is not on this device yet
-advice-headline-file-too-large = The file is larger than 25 MiB
-advice-headline-file-over-quota = The files of one person may take 512 MiB on a device, and would take more
-advice-headline-file-damaged = The file is damaged on this device
-advice-headline-file-wrong-key = The file is not what the answer says: it does not open
-advice-headline-file-newer = The file was kept by a newer version of Muster (format { $found })
-advice-headline-file-full = The disk is full
 
 advice-headline-ticket-empty = There is no ticket in this text
 advice-headline-ticket-web-address = This is a web address, not a ticket; tickets begin with “muster1”
@@ -210,8 +183,6 @@ advice-headline-disconnect-leaving = this device went offline
 advice-headline-disconnect-stranger = the other device is not known here as a member’s
 advice-headline-disconnect-removed = the other device was removed from the workspace
 advice-headline-disconnect-other-version = the other device runs another version of Muster, which this device does not understand
-advice-headline-disconnect-flood = the other device sends more than was agreed
-advice-headline-disconnect-forged = the other device sends changes that are not signed by a member
 advice-headline-disconnect-silent = nothing came from the other device for too long
 advice-headline-disconnect-quota = the other device wrote more than one device may
 advice-headline-disconnect-full = too many devices are connected here

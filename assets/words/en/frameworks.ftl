@@ -152,5 +152,3 @@ frameworks-no-file = There is no file in it
 frameworks-format-list = list
 frameworks-format-tree = tree
 frameworks-format-layout = Muster spreadsheet
-frameworks-onto-strangers = None of the { $n } questions has an identifier that occurs in the source
-frameworks-onto-unsound = With these words the framework does not hold together: { $why }

@@ -19,6 +19,7 @@ use super::{
     Scale, check,
     problem::{PackProblem, PackProblems, ValuePath},
 };
+use crate::import::{ImportFault, ImportHint};
 
 /// Version of the pack format that this program reads and writes.
 pub const FORMAT: u32 = 1;
@@ -83,16 +84,16 @@ fn decode_text(bytes: &[u8]) -> Result<&str, PackProblem> {
     if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
         return Err(PackProblem::of_file(
             Some(1),
-            "the file is written in UTF-16",
-            "save it as UTF-8",
+            ImportFault::Utf16.to_string(),
+            ImportHint::SaveItAsUtf8.to_string(),
         ));
     }
     let bytes = bytes.strip_prefix(&[0xef, 0xbb, 0xbf]).unwrap_or(bytes);
     std::str::from_utf8(bytes).map_err(|err| {
         let before = bytes.get(..err.valid_up_to()).unwrap_or_default();
         let line = before.split(|it| *it == b'\n').count();
-        let what = "there are bytes here that are not UTF-8 text";
-        PackProblem::of_file(u32::try_from(line).ok(), what, "save the file as UTF-8")
+        let what = ImportFault::NotUtf8.to_string();
+        PackProblem::of_file(u32::try_from(line).ok(), what, ImportHint::SaveFileAsUtf8.to_string())
     })
 }
 

@@ -10,11 +10,13 @@ pub(super) struct Literal {
     pub(super) enclosing_calls: Vec<String>,
 }
 
-/// A call of `tr!`.
+/// A call of `tr!` or `tr_or!`.
 pub(super) struct TrCall {
     pub(super) line: usize,
     pub(super) key: String,
     pub(super) args: BTreeSet<String>,
+    /// `true` for `tr_or!`, which is given the English sentence.
+    pub(super) brings_english: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -73,12 +75,13 @@ impl Source {
         found
     }
 
-    /// Returns the calls of `tr!`.
+    /// Returns the calls of `tr!` and `tr_or!`.
     pub(super) fn tr_calls(&self) -> Vec<TrCall> {
         let keys = (0..self.tokens.len()).filter(|index| self.is_key(*index));
         keys.map(|index| {
             let (line, Token::Text(key)) = &self.tokens[index] else { panic!("it is a text") };
-            TrCall { line: *line, key: key.clone(), args: self.args_after(index) }
+            let brings_english = self.name_before(index - 1).ends_with("tr_or!");
+            TrCall { line: *line, key: key.clone(), args: self.args_after(index), brings_english }
         })
         .collect()
     }
@@ -91,10 +94,10 @@ impl Source {
         self.token(index) == Some(&Token::Punct(mark))
     }
 
-    /// Returns whether the token is the first argument of `tr!`, the key of a message.
+    /// Returns whether the token is the first argument of `tr!` or `tr_or!`, the key of a message.
     fn is_key(&self, index: usize) -> bool {
         let is_text = matches!(self.token(index), Some(Token::Text(_)));
-        let is_macro = |name: &str| name.rsplit(':').next() == Some("tr!");
+        let is_macro = |name: &str| matches!(name.rsplit(':').next(), Some("tr!" | "tr_or!"));
         is_text
             && index > 0
             && self.is_punct(index - 1, '(')

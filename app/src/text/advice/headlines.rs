@@ -1,9 +1,9 @@
-//! Translated headlines for errors of the sync and model crates. If the error also has a `Display` text, the
-//! English headline equals it.
+//! Translated headlines for errors of the sync and model crates.
 
 use muster_model::plan::PlanError;
 use muster_sync::{
     bundle::BundleError,
+    engine::session::ProtocolViolation,
     files::FileError,
     identity::RecoveryError,
     node::command::{AddressError, RelayError},
@@ -11,8 +11,11 @@ use muster_sync::{
     wire::DisconnectReason,
 };
 
-use super::io_message;
-use crate::text::i18n::tr;
+use super::{io_message, with_io_message};
+use crate::text::{
+    i18n::{tr, tr_or},
+    labels::capitalize,
+};
 
 /// Describes an error of a bundle.
 pub(crate) fn bundle_headline(err: &BundleError) -> String {
@@ -35,17 +38,19 @@ pub(crate) fn bundle_headline(err: &BundleError) -> String {
 
 /// Describes an error of an attached file.
 pub(crate) fn file_headline(err: &FileError) -> String {
+    let english = capitalize(&err.to_string());
     match err {
-        FileError::NotHere => tr!("advice-headline-file-not-here"),
-        FileError::TooLarge => tr!("advice-headline-file-too-large"),
-        FileError::OverQuota => tr!("advice-headline-file-over-quota"),
-        FileError::Damaged => tr!("advice-headline-file-damaged"),
-        FileError::WrongKey => tr!("advice-headline-file-wrong-key"),
-        FileError::Newer { found } => return tr!("advice-headline-file-newer", found = *found),
-        FileError::Full => tr!("advice-headline-file-full"),
-        FileError::Io(err) => return tr!("advice-file-io", why = io_message(err)),
+        FileError::NotHere => tr_or!("errors-file-not-here", english),
+        FileError::TooLarge => tr_or!("errors-file-too-large", english),
+        FileError::OverQuota => tr_or!("errors-file-over-quota", english),
+        FileError::Damaged => tr_or!("errors-file-damaged", english),
+        FileError::WrongKey => tr_or!("errors-file-wrong-key", english),
+        FileError::Newer { found } => tr_or!("errors-file-newer", english, found = *found),
+        FileError::Full => tr_or!("errors-file-full", english),
+        FileError::Io(err) => {
+            tr_or!("errors-file-io", with_io_message(&english, err), why = io_message(err))
+        }
     }
-    .to_owned()
 }
 
 /// Describes an error of a ticket.
@@ -117,8 +122,12 @@ pub(crate) fn disconnect_headline(reason: &DisconnectReason) -> String {
         DisconnectReason::Stranger => tr!("advice-headline-disconnect-stranger"),
         DisconnectReason::Removed => tr!("advice-headline-disconnect-removed"),
         DisconnectReason::OtherVersion => tr!("advice-headline-disconnect-other-version"),
-        DisconnectReason::Flood => tr!("advice-headline-disconnect-flood"),
-        DisconnectReason::Forged => tr!("advice-headline-disconnect-forged"),
+        DisconnectReason::Flood => {
+            return tr_or!("errors-disconnect-flood", ProtocolViolation::Flood);
+        }
+        DisconnectReason::Forged => {
+            return tr_or!("errors-disconnect-forged", ProtocolViolation::Forged);
+        }
         DisconnectReason::Silent => tr!("advice-headline-disconnect-silent"),
         DisconnectReason::Quota => tr!("advice-headline-disconnect-quota"),
         DisconnectReason::Full => tr!("advice-headline-disconnect-full"),

@@ -2,7 +2,7 @@
 
 use muster_model::import::{ImportFault, ImportHint, ImportProblem};
 
-use crate::text::{i18n::tr, labels::capitalize};
+use crate::text::{i18n::tr_or, labels::capitalize};
 
 /// Returns whether part of the message exists in English only.
 pub(crate) fn is_english_only(it: &ImportProblem) -> bool {
@@ -13,49 +13,49 @@ pub(crate) fn is_english_only(it: &ImportProblem) -> bool {
 /// Describes a problem as a sentence.
 pub(crate) fn import_problem(it: &ImportFault) -> String {
     capitalize(&match it {
-        ImportFault::NoFile => tr!("explain-import-no-file").to_owned(),
-        ImportFault::TooManyBytes(n) => tr!("explain-import-too-many-bytes", n = *n),
-        ImportFault::TooManyFiles(n) => tr!("explain-import-too-many-files", n = *n),
-        ImportFault::Utf16 => tr!("explain-import-utf16").to_owned(),
-        ImportFault::Empty => tr!("explain-import-empty").to_owned(),
-        ImportFault::NotUtf8 => tr!("explain-import-not-utf8").to_owned(),
-        ImportFault::DamagedWorkbook => tr!("explain-import-damaged-workbook").to_owned(),
-        ImportFault::DamagedArchive(why) => tr!("explain-import-damaged-archive", why = why),
-        ImportFault::NotWorkbook(why) => tr!("explain-import-not-workbook", why = why),
+        ImportFault::NoFile => tr_or!("errors-import-no-file", it),
+        ImportFault::TooManyBytes(n) => tr_or!("errors-import-too-many-bytes", it, n = *n),
+        ImportFault::TooManyFiles(n) => tr_or!("errors-import-too-many-files", it, n = *n),
+        ImportFault::Utf16 => tr_or!("errors-import-utf16", it),
+        ImportFault::Empty => tr_or!("errors-import-empty", it),
+        ImportFault::NotUtf8 => tr_or!("errors-import-not-utf8", it),
+        ImportFault::DamagedWorkbook => tr_or!("errors-import-damaged-workbook", it),
+        ImportFault::DamagedArchive(why) => tr_or!("errors-import-damaged-archive", it, why = why),
+        ImportFault::NotWorkbook(why) => tr_or!("errors-import-not-workbook", it, why = why),
         ImportFault::UnreadableSheet { name, why } => {
-            tr!("explain-import-unreadable-sheet", name = name, why = why)
+            tr_or!("errors-import-unreadable-sheet", it, name = name, why = why)
         }
-        ImportFault::LargeSheet(name) => tr!("explain-import-large-sheet", name = name),
-        ImportFault::TooManyParts => tr!("explain-import-too-many-parts").to_owned(),
-        ImportFault::TooLargeUnpacked => tr!("explain-import-too-large-unpacked").to_owned(),
+        ImportFault::LargeSheet(name) => tr_or!("errors-import-large-sheet", it, name = name),
+        ImportFault::TooManyParts => tr_or!("errors-import-too-many-parts", it),
+        ImportFault::TooLargeUnpacked => tr_or!("errors-import-too-large-unpacked", it),
         ImportFault::ImpossibleSharedStringCount => {
-            tr!("explain-import-impossible-shared-string-count").to_owned()
+            tr_or!("errors-import-impossible-shared-string-count", it)
         }
         ImportFault::LargeTable { columns, rows } => {
-            tr!("explain-import-large-table", columns = *columns, rows = *rows)
+            tr_or!("errors-import-large-table", it, columns = *columns, rows = *rows)
         }
-        ImportFault::NotCsv(why) => tr!("explain-import-not-csv", why = why),
-        ImportFault::UnclosedQuote => tr!("explain-import-unclosed-quote").to_owned(),
+        ImportFault::NotCsv(why) => tr_or!("errors-import-not-csv", it, why = why),
+        ImportFault::UnclosedQuote => tr_or!("errors-import-unclosed-quote", it),
         ImportFault::UncomputedFormula(cell) => {
-            tr!("explain-import-uncomputed-formula", cell = cell)
+            tr_or!("errors-import-uncomputed-formula", it, cell = cell)
         }
         ImportFault::ErrorCell { cell, error } => {
-            tr!("explain-import-error-cell", cell = cell, error = error)
+            tr_or!("errors-import-error-cell", it, cell = cell, error = error)
         }
-        ImportFault::LargeCsv => tr!("explain-import-large-csv").to_owned(),
-        ImportFault::ForeignXml => tr!("explain-import-foreign-xml").to_owned(),
-        ImportFault::MixedFiles => tr!("explain-import-mixed-files").to_owned(),
-        ImportFault::OldExcel => tr!("explain-import-old-excel").to_owned(),
-        ImportFault::Pdf => tr!("explain-import-pdf").to_owned(),
-        ImportFault::Picture => tr!("explain-import-picture").to_owned(),
-        ImportFault::Compressed => tr!("explain-import-compressed").to_owned(),
-        ImportFault::NoTable => tr!("explain-import-no-table").to_owned(),
-        ImportFault::NoRows => tr!("explain-import-no-rows").to_owned(),
+        ImportFault::LargeCsv => tr_or!("errors-import-large-csv", it),
+        ImportFault::ForeignXml => tr_or!("errors-import-foreign-xml", it),
+        ImportFault::MixedFiles => tr_or!("errors-import-mixed-files", it),
+        ImportFault::OldExcel => tr_or!("errors-import-old-excel", it),
+        ImportFault::Pdf => tr_or!("errors-import-pdf", it),
+        ImportFault::Picture => tr_or!("errors-import-picture", it),
+        ImportFault::Compressed => tr_or!("errors-import-compressed", it),
+        ImportFault::NoTable => tr_or!("errors-import-no-table", it),
+        ImportFault::NoRows => tr_or!("errors-import-no-rows", it),
         ImportFault::UnsupportedOscalDocument(name) => {
-            tr!("explain-import-unsupported-oscal-document", name = *name)
+            tr_or!("errors-import-unsupported-oscal-document", it, name = *name)
         }
         ImportFault::UnrecognisedTopLevelKeys(names) => {
-            tr!("explain-import-unrecognised-top-level-keys", names = names)
+            tr_or!("errors-import-unrecognised-top-level-keys", it, names = names)
         }
         // The text isn't capitalised, because it may begin with an id or a file name.
         ImportFault::Other(text) => return text.clone(),
@@ -64,22 +64,26 @@ pub(crate) fn import_problem(it: &ImportFault) -> String {
 
 /// Describes a remedy as a sentence.
 pub(crate) fn import_remedy(it: &ImportHint) -> String {
-    capitalize(match it {
-        ImportHint::ChooseFrameworkFolder => tr!("explain-import-hint-choose-framework-folder"),
-        ImportHint::StayBelowSizeLimit => tr!("explain-import-hint-stay-below-size-limit"),
-        ImportHint::StayBelowFileLimit => tr!("explain-import-hint-stay-below-file-limit"),
-        ImportHint::SaveItAsUtf8 => tr!("explain-import-hint-save-it-as-utf8"),
-        ImportHint::SaveFileAsUtf8 => tr!("explain-import-hint-save-file-as-utf8"),
-        ImportHint::CloseQuote => tr!("explain-import-hint-close-quote"),
-        ImportHint::ComputeFormulas => tr!("explain-import-hint-compute-formulas"),
-        ImportHint::CorrectCell => tr!("explain-import-hint-correct-cell"),
-        ImportHint::ChooseAnotherFile => tr!("explain-import-hint-choose-another-file"),
-        ImportHint::ResaveAsXlsx => tr!("explain-import-hint-resave-as-xlsx"),
-        ImportHint::ResaveAsCsv => tr!("explain-import-hint-resave-as-csv"),
-        ImportHint::ImportSmallerPart => tr!("explain-import-hint-import-smaller-part"),
-        ImportHint::MayBeMalicious => tr!("explain-import-hint-may-be-malicious"),
-        ImportHint::StayBelowTableLimits => tr!("explain-import-hint-stay-below-table-limits"),
-        ImportHint::ListSupportedFormats => tr!("explain-import-hint-list-supported-formats"),
-        ImportHint::Other(text) => text,
+    capitalize(&match it {
+        ImportHint::ChooseFrameworkFolder => {
+            tr_or!("errors-import-hint-choose-framework-folder", it)
+        }
+        ImportHint::StayBelowSizeLimit => tr_or!("errors-import-hint-stay-below-size-limit", it),
+        ImportHint::StayBelowFileLimit => tr_or!("errors-import-hint-stay-below-file-limit", it),
+        ImportHint::SaveItAsUtf8 => tr_or!("errors-import-hint-save-it-as-utf8", it),
+        ImportHint::SaveFileAsUtf8 => tr_or!("errors-import-hint-save-file-as-utf8", it),
+        ImportHint::CloseQuote => tr_or!("errors-import-hint-close-quote", it),
+        ImportHint::ComputeFormulas => tr_or!("errors-import-hint-compute-formulas", it),
+        ImportHint::CorrectCell => tr_or!("errors-import-hint-correct-cell", it),
+        ImportHint::ChooseAnotherFile => tr_or!("errors-import-hint-choose-another-file", it),
+        ImportHint::ResaveAsXlsx => tr_or!("errors-import-hint-resave-as-xlsx", it),
+        ImportHint::ResaveAsCsv => tr_or!("errors-import-hint-resave-as-csv", it),
+        ImportHint::ImportSmallerPart => tr_or!("errors-import-hint-import-smaller-part", it),
+        ImportHint::MayBeMalicious => tr_or!("errors-import-hint-may-be-malicious", it),
+        ImportHint::StayBelowTableLimits => {
+            tr_or!("errors-import-hint-stay-below-table-limits", it)
+        }
+        ImportHint::ListSupportedFormats => tr_or!("errors-import-hint-list-supported-formats", it),
+        ImportHint::Other(text) => text.clone(),
     })
 }

@@ -15,18 +15,22 @@ struct MessageArea {
 }
 
 macro_rules! areas {
-    ($($name:literal)+) => {
+    ($($name:literal)+; without English: $translated:literal) => {
         &[$(MessageArea {
             english: include_str!(concat!("../../../../assets/words/en/", $name, ".ftl")),
             german: include_str!(concat!("../../../../assets/words/de/", $name, ".ftl")),
-        }),+]
+        },)+ MessageArea {
+            english: "",
+            german: include_str!(concat!("../../../../assets/words/de/", $translated, ".ftl")),
+        }]
     };
 }
 
 const AREAS: &[MessageArea] = areas! {
     "advice" "agree" "answer" "ask" "assign" "bundles" "charts" "command" "compare" "conflicts" "correct" "destroyed" "details" "dropped" "early" "exercise" "explain"
     "files" "frameworks" "help" "history" "home" "invite" "join" "new-review" "overview" "page" "people" "plan" "report" "reports" "results"
-    "rights" "room" "settings" "shell" "sites" "state" "targets" "welcome" "widgets" "words"
+    "rights" "room" "settings" "shell" "sites" "state" "targets" "welcome" "widgets" "words";
+    without English: "errors"
 };
 
 /// The messages of one language.
@@ -95,6 +99,14 @@ impl MessageCatalog {
     /// Returns a message with `args`.
     pub(super) fn with(&self, key: &str, args: &FluentArgs<'_>) -> Option<String> {
         self.format(key, Some(args))
+    }
+
+    /// Returns an English sentence that is no message. The pseudo locale changes it as it does a message.
+    pub(super) fn untranslated(&self, english: String) -> String {
+        match self.language {
+            Locale::English | Locale::German => english,
+            Locale::Pseudo => format!("[{}]", accented(&english)),
+        }
     }
 
     /// Returns the message `key` with `args`; `None` if there is no such message, or an argument is missing.

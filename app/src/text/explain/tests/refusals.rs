@@ -12,9 +12,12 @@ use muster_model::{
 };
 use muster_sync::{
     bundle::BundleError,
-    node::command::AddressError,
+    files::FileError,
+    identity::IdentityError,
+    node::command::{AddressError, CommandError},
     refusal::{EditRefusal, NamedItem},
     ticket::TicketError,
+    wire::DisconnectReason,
 };
 
 use super::*;
@@ -213,6 +216,54 @@ fn invalid_tickets_addresses_and_bundles_have_english_headlines() {
     all.extend(addresses.iter().map(advice::on_address));
     all.extend(bundles.iter().map(advice::on_bundle));
     expect_file!["headlines.txt"].assert_eq(&lines(all.into_iter().map(|it| it.headline)));
+}
+
+#[test]
+fn errors_of_commands_files_and_keys_exist_in_both_languages() {
+    let x = || text("x");
+    let io = || std::io::Error::other("x");
+    let all = [
+        CommandError::NoWorkspace,
+        CommandError::Unreachable,
+        CommandError::Ticket(x()),
+        CommandError::Request(x()),
+        CommandError::NetworkOff,
+        CommandError::NoRelay,
+        CommandError::Network(x()),
+        CommandError::NetworkBusy,
+        CommandError::DataDir { path: "x".into(), source: io() },
+        CommandError::ReadOnly(x()),
+        CommandError::Stopped,
+        FileError::NotHere.into(),
+        FileError::TooLarge.into(),
+        FileError::OverQuota.into(),
+        FileError::Damaged.into(),
+        FileError::WrongKey.into(),
+        FileError::Newer { found: 2 }.into(),
+        FileError::Full.into(),
+        FileError::Io(io()).into(),
+        IdentityError::Newer { found: 2 }.into(),
+        IdentityError::WrongPassphrase.into(),
+        IdentityError::WeakPassphrase.into(),
+        IdentityError::NotProtected(x()).into(),
+        IdentityError::OtherKeys.into(),
+        IdentityError::Io(io()).into(),
+    ];
+    for it in &all {
+        let headline = || advice::on_command(it).headline;
+        assert_eq!(headline(), capitalize(&it.to_string()));
+        assert_ne!(with_locale(Locale::German, headline), headline());
+    }
+    for it in &[DisconnectReason::Flood, DisconnectReason::Forged] {
+        let headline = || advice::headlines::disconnect_headline(it);
+        assert_ne!(with_locale(Locale::German, headline), headline());
+    }
+}
+
+#[test]
+fn a_headline_leaves_out_the_error_number_of_the_operating_system() {
+    let err = FileError::Io(std::io::Error::other("Permission denied (os error 13)"));
+    assert_eq!(advice::on_file(&err).headline, "The file can't be used: permission denied");
 }
 
 #[test]

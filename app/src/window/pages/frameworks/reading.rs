@@ -18,7 +18,7 @@ use muster_model::{
 use crate::{
     library,
     text::{
-        i18n::{self, tr},
+        i18n::{self, tr, tr_or},
         labels::capitalize,
     },
     window::pages::files,
@@ -128,9 +128,15 @@ pub fn parse_files(name: String, source: FrameworkFiles, options: ReadingOptions
     let translation =
         options.translate_for.as_ref().zip(imported.as_ref().ok()).map(|(framework, texts)| {
             let translation = import::attach_wording(framework, texts);
-            let to_sentence = |err: WordingError| match err {
-                WordingError::NoCommonIds(n) => tr!("frameworks-onto-strangers", n = n),
-                WordingError::Unsound(it) => tr!("frameworks-onto-unsound", why = it.to_string()),
+            let to_sentence = |err: WordingError| match &err {
+                WordingError::NoCommonIds(n) => {
+                    tr_or!("errors-wording-no-common-ids", capitalize(&err.to_string()), n = *n)
+                }
+                WordingError::Unsound(it) => tr_or!(
+                    "errors-wording-unsound",
+                    capitalize(&err.to_string()),
+                    why = it.to_string()
+                ),
             };
             translation.map(Box::new).map_err(to_sentence)
         });

@@ -1,0 +1,89 @@
+# Errors of the packages `model` and `sync`. There is no English file: the English sentence is the `Display` text of
+# the type that each group names. Use these messages with `tr_or!`.
+
+# CommandError
+errors-no-workspace = Diesen Arbeitsbereich gibt es auf diesem Gerät nicht
+errors-unreachable = Unter den Adressen im Ticket antwortet niemand
+errors-ticket-refused = Das Ticket wurde nicht angenommen: { $why }
+errors-request-refused = Die Beitrittsanfrage wurde nicht angenommen: { $why }
+errors-network-off = Das Netz ist für diesen Arbeitsbereich ausgeschaltet
+errors-no-relay = Für diesen Arbeitsbereich ist kein Relay gesetzt
+errors-network-broken = Das Netz lässt sich nicht verwenden: { $why }
+errors-network-busy = Muster läuft schon auf diesem Datenordner und gleicht für ihn ab
+errors-data-dir = Der Ordner { $path } lässt sich nicht verwenden: { $why }
+errors-read-only = Dieser Arbeitsbereich ist nur zum Lesen offen: { $why }
+errors-no-randomness = Das Betriebssystem gibt keine Zufallszahlen her: { $why }
+errors-stopped = Muster wird beendet
+
+# FileError
+errors-file-not-here = Die Datei ist noch nicht auf diesem Gerät
+errors-file-too-large = Die Datei ist größer als 25 MiB
+errors-file-over-quota = Die Dateien einer Person dürfen auf einem Gerät 512 MiB belegen; das wären mehr
+errors-file-damaged = Die Datei ist auf diesem Gerät beschädigt
+errors-file-wrong-key = Die Datei ist nicht, was die Antwort nennt: sie lässt sich nicht öffnen
+errors-file-newer = Die Datei stammt von einer neueren Version von Muster (Format { $found })
+errors-file-full = Das Laufwerk ist voll
+errors-file-io = Die Datei lässt sich nicht verwenden: { $why }
+
+# IdentityError
+errors-key-newer = Die Schlüsseldatei stammt von einer neueren Version von Muster (Format { $found })
+errors-key-wrong = Die Passphrase öffnet die Schlüsseldatei nicht
+errors-key-weak = Die Passphrase ist zu kurz: wer die Schlüsseldatei kopiert, kann beliebig viele durchprobieren
+errors-key-not-protected = Die Schlüsseldatei ließ sich nicht schützen: { $why }
+errors-key-taken = Eine Schlüsseldatei gibt es schon, für ein anderes Gerät
+errors-key-io = Die Schlüsseldatei lässt sich nicht verwenden: { $why }
+
+# ProtocolViolation
+errors-disconnect-flood = das andere Gerät sendet mehr, als vereinbart war
+errors-disconnect-forged = das andere Gerät sendet Änderungen, die kein Mitglied unterschrieben hat
+
+# WordingError
+errors-wording-no-common-ids = Keine der { $n } Fragen hat eine Kennung, die in der Quelle vorkommt
+errors-wording-unsound = Mit diesen Worten ist das Rahmenwerk nicht schlüssig; auf Englisch: { $why }
+
+# ImportFault, ImportHint
+errors-import-no-file = hier ist keine Datei
+errors-import-too-many-bytes = hier sind { $n } MiB
+errors-import-too-many-files = hier sind { $n } Dateien
+errors-import-utf16 = die Datei ist in UTF-16 geschrieben
+errors-import-empty = die Datei ist leer
+errors-import-not-utf8 = hier stehen Bytes, die kein UTF-8-Text sind
+errors-import-damaged-workbook = diese Tabelle ist beschädigt
+errors-import-damaged-archive = diese Tabelle ist beschädigt: { $why }
+errors-import-not-workbook = das ist keine Arbeitsmappe: { $why }
+errors-import-unreadable-sheet = Blatt „{ $name }“: { $why }
+errors-import-large-sheet = Blatt „{ $name }“ bringt mehr als zwei Millionen Zellen oder 32 MiB Text
+errors-import-too-many-parts = die Arbeitsmappe hat mehr als 2.000 Teile
+errors-import-too-large-unpacked = die Arbeitsmappe ist ausgepackt größer als 32 MiB
+errors-import-impossible-shared-string-count = die Arbeitsmappe gibt mehr Texte an, als sie enthalten kann
+errors-import-large-table = { $columns } Spalten und { $rows } Zeilen
+errors-import-not-csv = das ist kein CSV: { $why }
+errors-import-unclosed-quote = hier öffnet ein Anführungszeichen eine Zelle und wird an ihrem Ende nicht geschlossen
+errors-import-uncomputed-formula = die Formel in Zelle { $cell } hat keinen Wert
+errors-import-error-cell = Zelle { $cell } zeigt den Fehler { $error }
+errors-import-large-csv = das Blatt hat mehr als 200.000 Zeilen oder zwei Millionen Zellen
+errors-import-foreign-xml = das ist XML, aber weder ein OSCAL-Katalog noch ein OSCAL-Profil
+errors-import-mixed-files = diese Dateien ergeben zusammen kein Rahmenwerk; bitte eine davon allein importieren
+errors-import-old-excel = das ist eine Excel-Datei der alten Art; bitte als .xlsx speichern
+errors-import-pdf = das ist ein PDF, und das hat keine lesbare Gliederung
+errors-import-picture = das ist ein Bild
+errors-import-compressed = das ist eine gepackte Datei; bitte zuerst auspacken
+errors-import-no-table = darin ist keine Tabelle
+errors-import-no-rows = darin ist keine Tabelle mit Zeilen
+errors-import-unsupported-oscal-document = das ist ein anderes OSCAL-Dokument ({ $name }) und enthält kein Rahmenwerk
+errors-import-unrecognised-top-level-keys = das ist eine Struktur aus { $names }, und kein bekanntes Format für Rahmenwerke
+errors-import-hint-choose-framework-folder = einen Ordner mit den Dateien eines Rahmenwerks wählen
+errors-import-hint-stay-below-size-limit = 32 MiB sind die Grenze; ein Rahmenwerk braucht ein Zehntel davon
+errors-import-hint-stay-below-file-limit = 2.000 sind die Grenze; den Ordner des Rahmenwerks selbst wählen
+errors-import-hint-save-it-as-utf8 = als UTF-8 speichern
+errors-import-hint-save-file-as-utf8 = die Datei als UTF-8 speichern
+errors-import-hint-close-quote = es schließen oder verdoppeln, falls es zum Text gehört
+errors-import-hint-compute-formulas = die Datei in einer Tabellenkalkulation öffnen und speichern; dabei werden die Formeln berechnet
+errors-import-hint-correct-cell = die Formel berichtigen oder den Wert selbst eintragen
+errors-import-hint-choose-another-file = eine andere wählen
+errors-import-hint-resave-as-xlsx = in einer Tabellenkalkulation öffnen und neu als .xlsx speichern
+errors-import-hint-resave-as-csv = das Blatt neu als „CSV UTF-8“ speichern
+errors-import-hint-import-smaller-part = einen kleineren Teil davon nehmen
+errors-import-hint-may-be-malicious = ein Rahmenwerk braucht ein Hundertstel davon; das könnte ein Angriff sein
+errors-import-hint-stay-below-table-limits = 2.000 Spalten und 200.000 Zeilen sind die Grenze
+errors-import-hint-list-supported-formats = Muster liest eigene Pakete, NIST OSCAL und CPRT, CISO-Assistant-Bibliotheken, Ordner von OWASP SAMM und DSOMM, OpenSSF-Kriterien, XLSForms, und Listen als CSV oder XLSX
