@@ -13,6 +13,7 @@ pub(crate) mod late;
 pub(crate) mod migration;
 pub mod network_mode;
 pub(crate) mod news;
+pub(crate) mod number;
 pub(crate) mod recording;
 pub(crate) mod result_json;
 pub mod rich_text;

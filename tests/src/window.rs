@@ -46,6 +46,7 @@ mod sorting;
 mod targets;
 mod test_review;
 mod two_devices;
+mod typed_answers;
 mod typing;
 mod welcome;
 

@@ -82,10 +82,12 @@ answer-asked-for = Verlangt: { $kind }
 
 answer-unready-nothing = Als Entwurf auf diesem Gerät: wird mit der Antwort gespeichert, sobald es eine gibt
 answer-unready-reason = Noch nicht gespeichert: „nicht anwendbar“ braucht einen Grund
-answer-unready-number = Noch nicht gespeichert: eine Zahl wie 3 oder 2,6 schreiben
+answer-unready-number = Noch nicht gespeichert: eine Zahl wie 1500 oder 2,6 schreiben
 answer-unready-percent = Noch nicht gespeichert: eine Zahl von 0 bis 100 schreiben
 answer-unready-day = Noch nicht gespeichert: den Tag schreiben wie 2026-03-31
 answer-unready-future = Noch nicht gespeichert: dieser Tag liegt in der Zukunft
+answer-number-kept = Gespeichert ist weiterhin { $number }
+answer-number-kept-remedy = Die Zahl korrigieren, um sie zu ersetzen. Tausendertrennzeichen weglassen.
 
 answer-values = { $n } Werte: zwei eigene Geräte haben gleichzeitig geantwortet
 answer-values-about = Der erste zählt, bis gewählt ist. Die anderen bleiben im Verlauf.

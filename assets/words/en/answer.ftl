@@ -82,10 +82,12 @@ answer-asked-for = Asked for: { $kind }
 
 answer-unready-nothing = Kept as a draft on this device: it is saved with your answer as soon as you give one
 answer-unready-reason = Not saved yet: “not applicable” needs a reason
-answer-unready-number = Not saved yet: write a number like 3 or 2.6
+answer-unready-number = Not saved yet: write a number like 1500 or 2.6
 answer-unready-percent = Not saved yet: write a number from 0 to 100
 answer-unready-day = Not saved yet: write the day like 2026-03-31
 answer-unready-future = Not saved yet: this day lies in the future
+answer-number-kept = The saved answer is still { $number }
+answer-number-kept-remedy = Correct the number to replace it. Leave out thousands separators.
 
 answer-values = { $n } values: two of your devices answered at the same time
 answer-values-about = The first counts until you choose. The others stay in the history.

@@ -19,9 +19,9 @@ use super::{
 };
 
 /// Question that is answered with a text.
-const TEXT_QUESTION: &str = "leadership.night";
+pub(super) const TEXT_QUESTION: &str = "leadership.night";
 /// Question that is answered with a percentage.
-const PERCENT_QUESTION: &str = "staffing.preparing-share";
+pub(super) const PERCENT_QUESTION: &str = "staffing.preparing-share";
 
 pub(super) fn blind_review() -> TestReview {
     TestReview::begin(Secrecy::Blind, ReviewState::Open)

@@ -19,7 +19,7 @@ use muster_model::{
 use crate::{
     charts::{self, gap::ChartGap},
     review,
-    text::{i18n::tr, screen::Screen},
+    text::{i18n::tr, number::parse_typed_number, screen::Screen},
     theme::{self, icon},
     window::{
         command::Intent,
@@ -477,7 +477,10 @@ fn draw_fact(
 ) {
     let typed = draft.facts.entry(fact.id.clone()).or_insert_with(|| fact.number.clone());
     let field = field::field(ui, &fact.title, tr!("targets-number-hint"), typed);
-    let (text, number) = (typed.trim().to_owned(), typed.trim().parse::<Exact>().ok());
+    let text = typed.trim().to_owned();
+    // Stored numbers and fractions are never ambiguous.
+    let is_exact = text == fact.number || text.contains('/');
+    let number = if is_exact { text.parse::<Exact>().ok() } else { parse_typed_number(&text) };
     if number.is_none() && !text.is_empty() {
         let remedy = tr!("targets-no-number-remedy");
         feedback::error_card(ui, tr!("targets-no-number"), remedy, None);

@@ -46,6 +46,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     let has_draft = cx.drafts.answer.typed.contains_key(question.place);
     ui.add_enabled_ui(question.read_only.is_none() || has_draft, |ui| {
         has_left_field |= draw_answer_field(ui, cx, question, &mut fields);
+        draw_kept_number(ui, cx, question);
         // In a window of little height the guidance follows the levels, so that they are visible without scrolling.
         if layout::has_little_height(ui) {
             draw_guidance(ui, question.card);
@@ -212,6 +213,19 @@ fn draw_answer_field(
                 field::field(ui, name, "2.6", &mut fields.text)
             })
         }
+    }
+}
+
+/// Names the saved number while the field holds a number that is refused. The beginning of that number may have been
+/// saved during a pause in typing.
+fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestion<'_>) {
+    let problem = cx.drafts.answer.incomplete.get(&question.card.id);
+    let saved = question.card.answer.as_ref().map(|it| &it.value);
+    if let Some(FieldProblem::NotANumber | FieldProblem::NotAPercent) = problem
+        && let Some(AnswerValue::Number(number)) = saved
+    {
+        let headline = tr!("answer-number-kept", number = number);
+        feedback::warning_card(ui, &headline, tr!("answer-number-kept-remedy"));
     }
 }
 

@@ -11,7 +11,7 @@ use muster_model::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::text::{day, i18n::tr};
+use crate::text::{day, i18n::tr, number::parse_typed_number};
 
 use super::QuestionKind;
 
@@ -244,9 +244,16 @@ impl AnswerFields {
                 }
             }
             QuestionKind::Text => Ok(Some(AnswerValue::Text(text.to_owned()))),
-            QuestionKind::Number => Ok(Some(AnswerValue::Number(parse_number(text)?.to_string()))),
+            // A stored number is never ambiguous.
+            QuestionKind::Number | QuestionKind::Percent if matches!(&saved, Some(AnswerValue::Number(it)) if it == text) => {
+                Ok(saved)
+            }
+            QuestionKind::Number => {
+                let number = parse_typed_number(text).ok_or(FieldProblem::NotANumber)?;
+                Ok(Some(AnswerValue::Number(number.to_string())))
+            }
             QuestionKind::Percent => {
-                let number = parse_number(text).ok().ok_or(FieldProblem::NotAPercent)?;
+                let number = parse_typed_number(text).ok_or(FieldProblem::NotAPercent)?;
                 let is_percent = !number.is_negative() && number <= Exact::whole(100);
                 if is_percent {
                     Ok(Some(AnswerValue::Number(number.to_string())))
@@ -262,13 +269,6 @@ impl AnswerFields {
 fn parse_test_day(typed: &str, today: Date) -> Result<Date, FieldProblem> {
     let day = day::parse_relative_day(typed, today).ok_or(FieldProblem::NotADay)?;
     if day > today { Err(FieldProblem::FutureDay) } else { Ok(day) }
-}
-
-fn parse_number(text: &str) -> Result<Exact, FieldProblem> {
-    let decimal = text.trim_end_matches('%').trim().replace(',', ".");
-    // Fractions such as 1/3 are exact numbers, but aren't accepted in this field.
-    let number = decimal.parse::<Exact>().ok().filter(|_| !decimal.contains('/'));
-    number.ok_or(FieldProblem::NotANumber)
 }
 
 /// Returns whether a piece of evidence is an attachment rather than a typed line.
