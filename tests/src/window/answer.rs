@@ -154,8 +154,8 @@ fn a_comment_is_saved_when_another_page_is_opened() {
     press_key(&mut window, Key::C);
     window.event(Event::Text("Because".to_owned()));
     window.step();
-    press_shortcut(&mut window, Modifiers::ALT, Key::Num1);
-    assert_eq!(window.state().state().screen, Screen::Home);
+    press_shortcut(&mut window, Modifiers::COMMAND, Key::Comma);
+    assert_eq!(window.state().state().screen, Screen::Settings);
     assert!(fake_node.requested()[1].contains(r#"note: "Because""#));
 }
 

@@ -210,13 +210,16 @@ fn an_invalid_number_keeps_the_question_and_the_focus() {
 }
 
 #[test]
-fn alt_with_a_digit_changes_the_page_and_writes_nothing() {
+fn alt_with_a_digit_writes_nothing_and_changes_the_page_only_after_typing() {
     let (mut window, fake_node) = open_question("leadership.ownership");
     send_in_one_frame(&mut window, keys("3c"));
     send_in_one_frame(&mut window, keys("needs a deputy"));
     let mut alt = chord(Modifiers::ALT, Key::Num8);
     alt.insert(1, Event::Text("8".to_owned()));
-    send_in_one_frame(&mut window, alt);
+    send_in_one_frame(&mut window, alt.clone());
+    assert_eq!(window.state().state().screen, Screen::Answer);
+    assert_eq!(field_value(&window, "Comment"), "needs a deputy");
+    send_in_one_frame(&mut window, [chord(Modifiers::NONE, Key::Escape), alt].concat());
     assert_eq!(window.state().state().screen, Screen::Results);
     assert!(fake_node.requested().last().unwrap().contains(r#"note: "needs a deputy""#));
 }

@@ -11,16 +11,16 @@ use crate::window::{
 
 /// Consumes the keys that belong to a command, and queues its intent.
 ///
-/// Shortcuts that print a character work only outside text fields. While a dialog, list or menu is open, shortcuts
-/// can't change anything or open another page.
+/// Shortcuts that print a character work only outside text fields, and those with Alt only while no text is being
+/// typed. While a dialog, list or menu is open, shortcuts can't change anything or open another page.
 pub(super) fn handle_keys(
     ctx: &egui::Context,
     state: &WindowState,
     node_state: &NodeState,
     intents: &mut Intents,
 ) {
-    let is_typing = ctx.text_edit_focused();
-    if !is_typing && ctx.input(|it| it.events.iter().any(is_submit)) {
+    let is_in_field = ctx.text_edit_focused();
+    if !is_in_field && ctx.input(|it| it.events.iter().any(is_submit)) {
         // Ctrl+Enter records an agreed answer or submits a form. Without this, egui would press the focused button as
         // well.
         focus::release(ctx);
@@ -32,7 +32,7 @@ pub(super) fn handle_keys(
         // Shortcuts that print a character belong to the text field.
         let prints = keys.key == ShortcutKey::Questionmark || (keys.alt && is_mac);
         let edits_text = prints || matches!(command, WindowCommand::Undo | WindowCommand::Redo);
-        if is_typing && edits_text {
+        if (is_in_field && edits_text) || (keys.alt && focus::is_typing(ctx)) {
             continue;
         }
         let presses = count_presses(ctx, keys);

@@ -4,13 +4,13 @@ use egui::{Margin, Response, TextEdit, Ui, text::CCursorRange, text_edit::TextEd
 
 use crate::theme;
 
-use super::{ToggleState, form, text};
+use super::{ToggleState, focus, form, text};
 
 /// A field of one line.
 pub fn field(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
         let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
-        add_wide(ui, label, edit)
+        focus::track_typing(add_wide(ui, label, edit), value)
     })
 }
 
@@ -18,7 +18,7 @@ pub fn field(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Respon
 pub fn secret(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
         let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
-        add_wide(ui, label, edit.password(true))
+        focus::track_typing(add_wide(ui, label, edit.password(true)), value)
     })
 }
 
@@ -26,7 +26,7 @@ pub fn secret(ui: &mut Ui, label: &str, hint: &str, value: &mut String) -> Respo
 pub fn area(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
         let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(20_000);
-        add_wide(ui, label, edit.desired_rows(rows))
+        focus::track_typing(add_wide(ui, label, edit.desired_rows(rows)), value)
     })
 }
 
@@ -36,7 +36,7 @@ pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut Str
         let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(20_000);
         let response = add_wide(ui, label, edit.desired_rows(rows).return_key(None));
         form::track_plain_enter(ui, &response);
-        response
+        focus::track_typing(response, value)
     })
 }
 
@@ -71,7 +71,7 @@ pub fn short(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String
     }
     let edit = TextEdit::singleline(value).hint_text(text::hint(ui, hint)).char_limit(2000);
     let edit = edit.margin(Margin::symmetric(10, 5)).desired_width(width);
-    add_to_form(ui, name, edit).accessible_name(name)
+    focus::track_typing(add_to_form(ui, name, edit), value).accessible_name(name)
 }
 
 /// A field of one line without a visible label, outside of forms. Screen readers say `name`.
@@ -81,7 +81,7 @@ pub fn bare(ui: &mut Ui, name: &str, hint: &str, width: f32, value: &mut String)
         .margin(Margin::symmetric(10, 5))
         .desired_width(width)
         .char_limit(2000);
-    ui.add(edit).accessible_name(name)
+    focus::track_typing(ui.add(edit), value).accessible_name(name)
 }
 
 /// A widget with a label above it.

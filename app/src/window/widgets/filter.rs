@@ -4,7 +4,7 @@ use egui::{Id, Key, Margin, Response, TextEdit, Ui};
 
 use crate::text::i18n::tr;
 
-use super::text;
+use super::{focus, text};
 
 /// Returns the id of the field, so that a command can focus it. A page has at most one.
 pub fn id() -> Id {
@@ -19,7 +19,7 @@ pub fn field(ui: &mut Ui, width: f32, query: &mut String) -> Response {
         .margin(Margin::symmetric(10, 5))
         .desired_width(width)
         .char_limit(200);
-    let response = ui.add(edit).accessible_name(tr!("widgets-filter"));
+    let response = focus::track_typing(ui.add(edit), query).accessible_name(tr!("widgets-filter"));
     if response.lost_focus() && ui.input(|it| it.key_pressed(Key::Escape)) {
         query.clear();
     }

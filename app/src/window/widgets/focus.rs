@@ -1,4 +1,5 @@
 //! Scrolls so that the focused widget is visible, on every page, in every dialog and in every drop-down list.
+//! Also tracks whether the user is typing into the focused field.
 
 use egui::{
     Context, Event, Id, Memory, Response, Ui,
@@ -101,4 +102,28 @@ pub fn release(ctx: &Context) {
             it.surrender_focus(focused);
         }
     });
+}
+
+/// The field that the user is typing into. It is stored in egui's memory under `Id::NULL`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct TypingField(Id);
+
+/// Notes whether the user is typing into `field`, which now holds `text`. Returns `field`.
+pub(super) fn track_typing(field: Response, text: &str) -> Response {
+    let has_ended = text.is_empty() || !field.has_focus();
+    let (typing, is_changed) = (TypingField(field.id), field.changed());
+    field.ctx.data_mut(|it| {
+        if has_ended && it.get_temp(Id::NULL) == Some(typing) {
+            it.remove::<TypingField>(Id::NULL);
+        } else if !has_ended && is_changed {
+            it.insert_temp(Id::NULL, typing);
+        }
+    });
+    field
+}
+
+/// Returns whether the focused field holds text that was changed since the field got the focus.
+pub fn is_typing(ctx: &Context) -> bool {
+    let focused = ctx.memory(Memory::focused).map(TypingField);
+    focused.is_some() && focused == ctx.data(|it| it.get_temp(Id::NULL))
 }
