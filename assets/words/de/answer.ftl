@@ -95,6 +95,7 @@ answer-keep-this = Diesen behalten
 answer-keep-that = Jenen behalten
 answer-own = Eigene Antwort
 answer-own-hint = In eigenen Worten
+answer-own-keys = Enter beginnt eine neue Zeile. Strg+Enter führt zur nächsten Frage.
 answer-percent = Eigene Antwort in Prozent
 answer-percent-hint = 0 bis 100
 answer-number = Eigene Antwort als Zahl

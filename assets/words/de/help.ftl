@@ -28,6 +28,8 @@ help-answer =
     Die eigenen Fragen. Jeder Reifegrad ist ein Satz: den nehmen, der heute zutrifft. Alles wird laufend
     gespeichert; Abgeben heißt: das sind meine Antworten.
 help-answer-hint = Eine Ziffer antwortet, Enter führt zur nächsten Frage, ? zeigt alle Tasten.
+help-answer-hint-text = Die Antwort eintippen, Strg+Enter führt zur nächsten Frage.
+help-answer-hint-number = Eine Zahl eintippen, Enter führt zur nächsten Frage.
 help-compare = Wo Personen Verschiedenes sagen; was zuerst zu besprechen ist, steht oben. Jeder Punkt ist eine Person.
 help-compare-hint = Mit den obersten Zeilen beginnen: dort entscheiden die Antworten über eine Stufe.
 help-agree =

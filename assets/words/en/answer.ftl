@@ -95,6 +95,7 @@ answer-keep-this = Keep this
 answer-keep-that = Keep that
 answer-own = Your answer
 answer-own-hint = In your own words
+answer-own-keys = Enter starts a new line. Ctrl+Enter goes to the next question.
 answer-percent = Your answer in percent
 answer-percent-hint = 0 to 100
 answer-number = Your answer as a number

@@ -22,6 +22,8 @@ help-answer =
     Your questions. Each level is a sentence: take the one that is true today. Everything is saved as you go;
     submitting says that these are your answers.
 help-answer-hint = Press a number to answer, Enter for the next question, ? for all keys.
+help-answer-hint-text = Type your answer, then press Ctrl+Enter for the next question.
+help-answer-hint-number = Type a number, then press Enter for the next question.
 help-compare = Where people say different things, what to talk about first on top. Each dot is a person.
 help-compare-hint = Start with the top rows: there the answers decide about a tier.
 help-agree =

@@ -140,7 +140,8 @@ fn draw_example_notice(ui: &mut Ui, cx: &mut PageContext<'_>) {
 /// Draws a hint about the page in one line, until the user closes it.
 fn draw_hint(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let screen = cx.state.screen;
-    let text = help::page_help(screen).hint;
+    let typing_hint = if screen == Screen::Answer { pages::answer::typing_hint(cx) } else { None };
+    let text = typing_hint.unwrap_or(help::page_help(screen).hint);
     if text.is_empty() || layout::has_little_height(ui) || !cx.state.settings.shows_hint(screen) {
         return;
     }

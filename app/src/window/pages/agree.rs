@@ -344,12 +344,15 @@ fn draw_list(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage, current: &
             text::muted(ui, tr!("agree-none-waits"));
             return;
         }
-        cx.drafts.filter.ui(ui, ui.available_width() - theme::XL);
+        let is_entered = cx.drafts.filter.ui(ui, ui.available_width() - theme::XL);
         ui.add_space(theme::S);
         let words = cx.drafts.filter.words();
         let framework = cx.framework().map(AsRef::as_ref);
         let matches = |it: &&AgreeRow| words.are_in_question(framework, &it.id, &it.text);
         let rows: Vec<&AgreeRow> = page.rows.iter().filter(matches).collect();
+        if is_entered {
+            super::filter::open_first_match(ui, cx, rows.first().map(|it| &it.id));
+        }
         if rows.is_empty() {
             text::muted(ui, tr!("shell-no-match"));
             return;

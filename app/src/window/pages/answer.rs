@@ -15,6 +15,7 @@ use egui::{Frame, Margin, Panel, Ui};
 use muster_model::{
     answer::{Answer, AnswerRoute},
     edit::{Edit, GuestEdit},
+    framework::OpenAnswerKind,
     ids::{MemberId, NodeId, ReviewId},
     time::Date,
 };
@@ -111,6 +112,19 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
     draw_page(ui, cx, page, question.as_ref(), read_only);
     save_due_input(ui.ctx(), cx, now);
+}
+
+/// Returns the hint of the page if the current question is answered by typing.
+pub fn typing_hint(cx: &PageContext<'_>) -> Option<&'static str> {
+    let framework = cx.framework()?;
+    let node = framework.node(cx.state.question.as_ref()?)?;
+    if framework.scale_of(node).is_some() {
+        return None;
+    }
+    Some(match node.answer {
+        None | Some(OpenAnswerKind::Text) => tr!("help-answer-hint-text"),
+        Some(OpenAnswerKind::Percent | OpenAnswerKind::Number) => tr!("help-answer-hint-number"),
+    })
 }
 
 /// Prepares the draft for this frame, in which `question` may have replaced another one.

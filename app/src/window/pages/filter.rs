@@ -1,12 +1,14 @@
 //! Filters the list of a page by words.
 
-use egui::Ui;
+use egui::{Key, Ui};
 use muster_model::{framework::Framework, ids::NodeId};
 
 use crate::{
     text::{labels, screen::Screen},
-    window::widgets::filter,
+    window::{command::Intent, widgets::filter},
 };
+
+use super::PageContext;
 
 /// The words typed into the filter of a page. They are cleared when another page is shown.
 #[derive(Debug, Default)]
@@ -23,9 +25,11 @@ impl FilterDraft {
         }
     }
 
-    /// Draws the field.
-    pub fn ui(&mut self, ui: &mut Ui, width: f32) {
-        filter::field(ui, width, &mut self.words);
+    /// Draws the field. Returns whether Enter was pressed after a word.
+    pub fn ui(&mut self, ui: &mut Ui, width: f32) -> bool {
+        let field = filter::field(ui, width, &mut self.words);
+        let is_entered = field.lost_focus() && ui.input(|it| it.key_pressed(Key::Enter));
+        is_entered && !self.words.trim().is_empty()
     }
 
     /// Clears the filter.
@@ -36,6 +40,18 @@ impl FilterDraft {
     /// Returns the typed words.
     pub fn words(&self) -> FilterWords {
         FilterWords::new(&self.words)
+    }
+}
+
+/// Opens the first question that the filter has found. Without one, the filter keeps the focus, so that further keys
+/// don't answer a question that isn't listed.
+pub fn open_first_match(ui: &Ui, cx: &mut PageContext<'_>, first: Option<&NodeId>) {
+    match first {
+        Some(question) => {
+            cx.push_intent(Intent::ShowQuestion(Some(question.clone())));
+            cx.drafts.answer.focus_answer();
+        }
+        None => ui.memory_mut(|it| it.request_focus(filter::id())),
     }
 }
 

@@ -179,6 +179,7 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
                 cx.push_intent(Intent::Go(Screen::Answer));
             }
             cx.drafts.filter.clear();
+            cx.drafts.answer.focus_answer();
         }
         SearchTarget::CrosswalkReading => {
             cx.drafts.results.show_crosswalk_reading();

@@ -52,6 +52,8 @@ pub struct AnswerDraft {
     pub(super) last_shown: Option<AnswerPlace>,
     /// Whether the next question was chosen with an arrow key.
     pub(super) is_stepping: bool,
+    /// Whether the answer field gets the focus as soon as no dialog is open.
+    pub(super) awaits_focus: bool,
     pub(super) attached: AttachmentDraft,
     pub(super) scroll: QuestionScroll,
     pub(super) page: PageMemo<AnswerPageKey, AnswerPage>,
@@ -184,6 +186,11 @@ impl AnswerDraft {
         if !is_answered && self.requested_field == Some(EditorField::Day) {
             self.requested_field = None;
         }
+    }
+
+    /// Focuses the answer field of the question shown next, even if that question is shown already.
+    pub fn focus_answer(&mut self) {
+        self.awaits_focus = true;
     }
 
     /// Returns whether a field will get the focus as soon as it is drawn.

@@ -1,6 +1,6 @@
 //! Draws the current question with its levels, and the fields for basis, comment and evidence.
 
-use egui::{Response, Ui};
+use egui::{Event, Key, Response, Ui};
 use muster_model::answer::{Answer, AnswerBasis, AnswerValue};
 
 use crate::{
@@ -197,9 +197,11 @@ fn draw_answer_field(
         }
         QuestionKind::Text => {
             let (name, hint) = (tr!("answer-own"), tr!("answer-own-hint"));
-            draw_field(ui, cx, EditorField::Text, |ui| {
+            let has_left = draw_field(ui, cx, EditorField::Text, |ui| {
                 field::area(ui, name, hint, 5, &mut fields.text)
-            })
+            });
+            text::small(ui, tr!("answer-own-keys"));
+            has_left
         }
         QuestionKind::Percent => {
             let (name, hint) = (tr!("answer-percent"), tr!("answer-percent-hint"));
@@ -230,6 +232,9 @@ fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestio
 }
 
 /// Draws `field`, and gives it the focus if that was requested. Returns whether it lost the focus.
+///
+/// Tab leads from an answer or a reason to the comment. A typed space would press the buttons between them, which
+/// replace the answer. Shift+Tab reaches those buttons.
 fn draw_field(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
@@ -240,7 +245,13 @@ fn draw_field(
         form::focus_next_field(ui);
         cx.drafts.answer.requested_field = None;
     }
-    draw(ui).lost_focus()
+    let has_left = draw(ui).lost_focus();
+    let is_tab = |it: &Event| matches!(it, Event::Key { key: Key::Tab, pressed: true, modifiers, .. } if !modifiers.any());
+    let is_answer = matches!(field, EditorField::Text | EditorField::Reason);
+    if has_left && is_answer && ui.input(|it| it.events.iter().any(is_tab)) {
+        cx.drafts.answer.requested_field = Some(EditorField::Note);
+    }
+    has_left
 }
 
 /// Draws the buttons for “don't know”, “not applicable”, the previous answer and the mark for later, and the field for
@@ -403,7 +414,7 @@ fn draw_text_fields(
         draw_field(ui, cx, EditorField::Evidence, |ui| field::area(ui, name, &hint, 1, evidence));
     let has_left_field = note_left || evidence_left;
     let lacks_reason = fields.reason.as_ref().is_some_and(|it| it.trim().is_empty());
-    let is_escape = ui.input(|it| it.key_pressed(egui::Key::Escape));
+    let is_escape = ui.input(|it| it.key_pressed(Key::Escape));
     if has_left_field && lacks_reason && is_escape && question.read_only.is_none() {
         cx.drafts.answer.requested_field = Some(EditorField::Reason);
     }
@@ -426,8 +437,10 @@ fn draw_footer(
         let today = local_time::local_day(cx.now);
         it.apply(&question.card.kind, question.card.answer.as_ref(), today).err()
     });
+    let is_text = matches!(question.card.kind, QuestionKind::Text);
+    let key = if is_text { tr!("help-key-ctrl-enter") } else { tr!("help-key-enter") };
     ui.horizontal(|ui| {
-        if Button::primary(tr!("answer-next-open")).key(tr!("help-key-enter")).ui(ui).clicked() {
+        if Button::primary(tr!("answer-next-open")).key(key).ui(ui).clicked() {
             match problem.and_then(field_to_correct) {
                 Some(field) => cx.drafts.answer.requested_field = Some(field),
                 None => keys::next_unanswered(question, cx),
@@ -438,7 +451,7 @@ fn draw_footer(
             (icon::CHEVRON_DOWN, tr!("answer-next"), 1),
         ] {
             if Button::icon_only(mark, name).ui(ui).clicked() {
-                keys::perform_action(keys::KeyAction::Step(steps), question, cx);
+                keys::go_to_question(cx, question.page.step(&question.card.id, steps));
             }
         }
         let (mark, sentence) = if question.read_only.is_some() && fields.dirty {

@@ -11,14 +11,15 @@ use crate::{
             PageContext,
             keys::{are_enabled, digit_of_key, drop_printed_text},
         },
-        state::{WindowState, toasts::ToastKind},
+        state::{Overlay, WindowState, toasts::ToastKind},
+        widgets::dialog,
     },
 };
 
 use super::{
     CurrentQuestion, EditorField,
     choose::{self, BasisChoice},
-    data::{QuestionKind, SubmissionState},
+    data::{QuestionKind, SaveTrigger, SubmissionState},
 };
 
 /// Action of a key.
@@ -41,28 +42,41 @@ pub(super) enum KeyAction {
 }
 
 /// Gives the focus to the answer field of a question that is answered by typing: when the question is opened, and when
-/// the user types while no widget has the focus. A question that was reached with an arrow key doesn't take the focus,
-/// so that the arrow keys keep working.
+/// the user edits text while no widget has the focus. A question that was reached with an arrow key doesn't take the
+/// focus, so that the arrow keys keep working.
 pub(super) fn focus_answer_field(
     ctx: &Context,
     question: &CurrentQuestion<'_>,
     cx: &mut PageContext<'_>,
 ) {
-    let is_stepping = std::mem::take(&mut cx.drafts.answer.is_stepping);
-    let is_opened = cx.drafts.answer.last_shown.as_ref() != Some(question.place) && !is_stepping;
-    cx.drafts.answer.last_shown = Some(question.place.clone());
-    if !question.card.kind.takes_typed_answer()
-        || question.read_only.is_some()
-        || !are_enabled(ctx, cx.state)
-    {
+    let draft = &mut cx.drafts.answer;
+    let is_stepping = std::mem::take(&mut draft.is_stepping);
+    if draft.last_shown.as_ref() != Some(question.place) {
+        draft.last_shown = Some(question.place.clone());
+        draft.awaits_focus = !is_stepping;
+    }
+    if !question.card.kind.takes_typed_answer() || question.read_only.is_some() {
+        draft.awaits_focus = false;
         return;
     }
-    let is_text = |it: &Event| matches!(it, Event::Text(_) | Event::Paste(_));
-    let is_typing =
-        ctx.memory(|it| it.focused().is_none()) && ctx.input(|it| it.events.iter().any(is_text));
-    if is_opened || is_typing {
-        cx.drafts.answer.requested_field = Some(EditorField::Text);
+    // The request waits: a dialog that has opened the question still blocks the page in the next frame.
+    if cx.state.overlay != Overlay::None || dialog::is_any_open(ctx) {
+        return;
     }
+    let is_editing =
+        ctx.memory(|it| it.focused().is_none()) && ctx.input(|it| it.events.iter().any(edits_text));
+    if std::mem::take(&mut draft.awaits_focus) || is_editing {
+        draft.requested_field = Some(EditorField::Text);
+    }
+}
+
+/// Returns whether `event` is meant for a text field.
+fn edits_text(event: &Event) -> bool {
+    if let Event::Key { key, pressed: true, modifiers, .. } = event {
+        return matches!(key, Key::Backspace | Key::Delete)
+            || (*key == Key::A && modifiers.command);
+    }
+    matches!(event, Event::Text(_) | Event::Paste(_))
 }
 
 /// Returns the action of a key pressed in this frame, and removes the key from the frame. Letters and digits aren't
@@ -183,7 +197,10 @@ pub(super) fn perform_action(
     }
 }
 
-fn go_to_question(cx: &mut PageContext<'_>, question: Option<muster_model::ids::NodeId>) {
+pub(super) fn go_to_question(
+    cx: &mut PageContext<'_>,
+    question: Option<muster_model::ids::NodeId>,
+) {
     if question.is_some() {
         cx.push_intent(Intent::ShowQuestion(question));
     }
@@ -191,6 +208,10 @@ fn go_to_question(cx: &mut PageContext<'_>, question: Option<muster_model::ids::
 
 /// Goes to the next unanswered question, else to the next one. After the last one it offers to submit.
 pub(super) fn next_unanswered(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
+    // Ctrl+Enter leaves the focus in its field, so the text isn't saved yet.
+    super::save_typed(cx, question.now, |it, fields| {
+        it == question.place && fields.save_trigger != SaveTrigger::FurtherInput
+    });
     let unanswered = question.page.next_unanswered(&question.card.id);
     let next = unanswered.or_else(|| question.page.step(&question.card.id, 1));
     match next.filter(|it| *it != question.card.id) {

@@ -8,7 +8,11 @@ use crate::{
     theme::{self, icon},
     window::{
         command::Intent,
-        pages::{PageContext, filter::FilterWords, question_list::QuestionRows},
+        pages::{
+            PageContext,
+            filter::{self, FilterWords},
+            question_list::QuestionRows,
+        },
         widgets::{Button, ToggleState, layout, picker, progress, status, text},
     },
 };
@@ -160,12 +164,19 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage, curre
         text::muted(ui, tr!("answer-none-left"));
         return;
     }
-    cx.drafts.filter.ui(ui, ui.available_width() - theme::XL);
+    let is_entered = cx.drafts.filter.ui(ui, ui.available_width() - theme::XL);
     ui.add_space(theme::S);
     let words = cx.drafts.filter.words();
     let framework = cx.framework().map(AsRef::as_ref);
     let lines: Vec<&AnswerLine> =
         page.lines.iter().filter(|it| matches_filter(it, &words, framework)).collect();
+    if is_entered {
+        let first = lines.iter().find_map(|it| match it {
+            AnswerLine::Question(row) => Some(&row.id),
+            AnswerLine::Dimension { .. } => None,
+        });
+        filter::open_first_match(ui, cx, first);
+    }
     if lines.is_empty() {
         text::muted(ui, tr!("shell-no-match"));
         return;
