@@ -186,10 +186,7 @@ fn prepare_context(ctx: &egui::Context) {
     #[cfg(target_os = "linux")]
     crate::system::portal::follow_theme(ctx);
     let window = ctx.clone();
-    let close_window = move || {
-        window.send_viewport_cmd(egui::ViewportCommand::Close);
-        window.request_repaint();
-    };
+    let close_window = move || app::close_without_asking(&window);
     if let Err(err) = signals::on_end(close_window) {
         tracing::info!(%err, "a signal to end closes the window without saving");
     }

@@ -8,6 +8,7 @@ mod answer;
 mod assign;
 mod attached_files;
 mod bundles;
+mod closing;
 mod compare;
 mod conflicts;
 mod corrections;

@@ -6,6 +6,7 @@
 //! **Invariant:** drawing changes only drafts; every other change is an intent. A frame is requested only when
 //! something changed, a message expires or relative times need an update.
 
+mod closing;
 mod input;
 mod news;
 mod perform;
@@ -25,7 +26,9 @@ use std::{
 
 use muster_sync::node::state::{NodeEvent, NodeState};
 
+pub use self::closing::close_without_asking;
 use self::{
+    closing::CloseGuard,
     input::{InputQueue, KeyReader},
     translator::FrameworkTranslator,
 };
@@ -67,6 +70,7 @@ pub struct App {
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
     saved_drafts: unsaved::SavedDrafts,
+    close_guard: CloseGuard,
     settings_file: Option<PathBuf>,
     /// Appearance that was applied last; `None` before the first frame.
     applied_style: Option<AppliedStyle>,
@@ -134,6 +138,7 @@ impl App {
             holds_keys: false,
             is_drawn: false,
             saved_drafts: unsaved::SavedDrafts::new(),
+            close_guard: CloseGuard::default(),
             settings_file,
             applied_style: None,
             frames: 0,
@@ -267,6 +272,7 @@ impl App {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
         }
         self.request_draft();
+        self.close_guard.check_request(ctx);
         self.apply_theme(ctx);
     }
 
@@ -305,6 +311,7 @@ impl App {
             dropped_files::open_file(ui.ctx(), &mut cx, path);
         }
         shell::ui(ui, &mut cx, &mut self.palette_input);
+        self.close_guard.ui(ui);
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
         self.store_drafts();

@@ -61,6 +61,7 @@ use crate::{
     window::{
         command::{Intent, Intents},
         state::WindowState,
+        widgets::dialog,
     },
 };
 
@@ -215,6 +216,12 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     join_file::ui(ui, cx);
     ask::ui(ui, cx);
     correct::ui(ui, cx);
+    // These texts wait in their drafts while another page is shown.
+    let has_note =
+        !cx.drafts.invite.note.trim().is_empty() && cx.state.requests.ticket.result().is_none();
+    if has_note || cx.drafts.exercise.has_typed_decision() {
+        dialog::mark_unsaved_text(ui);
+    }
 }
 
 /// Draws the page without the dialogs that every page has.

@@ -58,6 +58,13 @@ pub struct ExerciseDraft {
     records: end::RecordTasks,
 }
 
+impl ExerciseDraft {
+    /// Returns whether a decision is typed and not added yet.
+    pub fn has_typed_decision(&self) -> bool {
+        self.decisions.values().any(|it| !it.trim().is_empty())
+    }
+}
+
 /// Form that begins an exercise.
 #[derive(Debug)]
 struct BeginForm {

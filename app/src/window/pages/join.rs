@@ -15,7 +15,7 @@ use crate::{
         command::Intent,
         state::requests::RequestPurpose,
         widgets::{
-            Button, card, feedback, field, form,
+            Button, card, dialog, feedback, field, form,
             layout::{self, PageHead, section},
             text,
         },
@@ -90,6 +90,9 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage) {
 
     form::begin(ui, "ticket");
     field::pasted(ui, tr!("join-ticket"), hint, 3, &mut draft.text);
+    if !draft.text.trim().is_empty() {
+        dialog::mark_unsaved_text(ui);
+    }
     if let Some(sentence) = &draft.file_problem {
         feedback::error_card(ui, sentence, tr!("join-other-file"), None);
     }

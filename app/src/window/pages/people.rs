@@ -29,7 +29,7 @@ use crate::{
         command::{Intent, WindowCommand},
         state::requests::RequestPurpose,
         widgets::{
-            Button, card, feedback, field, form,
+            Button, card, dialog, feedback, field, form,
             layout::{self, PageHead, section},
             text,
         },
@@ -355,6 +355,9 @@ fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_>, mode: NetworkMode) 
     let draft = &mut cx.drafts.people;
     let hint = tr!("people-address-hint");
     let response = field::field(ui, tr!("people-address-other"), hint, &mut draft.address);
+    if !draft.address.trim().is_empty() {
+        dialog::mark_unsaved_text(ui);
+    }
     let is_entered = form::is_entered(ui, &response);
     let address = draft.parse_address();
     if let Some(Err(advice)) = &address {

@@ -21,7 +21,7 @@ use crate::{
         command::Intent,
         state::{requests::RequestPurpose, toasts::ToastKind},
         widgets::{
-            Button, feedback, field, focus, form,
+            Button, dialog, feedback, field, focus, form,
             layout::{self, PageHead, section},
             text, tier,
         },
@@ -337,6 +337,9 @@ fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
             // Not translated: the beginning of every code.
             field::field(ui, tr!("sites-own-code"), "age1…", &mut draft.code);
             field::field(ui, tr!("sites-own-name"), &workspace.name, &mut draft.site);
+            if draft.words.is_empty() && !(draft.code.is_empty() && draft.site.is_empty()) {
+                dialog::mark_unsaved_text(ui);
+            }
             let why_not = match finished {
                 None => Some(tr!("sites-own-no-result")),
                 Some(_) => draft.code.trim().is_empty().then_some(tr!("sites-own-code-first")),

@@ -24,7 +24,7 @@ use crate::{
     window::{
         command::Intent,
         widgets::{
-            Button, card, chart, feedback, field, form,
+            Button, card, chart, dialog, feedback, field, form,
             layout::{self, PageHead, section},
             picker, table, text,
         },
@@ -478,6 +478,9 @@ fn draw_fact(
     let typed = draft.facts.entry(fact.id.clone()).or_insert_with(|| fact.number.clone());
     let field = field::field(ui, &fact.title, tr!("targets-number-hint"), typed);
     let text = typed.trim().to_owned();
+    if text != fact.number {
+        dialog::mark_unsaved_text(ui);
+    }
     // Stored numbers and fractions are never ambiguous.
     let is_exact = text == fact.number || text.contains('/');
     let number = if is_exact { text.parse::<Exact>().ok() } else { parse_typed_number(&text) };

@@ -14,7 +14,7 @@ use crate::{
             requests::{RequestPurpose, RequestState},
             toasts::ToastKind,
         },
-        widgets::{Button, card, feedback, field, form, layout, text},
+        widgets::{Button, card, dialog, feedback, field, form, layout, text},
     },
 };
 
@@ -54,6 +54,9 @@ fn draw_start_form(ui: &mut Ui, cx: &mut PageContext<'_>) {
         let draft = &mut cx.drafts.welcome;
         let (name, hint) = (tr!("welcome-organisation"), tr!("welcome-organisation-hint"));
         field::field(ui, name, hint, &mut draft.workspace);
+        if !draft.workspace.trim().is_empty() {
+            dialog::mark_unsaved_text(ui);
+        }
         ui.columns(2, |columns| {
             if let [left, right] = columns {
                 let hint = tr!("welcome-me-hint");

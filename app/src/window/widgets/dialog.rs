@@ -34,7 +34,7 @@ struct DialogState {
 
 /// Draws a dialog of `width`. `content` returns a value once one of its buttons is pressed.
 ///
-/// If its text was changed, Escape and a click beside it ask before the text is discarded.
+/// If its text was changed, Escape and a click beside it ask before the text is discarded. So does closing the window.
 pub fn show<R>(
     ui: &mut Ui,
     name: &str,
@@ -51,7 +51,11 @@ pub fn show<R>(
             };
         }
         let inner = content(ui);
-        state.has_text |= form::is_changed(ui);
+        let is_stored = take_mark::<StoredText>(ui.ctx());
+        state.has_text |= is_stored || form::is_changed(ui);
+        if state.has_text && !is_stored {
+            mark_unsaved_text(ui);
+        }
         inner
     });
     if !state.asks_to_discard {
@@ -117,9 +121,33 @@ pub fn return_focus(ctx: &Context) {
     ctx.request_repaint();
 }
 
-/// Marks the dialog drawn into `ui` as holding unsaved text, even if the text was typed before the dialog opened.
+/// Mark in egui's memory: closing the window would lose typed text.
+#[derive(Debug, Clone, Copy, Default)]
+struct UnsavedMark;
+
+/// Mark in egui's memory: the dialog that is being drawn holds text that is stored as a draft.
+#[derive(Debug, Clone, Copy, Default)]
+struct StoredText;
+
+/// Marks typed text that closing the window would lose, so that the window asks first. Forms on a page call it in each
+/// pass; [`show`] does so for dialogs.
 pub fn mark_unsaved_text(ui: &Ui) {
-    form::note_change(ui);
+    ui.data_mut(|it| it.insert_temp(Id::NULL, UnsavedMark));
+}
+
+/// Returns whether unsaved text was marked in this pass. Called at the end of each pass.
+pub fn take_unsaved_mark(ctx: &Context) -> bool {
+    take_mark::<UnsavedMark>(ctx)
+}
+
+/// Marks the dialog drawn into `ui` as holding text that is stored as a draft, even if the text was typed before the
+/// dialog opened. Escape asks before it discards the text. Closing the window keeps it.
+pub fn mark_stored_text(ui: &Ui) {
+    ui.data_mut(|it| it.insert_temp(Id::NULL, StoredText));
+}
+
+fn take_mark<T: Clone + Default + Send + Sync + 'static>(ctx: &Context) -> bool {
+    ctx.data_mut(|it| it.remove_temp::<T>(Id::NULL)).is_some()
 }
 
 /// Treatment of text that was typed in a dialog.

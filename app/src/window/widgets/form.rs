@@ -124,7 +124,7 @@ pub(super) fn track_field(ui: &Ui, field: &Response) {
 }
 
 /// Notes that text in the layer of `ui` changed.
-pub(super) fn note_change(ui: &Ui) {
+fn note_change(ui: &Ui) {
     let changed = ChangedText { layer: ui.layer_id(), pass: pass(ui) };
     ui.data_mut(|it| it.insert_temp(Id::NULL, changed));
 }

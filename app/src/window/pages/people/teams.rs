@@ -12,7 +12,7 @@ use crate::{
     theme,
     window::{
         pages::{PageContext, targets},
-        widgets::{Button, card, feedback, field, layout::section, table, text},
+        widgets::{Button, card, dialog, feedback, field, layout::section, table, text},
     },
 };
 
@@ -135,6 +135,9 @@ fn draw_row(ui: &mut Ui, draft: &mut TeamsDraft, row: &TeamRow) -> Option<(Membe
             let field = field::bare(ui, &label, hint, width, &mut input.typed);
             let is_entered = field.lost_focus() && ui.input(|it| it.key_pressed(egui::Key::Enter));
             let team = input.typed.trim().to_owned();
+            if team != row.team {
+                dialog::mark_unsaved_text(ui);
+            }
             let is_unchanged = team == row.team && row.conflicting_values.is_empty();
             let why_not = is_unchanged.then_some(tr!("people-team-same"));
             let label = tr!("people-team-note-of", name = &row.person.name);

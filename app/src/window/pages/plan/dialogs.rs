@@ -91,7 +91,7 @@ fn draw_form_dialog(
                 }
             });
         if form.is_changed() {
-            dialog::mark_unsaved_text(ui);
+            dialog::mark_stored_text(ui);
         }
         let pressed = draw_buttons(ui, why_not_save.as_deref(), action.filter(|_| can_edit));
         pressed
