@@ -50,6 +50,7 @@ mod two_devices;
 mod typed_answers;
 mod typing;
 mod welcome;
+mod workspace_switch;
 
 use std::{
     path::{Path, PathBuf},

@@ -16,6 +16,7 @@ mod shortcuts;
 mod translator;
 mod undo;
 mod unsaved;
+mod workspace_switch;
 
 use std::{
     path::PathBuf,
@@ -35,6 +36,7 @@ use self::{
 use crate::{
     system::fonts,
     text::{
+        advice::Advice,
         i18n::{self, SystemLocale, tr},
         screen::Screen,
     },
@@ -71,6 +73,7 @@ pub struct App {
     is_drawn: bool,
     saved_drafts: unsaved::SavedDrafts,
     close_guard: CloseGuard,
+    workspace_switch: workspace_switch::WorkspaceSwitch,
     settings_file: Option<PathBuf>,
     /// Appearance that was applied last; `None` before the first frame.
     applied_style: Option<AppliedStyle>,
@@ -139,6 +142,7 @@ impl App {
             is_drawn: false,
             saved_drafts: unsaved::SavedDrafts::new(),
             close_guard: CloseGuard::default(),
+            workspace_switch: workspace_switch::WorkspaceSwitch::default(),
             settings_file,
             applied_style: None,
             frames: 0,
@@ -232,6 +236,7 @@ impl App {
 
     fn update(&mut self, ctx: &egui::Context) {
         let now = ctx.input(|it| it.time);
+        self.follow_workspace();
         // The node publishes a change before it replies. Replies are taken first, so that the state contains their
         // changes: undo needs that.
         let replies = self.bridge.poll();
@@ -239,12 +244,14 @@ impl App {
         let translated = self.translator.translate(self.bridge.node_state(), self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
-            for sentence in news::news_since(&previous, &self.node_state) {
-                self.state.toasts.show(ToastKind::Done, &sentence, "", now);
+            for (workspace, sentence) in news::news_since(&previous, &self.node_state) {
+                let text = Advice::new(&sentence, "");
+                self.state.toasts.show_in(workspace, ToastKind::Done, &text, now);
             }
         }
         for (purpose, result) in replies {
-            self.handle_reply(ctx, purpose, result);
+            self.route_reply(ctx, purpose, result);
+            self.follow_workspace();
         }
         for event in self.bridge.events() {
             self.handle_event(event, now);
@@ -261,12 +268,14 @@ impl App {
             self.state.open_single_workspace(&self.node_state);
         }
         self.state.leave_missing_page(&self.node_state);
+        self.follow_workspace();
         if fonts::report_missing_once() {
             let (headline, remedy) = (tr!("shell-no-font"), tr!("shell-no-font-remedy"));
             self.state.toasts.show(ToastKind::Warning, headline, remedy, now);
         }
         for intent in std::mem::take(&mut self.intents) {
             self.perform(ctx, intent);
+            self.follow_workspace();
         }
         if let Some(seconds) = self.state.toasts.expire(now) {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
@@ -388,17 +397,18 @@ impl App {
 
     fn handle_event(&mut self, event: NodeEvent, now: f64) {
         match event {
-            NodeEvent::JoinRequested { name, admitted, .. } => {
+            NodeEvent::JoinRequested { workspace, name, admitted, .. } => {
                 let (headline, remedy) = if admitted {
                     (tr!("shell-joined", name = name), "")
                 } else {
                     (tr!("shell-asks-to-join", name = name), tr!("shell-asks-remedy"))
                 };
-                self.state.toasts.show(ToastKind::Done, &headline, remedy, now);
+                let text = Advice::new(&headline, remedy);
+                self.state.toasts.show_in(workspace, ToastKind::Done, &text, now);
             }
-            NodeEvent::Warning { sentence, .. } => {
-                let remedy = tr!("shell-work-is-saved");
-                self.state.toasts.show(ToastKind::Warning, &sentence, remedy, now);
+            NodeEvent::Warning { workspace, sentence } => {
+                let text = Advice::new(&sentence, tr!("shell-work-is-saved"));
+                self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
             }
             NodeEvent::Received { .. } | NodeEvent::Peer { .. } => {}
         }

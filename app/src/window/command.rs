@@ -362,7 +362,7 @@ fn why_no_undo(
     if state.read_only.is_some() {
         return Some(tr!("command-why-read-only"));
     }
-    let Some(step) = state.undo.next(direction) else {
+    let Some(step) = state.workspace.and_then(|it| state.undo.next(direction, it)) else {
         return Some(match direction {
             UndoDirection::Undo => tr!("command-why-nothing-to-undo"),
             UndoDirection::Redo => tr!("command-why-nothing-to-redo"),

@@ -46,7 +46,7 @@ pub mod timeline;
 pub mod unsaved;
 pub mod welcome;
 
-use std::sync::Arc;
+use std::{mem::swap, sync::Arc};
 
 use muster_model::{
     edit::Edit,
@@ -189,6 +189,30 @@ pub struct PageDrafts {
     pub sites: sites::SitesDraft,
     /// On Settings.
     pub settings: settings::SettingsDraft,
+}
+
+impl PageDrafts {
+    /// Exchanges the drafts with those of another workspace. A draft belongs to one workspace unless it is listed here.
+    pub fn swap_workspace(&mut self, other: &mut Self) {
+        swap(self, other);
+        // These belong to the device.
+        swap(&mut self.welcome, &mut other.welcome);
+        swap(&mut self.recovery_file, &mut other.recovery_file);
+        swap(&mut self.home, &mut other.home);
+        swap(&mut self.join, &mut other.join);
+        swap(&mut self.join_file, &mut other.join_file);
+        swap(&mut self.bundles, &mut other.bundles);
+        swap(&mut self.settings, &mut other.settings);
+        // These keep their input by workspace, and save or store it while another one is shown.
+        swap(&mut self.answer, &mut other.answer);
+        swap(&mut self.agree, &mut other.agree);
+        swap(&mut self.new_review, &mut other.new_review);
+        self.plan.swap_forms(&mut other.plan);
+        // An open room goes on recording answers for its workspace.
+        if matches!(other.room, room::RoomDraft::Open(_)) {
+            swap(&mut self.room, &mut other.room);
+        }
+    }
 }
 
 /// Draws the page `screen`, and the dialogs that can be open on any page.

@@ -191,9 +191,10 @@ impl WindowState {
         self.stays_on_welcome = screen == Screen::Welcome;
     }
 
-    /// Opens the workspace if this device has exactly one, after all are loaded.
+    /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces count.
     pub fn open_single_workspace(&mut self, node_state: &NodeState) {
-        if node_state.loading_count > 0 {
+        let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
+        if node_state.loading_count > 0 || has_locked {
             return;
         }
         let mut all = node_state.workspaces.keys();

@@ -20,7 +20,7 @@ use crate::{
 impl App {
     /// Undoes the last change and shows a message about it.
     pub(super) fn undo(&mut self, now: f64) {
-        let Some(step) = self.state.undo.pop_undo() else { return };
+        let Some(step) = self.pop_step(UndoDirection::Undo) else { return };
         let headline = self.describe_step(&step, UndoDirection::Undo);
         self.apply_step(step, now, |redo| RequestPurpose::Undo { redo });
         let keys = WindowCommand::Redo.label().shortcut();
@@ -29,10 +29,14 @@ impl App {
 
     /// Repeats the change that was undone last.
     pub(super) fn redo(&mut self, now: f64) {
-        let Some(step) = self.state.undo.pop_redo() else { return };
+        let Some(step) = self.pop_step(UndoDirection::Redo) else { return };
         let headline = self.describe_step(&step, UndoDirection::Redo);
         self.state.toasts.show_replacing(&headline, "", now);
         self.apply_step(step, now, |undo| RequestPurpose::Redo { undo });
+    }
+
+    fn pop_step(&mut self, direction: UndoDirection) -> Option<UndoStep> {
+        self.state.undo.pop(direction, self.state.workspace?)
     }
 
     /// Sends `step` as a new change. `purpose` builds the purpose of the request from the step that reverts it.

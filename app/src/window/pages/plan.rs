@@ -107,6 +107,11 @@ impl PlanDraft {
         self.forms.get(&workspace).filter(|it| it.is_changed()).cloned()
     }
 
+    /// Exchanges the forms of all workspaces with those in `other`.
+    pub(super) fn swap_forms(&mut self, other: &mut Self) {
+        std::mem::swap(&mut self.forms, &mut other.forms);
+    }
+
     /// Opens `form` again, unless another one is open.
     pub fn restore(&mut self, workspace: WorkspaceId, form: ActionForm) {
         self.forms.entry(workspace).or_insert(form);

@@ -1,6 +1,6 @@
 //! Requests that the window has sent to the node, and their results.
 
-use std::sync::Arc;
+use std::{mem::swap, sync::Arc};
 
 use muster_model::{
     ids::{EnvelopeId, WorkspaceId},
@@ -252,6 +252,34 @@ impl RequestResults {
         } else if *purpose == RequestPurpose::Attach {
             self.attaching += 1;
         }
+    }
+
+    /// Exchanges the results that belong to one workspace with those in `other`.
+    pub fn swap_workspace(&mut self, other: &mut Self) {
+        swap(&mut self.ticket, &mut other.ticket);
+        swap(&mut self.sync, &mut other.sync);
+        swap(&mut self.question_history, &mut other.question_history);
+        swap(&mut self.past_workspace, &mut other.past_workspace);
+        swap(&mut self.attached_file, &mut other.attached_file);
+        swap(&mut self.answer_opener, &mut other.answer_opener);
+        swap(&mut self.guest_history, &mut other.guest_history);
+        swap(&mut self.final_export, &mut other.final_export);
+        swap(&mut self.signature, &mut other.signature);
+    }
+
+    /// Returns whether one of the results that [`Self::swap_workspace`] exchanges waits for a reply with `purpose`.
+    pub fn awaits_in_workspace(&self, purpose: &RequestPurpose) -> bool {
+        let requests = [
+            (RequestPurpose::Ticket, self.ticket.is_waiting()),
+            (RequestPurpose::Sync, self.sync.is_waiting()),
+            (RequestPurpose::History, self.question_history.is_waiting()),
+            (RequestPurpose::Past, self.past_workspace.is_waiting()),
+            (RequestPurpose::OpenFile, self.attached_file.is_waiting()),
+            (RequestPurpose::AnswerOpener, self.answer_opener.is_waiting()),
+            (RequestPurpose::GuestHistory, self.guest_history.is_waiting()),
+            (RequestPurpose::FinalExport, self.final_export.is_waiting()),
+        ];
+        requests.iter().any(|(it, is_waiting)| it == purpose && *is_waiting)
     }
 
     /// Removes the result of a request.

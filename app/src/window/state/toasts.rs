@@ -2,6 +2,8 @@
 
 use std::{collections::VecDeque, path::PathBuf};
 
+use muster_model::ids::WorkspaceId;
+
 use crate::text::advice::Advice;
 
 /// Kind of a message.
@@ -42,6 +44,9 @@ pub struct ToastMessage {
     pub offer: ToastOffer,
     /// Time at which the message is hidden, in seconds of the window's clock; `None` if only the user closes it.
     pub until: Option<f64>,
+    /// The workspace concerned. The message is hidden while another one is shown.
+    workspace: Option<WorkspaceId>,
+    is_read: bool,
 }
 
 /// All messages of this session.
@@ -50,7 +55,8 @@ pub struct ToastList {
     messages: VecDeque<ToastMessage>,
     visible_ids: Vec<u64>,
     next_id: u64,
-    unread: usize,
+    /// The workspace shown.
+    workspace: Option<WorkspaceId>,
     /// The message about the last change. The next change closes it.
     replaceable: Option<u64>,
 }
@@ -66,7 +72,25 @@ const MIN_WAIT_SECONDS: f64 = 0.05;
 /// Seconds for a message that offers to open a file.
 const SHOWN_SECONDS_WITH_FILE: f64 = 30.0;
 
+impl ToastMessage {
+    fn is_listed_in(&self, shown: Option<WorkspaceId>) -> bool {
+        self.workspace.is_none() || shown.is_none() || self.workspace == shown
+    }
+}
+
 impl ToastList {
+    /// Sets the workspace shown. New messages belong to it, and those of other workspaces are hidden.
+    pub fn set_workspace(&mut self, workspace: Option<WorkspaceId>) {
+        self.workspace = workspace;
+    }
+
+    /// Shows a message about `workspace`, which needn't be the workspace shown.
+    pub fn show_in(&mut self, workspace: WorkspaceId, kind: ToastKind, text: &Advice, now: f64) {
+        let shown = self.workspace.replace(workspace);
+        self.show(kind, &text.headline, &text.remedy, now);
+        self.workspace = shown;
+    }
+
     /// Shows a message; `now` is the window's clock in seconds.
     pub fn show(&mut self, kind: ToastKind, headline: &str, remedy: &str, now: f64) {
         let is_shown =
@@ -91,20 +115,21 @@ impl ToastList {
     fn add(&mut self, kind: ToastKind, text: Advice, offer: ToastOffer, now: f64) {
         let id = self.next_id;
         self.next_id += 1;
-        self.unread += 1;
         let seconds = match offer {
             ToastOffer::File(_) => SHOWN_SECONDS_WITH_FILE,
             ToastOffer::Nothing | ToastOffer::Undo => SHOWN_SECONDS,
         };
         let until = (kind != ToastKind::Error).then_some(now + seconds);
         let Advice { headline, remedy } = text;
-        self.messages.push_back(ToastMessage { id, kind, headline, remedy, offer, until });
+        let (workspace, is_read) = (self.workspace, false);
+        let message = ToastMessage { id, kind, headline, remedy, offer, until, workspace, is_read };
+        self.messages.push_back(message);
         if self.messages.len() > MAX_MESSAGES {
             self.messages.pop_front();
         }
         self.visible_ids.push(id);
-        if self.visible_ids.len() > MAX_VISIBLE {
-            self.visible_ids.remove(0);
+        if let Some(oldest) = self.visible().iter().rev().nth(MAX_VISIBLE).map(|it| it.id) {
+            self.close(oldest);
         }
     }
 
@@ -124,22 +149,25 @@ impl ToastList {
 
     /// Returns the messages that are shown now, oldest first.
     pub fn visible(&self) -> Vec<&ToastMessage> {
-        self.messages.iter().filter(|it| self.visible_ids.contains(&it.id)).collect()
+        let listed = self.messages.iter().filter(|it| it.is_listed_in(self.workspace));
+        listed.filter(|it| self.visible_ids.contains(&it.id)).collect()
     }
 
-    /// Returns all messages, newest first.
+    /// Returns all messages except those of other workspaces, newest first.
     pub fn all(&self) -> impl Iterator<Item = &ToastMessage> {
-        self.messages.iter().rev()
+        self.messages.iter().rev().filter(|it| it.is_listed_in(self.workspace))
     }
 
     /// Returns the number of messages since the panel was opened last.
     pub fn unread(&self) -> usize {
-        self.unread
+        self.all().filter(|it| !it.is_read).count()
     }
 
     /// Marks all messages as read.
     pub fn mark_read(&mut self) {
-        self.unread = 0;
+        for message in &mut self.messages {
+            message.is_read |= message.is_listed_in(self.workspace);
+        }
     }
 
     /// Hides a message. The panel still lists it.

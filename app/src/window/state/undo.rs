@@ -296,7 +296,7 @@ impl UndoHistory {
 
     /// Records the step that undoes a new change. Nothing can be redone after it.
     pub fn record_edit(&mut self, step: UndoStep) {
-        self.redo_steps.clear();
+        self.redo_steps.retain(|it| it.workspace != step.workspace);
         push_step(&mut self.undo_steps, step);
     }
 
@@ -310,32 +310,37 @@ impl UndoHistory {
         push_step(&mut self.undo_steps, step);
     }
 
-    /// Removes and returns the next step to undo.
-    pub fn pop_undo(&mut self) -> Option<UndoStep> {
-        self.undo_steps.pop_back()
+    /// Removes and returns the step that Undo or Redo takes in `workspace`.
+    pub fn pop(&mut self, direction: UndoDirection, workspace: WorkspaceId) -> Option<UndoStep> {
+        let steps = match direction {
+            UndoDirection::Undo => &mut self.undo_steps,
+            UndoDirection::Redo => &mut self.redo_steps,
+        };
+        steps.remove(steps.iter().rposition(|it| it.workspace == workspace)?)
     }
 
-    /// Removes and returns the next step to redo.
-    pub fn pop_redo(&mut self) -> Option<UndoStep> {
-        self.redo_steps.pop_back()
+    /// Returns the step that Undo or Redo would take in `workspace`.
+    pub fn next(&self, direction: UndoDirection, workspace: WorkspaceId) -> Option<&UndoStep> {
+        let steps = match direction {
+            UndoDirection::Undo => &self.undo_steps,
+            UndoDirection::Redo => &self.redo_steps,
+        };
+        steps.iter().rfind(|it| it.workspace == workspace)
     }
 
-    /// Returns the step that Undo or Redo would take.
-    pub fn next(&self, direction: UndoDirection) -> Option<&UndoStep> {
-        match direction {
-            UndoDirection::Undo => self.undo_steps.back(),
-            UndoDirection::Redo => self.redo_steps.back(),
-        }
+    /// Drops postponed undo and redo requests, because another workspace is shown.
+    pub fn cancel_waiting(&mut self) {
+        self.waiting.clear();
     }
 
-    /// Returns the subject of the next step to undo.
+    /// Returns the subject of the latest step to undo, in any workspace.
     pub fn undo_subject(&self) -> Option<&UndoSubject> {
-        self.next(UndoDirection::Undo).map(|it| &it.subject)
+        self.undo_steps.back().map(|it| &it.subject)
     }
 
-    /// Returns the subject of the next step to redo.
+    /// Returns the subject of the latest step to redo, in any workspace.
     pub fn redo_subject(&self) -> Option<&UndoSubject> {
-        self.next(UndoDirection::Redo).map(|it| &it.subject)
+        self.redo_steps.back().map(|it| &it.subject)
     }
 }
 
