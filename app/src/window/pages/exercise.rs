@@ -197,7 +197,7 @@ fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseCon
     let result = dialog::show(ui, title, 520.0, |ui| {
         dialog::head(ui, title, scenario_text(&form.scenario.summary));
         let hint = tr!("exercise-participants-hint");
-        field::area(ui, tr!("exercise-participants"), hint, 2, &mut form.participants);
+        field::pasted(ui, tr!("exercise-participants"), hint, 2, &mut form.participants);
         let is_empty = form.participants.trim().is_empty();
         let why_not = is_empty.then_some(tr!("exercise-lacks-participants"));
         dialog::buttons(ui, |ui| {

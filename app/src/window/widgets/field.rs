@@ -30,7 +30,7 @@ pub fn area(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut Strin
     })
 }
 
-/// A field of several lines for pasted text. Enter submits the form instead of beginning a line.
+/// A field of several lines for a list or pasted text. Enter submits the form instead of beginning a line.
 pub fn pasted(ui: &mut Ui, label: &str, hint: &str, rows: usize, value: &mut String) -> Response {
     labelled(ui, label, |ui| {
         let edit = TextEdit::multiline(value).hint_text(text::hint(ui, hint)).char_limit(20_000);

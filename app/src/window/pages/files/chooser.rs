@@ -97,7 +97,10 @@ pub(super) fn choose_path(
     Box::new(move || {
         let no_desktop = ctx.data(|it| it.get_temp::<NoDesktop>(Id::NULL)).is_some();
         if !no_desktop && desktop::has_file_dialog() {
-            return block_on(chosen).map(|it| it.path().to_owned());
+            let path = block_on(chosen)?.path().to_owned();
+            // The desktop has asked about replacing only the file that was chosen.
+            let completed = add_extension(&kind, path.clone());
+            return Some(if completed.exists() { path } else { completed });
         }
         ask_in_dialog(&ctx, title, kind)
     })
@@ -133,7 +136,8 @@ fn ask_in_dialog(ctx: &Context, title: String, kind: PathKind) -> Option<PathBuf
         // Joining an empty name adds a separator at the end.
         PathKind::File | PathKind::Folder => folder.join(""),
     };
-    let typed = typed.display().to_string();
+    let suggested = typed.display().to_string();
+    let typed = suggested.clone();
     let (answer, answered) = sync_channel(1);
     let mut prompt = PathDialog { title, kind, folder, typed, problem: String::new(), answer };
     // An existing file is replaced if the user enters its path twice.
@@ -142,7 +146,8 @@ fn ask_in_dialog(ctx: &Context, title: String, kind: PathKind) -> Option<PathBuf
         ctx.data_mut(|it| it.insert_temp(Id::NULL, prompt.clone()));
         ctx.request_repaint();
         let typed = answered.recv().ok().flatten()?;
-        let path = parse_path(&prompt.folder, &typed);
+        let path = parse_path(&prompt.folder, without_suggestion(&suggested, &typed));
+        let path = add_extension(&prompt.kind, path);
         match check_path(&prompt.kind, &path) {
             PathCheck::Usable => return Some(path),
             PathCheck::Exists if path_to_replace.as_ref() == Some(&path) => return Some(path),
@@ -154,6 +159,28 @@ fn ask_in_dialog(ctx: &Context, title: String, kind: PathKind) -> Option<PathBuf
         }
         prompt.typed = typed;
     }
+}
+
+/// Returns the absolute path that was typed or pasted after the `suggested` one; else all that was typed.
+fn without_suggestion<'a>(suggested: &str, typed: &'a str) -> &'a str {
+    let Some(added) = typed.strip_prefix(suggested) else { return typed };
+    let unquoted = added.trim_start_matches([' ', '"', '\'']);
+    if unquoted.starts_with("~/") || Path::new(unquoted).has_root() { added } else { typed }
+}
+
+/// Adds the extension of the suggested name to the path of a new file that has none.
+fn add_extension(kind: &PathKind, mut path: PathBuf) -> PathBuf {
+    let PathKind::NewFile(name) = kind else { return path };
+    // The end of a name such as “review 2026.1” isn't an extension.
+    let typed = path.extension().unwrap_or_default().to_string_lossy();
+    let has_extension = !typed.is_empty() && typed.chars().all(char::is_alphabetic);
+    if let Some(extension) = Path::new(name).extension()
+        && !has_extension
+        && !path.is_dir()
+    {
+        path.add_extension(extension);
+    }
+    path
 }
 
 /// Returns the folder for downloads, else the home folder.
@@ -262,6 +289,21 @@ mod tests {
         assert_eq!(parse_path(folder, "'/tmp/a.pdf'"), Path::new("/tmp/a.pdf"));
         assert_eq!(parse_path(folder, "report.pdf"), folder.join("report.pdf"));
         assert!(!parse_path(folder, "~/report.pdf").starts_with("~"));
+    }
+
+    #[test]
+    fn an_absolute_path_replaces_the_suggested_one() {
+        assert_eq!(without_suggestion("/home/ana/", "/home/ana//tmp/a.pdf"), "/tmp/a.pdf");
+        assert_eq!(without_suggestion("/home/ana/r.pdf", "/home/ana/r.pdf~/a.pdf"), "~/a.pdf");
+        assert_eq!(without_suggestion("/home/ana/", "/home/ana/a.pdf"), "/home/ana/a.pdf");
+    }
+
+    #[test]
+    fn a_new_file_without_an_extension_gets_the_suggested_one() {
+        let save = PathKind::NewFile("report.pdf".to_owned());
+        for (typed, saved) in [("keep", "keep.pdf"), ("v1.2", "v1.2.pdf"), ("a.PDF", "a.PDF")] {
+            assert_eq!(add_extension(&save, typed.into()), Path::new(saved));
+        }
     }
 
     #[test]

@@ -5,6 +5,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     edit::{Edit, GuestEdit},
     ids::NodeId,
+    names::is_same_name,
     workspace::{Review, ReviewState, Workspace},
 };
 
@@ -13,7 +14,7 @@ use crate::{
     theme::{self, icon},
     window::{
         pages::{PageContext, rights},
-        widgets::{Button, dialog, field, form},
+        widgets::{Button, dialog, field, text},
     },
 };
 
@@ -66,8 +67,13 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let draft = &mut cx.drafts.people.guest;
     let result = dialog::show(ui, tr!("people-guest"), 480.0, |ui| {
         dialog::head(ui, tr!("people-guest"), tr!("people-guest-about"));
-        let name = field::field(ui, tr!("people-guest-name"), "", &mut draft.name);
-        let is_entered = form::is_entered(ui, &name);
+        field::field(ui, tr!("people-guest-name"), "", &mut draft.name);
+        let mut members = workspace.members.values().filter(|it| it.removed.is_none());
+        let is_taken = members.any(|it| is_same_name(&it.name, &draft.name));
+        let taken = is_taken.then_some(tr!("correct-taken"));
+        if let Some(sentence) = taken {
+            text::small(ui, sentence);
+        }
         if let Some(review) = review {
             ui.add_space(theme::XS);
             let label = tr!("people-guest-answers", review = &review.title);
@@ -76,10 +82,10 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             }
         }
         let nameless = draft.name.trim().is_empty().then_some(tr!("people-guest-name-first"));
-        let why_not = why_not.or(nameless);
+        let why_not = why_not.or(nameless).or(taken);
         dialog::buttons(ui, |ui| {
             let add = Button::primary(tr!("people-guest-add")).icon(icon::PLUS).why_not(why_not);
-            if add.ui(ui).clicked() || (is_entered && why_not.is_none()) {
+            if add.ui(ui).clicked() {
                 return Some(true);
             }
             Button::secondary(tr!("people-not-now")).ui(ui).clicked().then_some(false)
