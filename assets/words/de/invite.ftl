@@ -18,6 +18,7 @@ invite-uses = Wie oft
 invite-good-for = Gültig
 invite-uses-about = Jede Verwendung lässt eine Person oder ein Gerät ein.
 invite-note-hint = Für wen es ist, für sich und die übrige Leitung
+invite-note-hint-member = Für welche Person oder welches Gerät es ist
 invite-note = Notiz (freiwillig)
 invite-being-made = Das Ticket wird erstellt
 invite-make = Ticket erstellen

@@ -18,6 +18,7 @@ invite-uses = Uses
 invite-good-for = Good for
 invite-uses-about = Each use lets one person or device in.
 invite-note-hint = For whom it is, for yourself and other owners
+invite-note-hint-member = The person or device that it is for
 invite-note = Note (optional)
 invite-being-made = The ticket is being made
 invite-make = Make ticket

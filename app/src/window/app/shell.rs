@@ -8,6 +8,7 @@ mod sidebar;
 mod status;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
+use muster_model::{control::op::Role, workspace::Workspace};
 use muster_sync::node::state::SyncedWorkspace;
 
 use crate::{
@@ -143,6 +144,11 @@ fn draw_hint(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let typing_hint = if screen == Screen::Answer { pages::answer::typing_hint(cx) } else { None };
     let text = typing_hint.unwrap_or(help::page_help(screen).hint);
     if text.is_empty() || layout::has_little_height(ui) || !cx.state.settings.shows_hint(screen) {
+        return;
+    }
+    let is_for_facilitators = matches!(screen, Screen::Assign | Screen::Agree | Screen::Targets);
+    let role = cx.workspace().and_then(Workspace::my_role);
+    if is_for_facilitators && !matches!(role, Some(Role::Facilitator | Role::Owner)) {
         return;
     }
     Panel::top("hint").frame(Frame::new()).show_separator_line(false).resizable(false).show(

@@ -3,6 +3,7 @@
 pub mod data;
 
 use egui::{Align, Layout, Ui};
+use muster_model::control::op::Role;
 use muster_model::edit::Edit;
 use muster_sync::{
     node::command::{NetworkMode, NodeCommand},
@@ -108,6 +109,8 @@ fn draw_unreachable(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage, mo
 
 fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
     draw_audience_choice(ui, cx, page);
+    let is_owner = cx.workspace().is_some_and(|it| it.my_role() == Some(Role::Owner));
+    let note_hint = if is_owner { tr!("invite-note-hint") } else { tr!("invite-note-hint-member") };
     let draft = &mut cx.drafts.invite;
     if draft.audience.is_none() {
         text::muted(ui, tr!("invite-choose-whom"));
@@ -116,6 +119,8 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
     }
     draw_dimensions(ui, draft, page);
     draw_limits(ui, draft, page);
+    field::field(ui, tr!("invite-note"), note_hint, &mut draft.note);
+    ui.add_space(theme::M);
     if !page.sentence.is_empty() {
         layout::callout(ui, theme::colors(ui).selected, icon::TICKET, |ui| {
             text::strong(ui, &page.sentence);
@@ -211,9 +216,6 @@ fn draw_limits(ui: &mut Ui, draft: &mut InviteDraft, page: &InvitePage) {
         feedback::warning_card(ui, problem, tr!("invite-uses-about"));
     }
     ui.add_space(theme::XS);
-    let hint = tr!("invite-note-hint");
-    field::field(ui, tr!("invite-note"), hint, &mut draft.note);
-    ui.add_space(theme::M);
 }
 
 fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {

@@ -2,6 +2,7 @@
 
 use egui::Ui;
 use muster_model::{
+    control::op::RenameTarget,
     ids::{ActionId, NodeId, ReviewId, WorkspaceId},
     workspace::Workspace,
 };
@@ -11,7 +12,11 @@ use crate::{
     theme::icon::{self, Icon},
     window::{
         command::{Intent, WindowCommand},
-        pages::PageContext,
+        pages::{
+            PageContext,
+            correct::{self, CorrectionDialog, data::may_rename},
+            rights,
+        },
         widgets::{
             dialog::DialogResult,
             palette::{self, PaletteEntry, PaletteInput},
@@ -28,6 +33,9 @@ enum SearchTarget {
     Command(WindowCommand),
     /// The section of Results that reads the review as another framework.
     CrosswalkReading,
+    RenameWorkspace,
+    EditReview,
+    RemoveReview(ReviewId),
     Question(NodeId),
     Person,
     Action(ActionId),
@@ -69,7 +77,11 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
             why_not: it.why_not,
             is_command: matches!(
                 it.target,
-                SearchTarget::Command(_) | SearchTarget::CrosswalkReading
+                SearchTarget::Command(_)
+                    | SearchTarget::CrosswalkReading
+                    | SearchTarget::RenameWorkspace
+                    | SearchTarget::EditReview
+                    | SearchTarget::RemoveReview(_)
             ),
         })
         .collect();
@@ -92,7 +104,9 @@ fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
         let keys = label.shortcut();
         SearchItem {
             synonyms: format!("{}, {}", command.page(), command.synonyms()),
-            why_not: command.why_not(cx.state, cx.node_state),
+            why_not: command
+                .why_not(cx.state, cx.node_state)
+                .or_else(|| why_not_allowed(cx, command)),
             ..SearchItem::new(
                 SearchTarget::Command(command),
                 label.icon,
@@ -104,12 +118,49 @@ fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
     all.map(command_item).collect()
 }
 
+/// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so. The page itself
+/// can still be read.
+fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<&'static str> {
+    let reasons = [
+        (Screen::NewReview, tr!("new-review-not-mine")),
+        (Screen::Assign, tr!("assign-why-not")),
+        (Screen::Room, tr!("room-why-not-role")),
+    ];
+    let (_, reason) = reasons.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
+    rights::why_not_facilitator(cx.workspace()?, reason)
+}
+
+/// Returns the commands that rename the workspace, and edit or remove the review shown.
+fn correction_items(cx: &PageContext<'_>, workspace: &Workspace) -> Vec<SearchItem> {
+    let item = |target, icon, title: &str, renamed| {
+        let why_not = (!may_rename(workspace, renamed)).then_some(tr!("shell-find-not-allowed"));
+        SearchItem { why_not, ..SearchItem::new(target, icon, title.to_owned(), "") }
+    };
+    let title = tr!("correct-workspace");
+    let mut items =
+        vec![item(SearchTarget::RenameWorkspace, icon::PENCIL, title, RenameTarget::Workspace)];
+    if let Some(review) = cx.review() {
+        let renamed = RenameTarget::Review(review.id);
+        items.push(SearchItem {
+            synonyms: tr!("shell-find-edit-review-synonyms").to_owned(),
+            ..item(SearchTarget::EditReview, icon::PENCIL, tr!("correct-review"), renamed)
+        });
+        let target = SearchTarget::RemoveReview(review.id);
+        items.push(SearchItem {
+            synonyms: tr!("shell-find-remove-review-synonyms").to_owned(),
+            ..item(target, icon::TRASH_2, tr!("correct-remove"), renamed)
+        });
+    }
+    items
+}
+
 /// Returns everything in the workspace shown that can be searched, and the other workspaces.
 fn workspace_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
     let others = cx.node_state.workspaces.values().map(|it| it.workspace.as_ref());
     let others = others.filter(|it| Some(it.id) != cx.state.workspace);
     let mut items: Vec<SearchItem> = others.map(workspace_item).collect();
     let Some(workspace) = cx.workspace() else { return items };
+    items.extend(correction_items(cx, workspace));
     items.extend(people_items(workspace));
     if let (Some(review), Some(framework)) = (cx.review(), cx.framework()) {
         items.push(crosswalk_item());
@@ -185,6 +236,13 @@ fn show_target(cx: &mut PageContext<'_>, target: SearchTarget) {
             cx.drafts.results.show_crosswalk_reading();
             cx.push_intent(Intent::Go(Screen::Results));
         }
+        SearchTarget::RenameWorkspace => {
+            if let Some(it) = cx.workspace() {
+                correct::open_name_dialog(cx, it.id, RenameTarget::Workspace, &it.name);
+            }
+        }
+        SearchTarget::EditReview => correct::open_review_dialog(cx),
+        SearchTarget::RemoveReview(id) => cx.drafts.correct = CorrectionDialog::Remove(id),
         SearchTarget::Person => cx.push_intent(Intent::Go(Screen::People)),
         SearchTarget::Action(id) => {
             let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else { return };
