@@ -8,6 +8,7 @@ mod answer;
 mod assign;
 mod attached_files;
 mod bundles;
+mod closing;
 mod compare;
 mod conflicts;
 mod corrections;
@@ -46,8 +47,10 @@ mod sorting;
 mod targets;
 mod test_review;
 mod two_devices;
+mod typed_answers;
 mod typing;
 mod welcome;
+mod workspace_switch;
 
 use std::{
     path::{Path, PathBuf},

@@ -6,6 +6,7 @@
 //! **Invariant:** drawing changes only drafts; every other change is an intent. A frame is requested only when
 //! something changed, a message expires or relative times need an update.
 
+mod closing;
 mod input;
 mod news;
 mod perform;
@@ -15,6 +16,7 @@ mod shortcuts;
 mod translator;
 mod undo;
 mod unsaved;
+mod workspace_switch;
 
 use std::{
     path::PathBuf,
@@ -25,13 +27,16 @@ use std::{
 
 use muster_sync::node::state::{NodeEvent, NodeState};
 
+pub use self::closing::close_without_asking;
 use self::{
+    closing::CloseGuard,
     input::{InputQueue, KeyReader},
     translator::FrameworkTranslator,
 };
 use crate::{
     system::fonts,
     text::{
+        advice::Advice,
         i18n::{self, SystemLocale, tr},
         screen::Screen,
     },
@@ -67,6 +72,8 @@ pub struct App {
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
     saved_drafts: unsaved::SavedDrafts,
+    close_guard: CloseGuard,
+    workspace_switch: workspace_switch::WorkspaceSwitch,
     settings_file: Option<PathBuf>,
     /// Appearance that was applied last; `None` before the first frame.
     applied_style: Option<AppliedStyle>,
@@ -134,6 +141,8 @@ impl App {
             holds_keys: false,
             is_drawn: false,
             saved_drafts: unsaved::SavedDrafts::new(),
+            close_guard: CloseGuard::default(),
+            workspace_switch: workspace_switch::WorkspaceSwitch::default(),
             settings_file,
             applied_style: None,
             frames: 0,
@@ -227,6 +236,7 @@ impl App {
 
     fn update(&mut self, ctx: &egui::Context) {
         let now = ctx.input(|it| it.time);
+        self.follow_workspace();
         // The node publishes a change before it replies. Replies are taken first, so that the state contains their
         // changes: undo needs that.
         let replies = self.bridge.poll();
@@ -234,12 +244,14 @@ impl App {
         let translated = self.translator.translate(self.bridge.node_state(), self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
-            for sentence in news::news_since(&previous, &self.node_state) {
-                self.state.toasts.show(ToastKind::Done, &sentence, "", now);
+            for (workspace, sentence) in news::news_since(&previous, &self.node_state) {
+                let text = Advice::new(&sentence, "");
+                self.state.toasts.show_in(workspace, ToastKind::Done, &text, now);
             }
         }
         for (purpose, result) in replies {
-            self.handle_reply(ctx, purpose, result);
+            self.route_reply(ctx, purpose, result);
+            self.follow_workspace();
         }
         for event in self.bridge.events() {
             self.handle_event(event, now);
@@ -256,17 +268,20 @@ impl App {
             self.state.open_single_workspace(&self.node_state);
         }
         self.state.leave_missing_page(&self.node_state);
+        self.follow_workspace();
         if fonts::report_missing_once() {
             let (headline, remedy) = (tr!("shell-no-font"), tr!("shell-no-font-remedy"));
             self.state.toasts.show(ToastKind::Warning, headline, remedy, now);
         }
         for intent in std::mem::take(&mut self.intents) {
             self.perform(ctx, intent);
+            self.follow_workspace();
         }
         if let Some(seconds) = self.state.toasts.expire(now) {
             ctx.request_repaint_after(Duration::from_secs_f64(seconds));
         }
         self.request_draft();
+        self.close_guard.check_request(ctx);
         self.apply_theme(ctx);
     }
 
@@ -305,6 +320,7 @@ impl App {
             dropped_files::open_file(ui.ctx(), &mut cx, path);
         }
         shell::ui(ui, &mut cx, &mut self.palette_input);
+        self.close_guard.ui(ui);
         dialog::return_focus(ui.ctx());
         focus::follow_next_pass(ui.ctx());
         self.store_drafts();
@@ -381,17 +397,18 @@ impl App {
 
     fn handle_event(&mut self, event: NodeEvent, now: f64) {
         match event {
-            NodeEvent::JoinRequested { name, admitted, .. } => {
+            NodeEvent::JoinRequested { workspace, name, admitted, .. } => {
                 let (headline, remedy) = if admitted {
                     (tr!("shell-joined", name = name), "")
                 } else {
                     (tr!("shell-asks-to-join", name = name), tr!("shell-asks-remedy"))
                 };
-                self.state.toasts.show(ToastKind::Done, &headline, remedy, now);
+                let text = Advice::new(&headline, remedy);
+                self.state.toasts.show_in(workspace, ToastKind::Done, &text, now);
             }
-            NodeEvent::Warning { sentence, .. } => {
-                let remedy = tr!("shell-work-is-saved");
-                self.state.toasts.show(ToastKind::Warning, &sentence, remedy, now);
+            NodeEvent::Warning { workspace, sentence } => {
+                let text = Advice::new(&sentence, tr!("shell-work-is-saved"));
+                self.state.toasts.show_in(workspace, ToastKind::Warning, &text, now);
             }
             NodeEvent::Received { .. } | NodeEvent::Peer { .. } => {}
         }
