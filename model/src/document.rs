@@ -21,7 +21,6 @@ pub use self::{
     shared_document::{DocumentKind, SharedDocument},
 };
 
-/// A value in a document, with its author.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuthoredValue<T> {
     pub value: T,
@@ -41,7 +40,6 @@ pub struct PastValue<T> {
 }
 
 impl<T> AuthoredValue<T> {
-    /// Returns `value` with the author of this one.
     fn with_value<U>(&self, value: U) -> AuthoredValue<U> {
         AuthoredValue { value, device: self.device, at: self.at, edit: self.edit }
     }

@@ -53,7 +53,6 @@ pub struct Workspace {
     /// Member that this device belongs to; `None` before admission.
     pub me: Option<MemberId>,
     pub device: DeviceId,
-    /// All members, by id.
     pub members: BTreeMap<MemberId, Member>,
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices waiting for an owner's decision.
@@ -109,14 +108,12 @@ pub struct ExpiredChanges {
     pub review: Option<ReviewId>,
     /// Title of the review or assessment.
     pub title: String,
-    /// Number of changes.
     pub changes: usize,
     /// The questions they were about.
     pub questions: BTreeSet<NodeId>,
 }
 
 impl Workspace {
-    /// Returns the member this device belongs to.
     pub fn own_member(&self) -> Option<&Member> {
         self.members.get(&self.me?)
     }
@@ -205,7 +202,6 @@ impl Workspace {
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Member {
     pub id: MemberId,
-    /// Display name.
     pub name: String,
     pub role: Role,
     /// Current devices, in the order of admission. They include a guest's stand-in devices; [`Self::own_devices`]
@@ -256,11 +252,9 @@ pub struct TeamMembership {
     pub op: EnvelopeId,
 }
 
-/// An invitation.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Invite {
     pub id: InviteId,
-    /// The role given.
     pub role: Role,
     /// Set for a further device of this member.
     pub member: Option<MemberId>,
@@ -271,7 +265,6 @@ pub struct Invite {
     pub expires: Timestamp,
     /// Whether any member may admit a device that presents the ticket, without asking.
     pub auto_admit: bool,
-    /// Whether it was taken back.
     pub revoked: bool,
     /// Devices that joined with it, with the operations that admitted them.
     pub joined: Vec<(DeviceId, AuthoredOperation)>,
@@ -287,7 +280,6 @@ pub struct Invite {
 /// A device waiting for an owner's decision.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct JoinRequest {
-    /// The invitation presented.
     pub invite: InviteId,
     pub card: DeviceCard,
     /// The name they gave.
@@ -310,18 +302,15 @@ pub struct Assessment {
     pub created: Timestamp,
 }
 
-/// A review that was removed.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
-    /// The member who removed it.
     pub by: MemberId,
 }
 
-/// State of a review.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
 )]
@@ -344,7 +333,6 @@ pub struct Review {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
-    /// Due date for answers.
     pub due: Option<Date>,
     /// Time of opening, as claimed.
     pub opened: Timestamp,
@@ -421,7 +409,6 @@ impl Review {
     }
 }
 
-/// Access of this device to a lane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
@@ -518,7 +505,6 @@ pub struct BoardView {
 /// One line of the control history, for people.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct HistoryLine {
-    /// The operation.
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,

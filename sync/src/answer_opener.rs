@@ -28,7 +28,6 @@ impl AnswerOpener {
         Self(identity.age_identity().clone())
     }
 
-    /// Returns the content of an encrypted file.
     pub fn open(&self, file: &[u8]) -> Result<Vec<u8>, OpenAnswersError> {
         let opened = keys::open_age_file(file, &self.0, MAX_CONTENT);
         opened.map(|it| it.to_vec()).map_err(|err| match err {

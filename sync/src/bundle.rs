@@ -75,7 +75,6 @@ pub enum BundleError {
 pub enum LockKind {
     /// Encrypted for the devices that belonged to members when the bundle was made.
     Members,
-    /// Encrypted with a passphrase.
     Passphrase,
 }
 
@@ -133,14 +132,12 @@ impl fmt::Debug for Passphrase {
 pub enum BundleLock<'a> {
     /// These devices, by their age recipients (`age1…`).
     Devices(Vec<&'a str>),
-    /// Holders of the passphrase.
     Passphrase(&'a Passphrase),
 }
 
 /// Keys that open a bundle.
 #[derive(Debug, Clone, Copy)]
 pub struct BundleKeys<'a> {
-    /// This device.
     pub identity: &'a Identity,
     /// Passphrase entered by the user, if the bundle has one.
     pub passphrase: Option<&'a Passphrase>,
@@ -149,7 +146,6 @@ pub struct BundleKeys<'a> {
 /// An opened bundle: records not yet verified.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct OpenedBundle {
-    /// The unencrypted part.
     pub cover: BundleCover,
     /// Records in the order of packing.
     #[serde(with = "byte_strings")]
@@ -159,10 +155,8 @@ pub struct OpenedBundle {
     pub files: Vec<Vec<u8>>,
 }
 
-/// Content of a bundle.
 #[derive(Debug, Clone, Copy, Serialize)]
 pub struct BundleContent<'a> {
-    /// Records of envelopes.
     #[serde(serialize_with = "byte_strings::serialize")]
     pub records: &'a [Vec<u8>],
     /// Attached files in their stored format.

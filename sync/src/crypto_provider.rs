@@ -18,7 +18,6 @@ use crate::{
 
 /// Provides randomness and expensive operations. Most are cryptographic; reading a framework pack is merely slow.
 pub trait CryptoProvider: fmt::Debug + Send + Sync {
-    /// Fills `bytes` with secure random numbers.
     fn fill_random(&self, bytes: &mut [u8]) -> Result<(), RandomnessError> {
         randomness::fill_random(bytes)
     }
@@ -45,7 +44,6 @@ pub trait CryptoProvider: fmt::Debug + Send + Sync {
 }
 
 impl dyn CryptoProvider + '_ {
-    /// Returns secure random numbers.
     pub fn random_bytes<const N: usize>(&self) -> Result<[u8; N], RandomnessError> {
         let mut bytes = [0; N];
         self.fill_random(&mut bytes)?;

@@ -39,25 +39,19 @@ use bytes::RecordParts;
 pub use bytes::{BARE_RECORD, MAX_PAYLOAD, MAX_RECORD, MIN_RECORD};
 pub(crate) use bytes::{is_intact, record_len};
 
-/// Kind of an envelope's payload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EnvelopeKind {
-    /// An operation of the control history.
     Control,
-    /// Changes of a lane.
     Lane,
-    /// Changes of a board.
     Board,
     /// Keys sealed to devices.
     Keys,
-    /// A framework pack.
     Pack,
     /// Kind of a newer version. It is stored and passed on, not interpreted.
     Other(u8),
 }
 
 impl EnvelopeKind {
-    /// Returns the kind written as `byte`.
     pub const fn from_byte(byte: u8) -> Self {
         match byte {
             0 => Self::Control,
@@ -69,7 +63,6 @@ impl EnvelopeKind {
         }
     }
 
-    /// Returns how the kind is written.
     pub const fn to_byte(self) -> u8 {
         match self {
             Self::Control => 0,

@@ -84,7 +84,6 @@ impl From<io::Error> for FileError {
     }
 }
 
-/// Status of a file on this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum FileStatus {
     /// The file is complete on this device.
@@ -103,17 +102,13 @@ pub enum FileStatus {
 /// Action for the caller to perform, or an event for it to report.
 #[derive(Debug)]
 pub enum FileTask {
-    /// Send this message over the connection.
     Send(FileLinkId, FileMessage),
-    /// Close the connection.
     Disconnect(FileLinkId, ProtocolViolation),
     /// A file is complete on this device now.
     FileAdded(FileId),
-    /// The disk failed.
     DiskFailed(FileError),
 }
 
-/// The files of one workspace on this device.
 #[derive(Debug)]
 pub struct WorkspaceFiles {
     file_store: FileStore,
@@ -168,7 +163,6 @@ impl WorkspaceFiles {
         self.local_files = complete;
     }
 
-    /// Returns the files that answers refer to.
     pub fn referenced_files(&self) -> &BTreeMap<FileId, FileReference> {
         self.references.references()
     }

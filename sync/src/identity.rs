@@ -43,12 +43,10 @@ pub enum IdentityError {
     Io(#[from] std::io::Error),
 }
 
-/// Signs as one device.
 #[derive(Clone)]
 pub struct Signer(SigningKey);
 
 impl Signer {
-    /// Creates the signer with the Ed25519 secret `secret`.
     pub fn from_secret(secret: &[u8; 32]) -> Self {
         Self(SigningKey::from_bytes(secret))
     }

@@ -145,7 +145,6 @@ impl fmt::Debug for LocalKey {
     }
 }
 
-/// Keys by id.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct KeyRing(BTreeMap<KeyId, ContentKey>);
 

@@ -48,13 +48,11 @@ use crate::{
 
 /// Name of the protocol between members.
 const SYNC_PROTOCOL: &[u8] = b"muster/sync/1";
-/// Name of the protocol for join requests.
 const JOIN_PROTOCOL: &[u8] = b"muster/join/1";
 /// Longest request to join and longest reply.
 pub const MAX_JOIN: usize = 64 * 1024;
 
 const DIAL_TIMEOUT: Duration = Duration::from_secs(5);
-/// Time limit for dialling through a relay.
 const RELAY_DIAL_TIMEOUT: Duration = Duration::from_secs(12);
 const JOIN_TIMEOUT: Duration = Duration::from_secs(8);
 /// Assumed duration of a round trip: through a distant relay.
@@ -65,7 +63,6 @@ const CLOSE_ROUND_TRIPS: u32 = 4;
 /// Bytes that iroh buffers for one connection. The session limits record bytes by itself.
 const RECEIVE_WINDOW: u32 = 2 * 1024 * 1024;
 
-/// Failure of the network.
 #[derive(Debug, thiserror::Error)]
 pub enum NetError {
     #[error("no socket can be opened")]
@@ -200,7 +197,6 @@ impl NetworkEndpoint {
         self.access.send_modify(|it| it.removed = endpoints);
     }
 
-    /// Adds addresses of a device.
     pub fn add_address(&self, address: &DeviceAddress) {
         if let Ok(target) = self.endpoint_addr(address) {
             self.addresses.add_endpoint_info(target);

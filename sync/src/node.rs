@@ -76,7 +76,6 @@ impl NodeHandle {
         Ok(Some(summary))
     }
 
-    /// Returns a receiver of the published state.
     pub fn watch_state(&self) -> watch::Receiver<Arc<NodeState>> {
         self.node_state.clone()
     }

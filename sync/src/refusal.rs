@@ -105,30 +105,23 @@ pub enum EditRefusal {
     Words(String),
 }
 
-/// Item that has a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NamedItem {
     Workspace,
     Member,
     Device,
     Assessment,
-    /// The scope of an assessment.
     Scope,
     Review,
 }
 
-/// Kind of text that has a length limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LimitedText {
-    /// The reason of an agreed answer.
     Reason,
     /// Statement of a member who disagrees with an agreed answer.
     Dissent,
-    /// The note under a signature.
     SignOffNote,
-    /// The note on the person invited.
     InvitationNote,
-    /// The name of a team.
     Team,
 }
 

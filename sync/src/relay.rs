@@ -14,7 +14,6 @@ pub const MAX_TOKEN: usize = 200;
 pub struct Relay {
     /// Address: `https://HOST[:PORT]`, or `http://` within a private network.
     pub url: RelayUrl,
-    /// Access token, if the relay needs one.
     pub token: Option<RelayToken>,
 }
 

@@ -124,7 +124,6 @@ struct DerivedState {
 }
 
 impl DerivedState {
-    /// Returns the state of an empty log.
     fn new(workspace: WorkspaceId, device: DeviceId, crypto: &Arc<dyn CryptoProvider>) -> Self {
         let verifier = Arc::clone(crypto);
         let proofs =
@@ -157,7 +156,6 @@ impl std::fmt::Debug for Replica {
 }
 
 impl Replica {
-    /// Opens a workspace from its log.
     pub fn open(
         workspace: WorkspaceId,
         identity: Identity,
@@ -210,7 +208,6 @@ impl Replica {
         &self.identity
     }
 
-    /// Returns the index of the envelopes that are here.
     pub fn index(&self) -> &EnvelopeIndex {
         &self.state.index
     }
@@ -529,12 +526,10 @@ impl Replica {
         self.store.read_local_value(name)
     }
 
-    /// Stores a local value.
     pub fn set_local_value(&mut self, name: &str, value: &[u8]) -> Result<(), StoreError> {
         self.store.set_local_value(name, value)
     }
 
-    /// Rebuilds the derived state from the log.
     pub fn rebuild_state(&mut self) -> Result<(), StoreError> {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
@@ -555,7 +550,6 @@ impl Replica {
         self.control().current_member_of(&self.identity.device_id()).map(|it| it.id)
     }
 
-    /// Returns the role of [`Self::me`].
     fn my_role(&self) -> Option<Role> {
         self.control().role_of(&self.identity.device_id())
     }

@@ -56,12 +56,10 @@ impl From<io::Error> for StoreError {
     }
 }
 
-/// A record as it was read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredRecord {
     /// Number of the record in this store, from 1. Other stores number their records differently.
     pub row: u64,
-    /// The whole record.
     pub record: Vec<u8>,
     /// MAC of the record under this device's local key, stored after the signature was checked. It spares checking the
     /// signature again at each start.
@@ -127,10 +125,8 @@ pub trait EnvelopeStore: Send {
     /// Returns whether another process wrote since the last call.
     fn has_changed(&mut self) -> Result<bool, StoreError>;
 
-    /// Returns a local value.
     fn read_local_value(&mut self, key: &str) -> Result<Option<Vec<u8>>, StoreError>;
 
-    /// Stores a local value.
     fn set_local_value(&mut self, key: &str, value: &[u8]) -> Result<(), StoreError>;
 }
 

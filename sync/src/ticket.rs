@@ -59,7 +59,6 @@ pub struct Ticket {
 }
 
 impl Ticket {
-    /// Most hosts a ticket carries.
     pub const MAX_HOSTS: usize = 4;
     /// Most sockets a ticket carries for one host.
     pub const MAX_SOCKETS: usize = 6;
@@ -97,7 +96,6 @@ impl Ticket {
         prove_with_key(self.workspace, &self.invite_key(), card, signer, purpose)
     }
 
-    /// Returns the ticket as the text of a file.
     pub fn file_text(&self) -> String {
         format!(
             "# A ticket to join a Muster workspace. Whoever has it can ask to join.\n\

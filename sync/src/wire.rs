@@ -34,7 +34,6 @@ pub enum SyncMessage {
     Hello {
         /// Group of the sender's own device.
         device: DevicePrefix,
-        /// State of the sender.
         state: ReplicaState,
     },
     /// Groups of the sender, one summary each.
@@ -65,15 +64,10 @@ pub enum SyncMessage {
     Push {
         #[serde(with = "byte_strings")]
         records: Vec<Vec<u8>>,
-        /// New state of the sender.
         state: ReplicaState,
     },
     /// Acknowledges stored record bytes. The peer may send as many more.
-    Ack {
-        bytes: u64,
-        /// New state of the sender.
-        state: ReplicaState,
-    },
+    Ack { bytes: u64, state: ReplicaState },
     /// Ends a round: the sender has stored everything that it requested.
     Done(ReplicaState),
     /// A gossip message, never stored.
@@ -102,7 +96,6 @@ pub struct ReplicaState {
     pub by_receiver: Option<u32>,
 }
 
-/// All buckets of a group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BucketGroup {
     pub prefix: DevicePrefix,
@@ -110,7 +103,6 @@ pub struct BucketGroup {
     pub digests: Vec<(u32, Digest)>,
 }
 
-/// Message about attached files.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FileMessage {
     /// Files that the sender has.
@@ -118,13 +110,7 @@ pub enum FileMessage {
     /// Requests the piece hashes of a file.
     RequestHashes(FileId),
     /// Requested piece hashes. The length is 0 if the sender no longer has the file.
-    Hashes {
-        id: FileId,
-        /// Length of the file.
-        len: u64,
-        /// Hashes of its pieces.
-        hashes: Vec<[u8; 32]>,
-    },
+    Hashes { id: FileId, len: u64, hashes: Vec<[u8; 32]> },
     /// Requests a piece.
     RequestPiece { id: FileId, piece: u32 },
     /// Requested piece; empty if the sender no longer has the file.
@@ -158,7 +144,6 @@ impl SyncMessage {
         [length.to_le_bytes().as_slice(), &body].concat()
     }
 
-    /// Returns the number of records in the message.
     pub fn count_records(&self) -> usize {
         if let Self::Data { records, .. } | Self::Push { records, .. } = self {
             records.len()

@@ -64,7 +64,6 @@ pub struct JoinClaim<'a> {
 /// that the result can be cached.
 pub type VerifyClaimOf<'a> = &'a dyn Fn(EnvelopeId, &JoinClaim<'_>) -> bool;
 
-/// Folds the operations of `workspace`.
 pub fn fold_history(
     workspace: WorkspaceId,
     entries: &BTreeMap<EnvelopeId, ControlEntry>,

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use super::op::Role;
 use crate::time::Date;
 
-/// An event of the control history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryEvent {
     /// Name of the author, if known.
@@ -24,7 +23,6 @@ pub enum EventKind {
     Invited(Role, u32),
     /// Invited a further device for the member of this name; `None` if it is for the author.
     PreparedDevice(Option<String>),
-    /// Revoked an invitation.
     RevokedInvite(InviteDescription),
     /// Made an invitation usable again.
     RenewedInvite(InviteDescription),
@@ -59,11 +57,9 @@ pub enum EventKind {
     PassedKey(String, Option<String>),
     /// Submitted their answers to a review.
     Submitted(Option<String>),
-    /// Revealed a review.
     Revealed(Option<String>),
     /// Published the key to their own answers in a review, after the reveal.
     OpenedAnswers(Option<String>),
-    /// Closed a review.
     Closed(Option<String>),
     /// Changed the members who are asked to sign a review off.
     AskedToSign {
@@ -74,7 +70,6 @@ pub enum EventKind {
         /// Title of the review, if it is known.
         review: Option<String>,
     },
-    /// Signed a review off.
     Signed(Option<String>),
     /// Set the first control key of the workspace.
     SetKey,
@@ -82,13 +77,10 @@ pub enum EventKind {
     ChangedKey,
     /// Changed a member's role.
     ChangedRole(String, Role),
-    /// Left the workspace.
     Left,
-    /// Removed a member.
     Removed(String),
     /// Revoked a device: its name, and the name of its member unless that is the author.
     Revoked(String, Option<String>),
-    /// Revoked an unknown device.
     RevokedUnknown,
     /// Removed a member from their team.
     LeftTeam(String),
@@ -96,13 +88,11 @@ pub enum EventKind {
     JoinedTeam(String, String),
     /// Brought an owner back with the recovery code.
     Recovered(Option<String>),
-    /// Replaced the recovery code.
     ReplacedRecoveryCode,
     /// Confirmed having received changes by these members before learning of a concurrent removal, reveal or closing.
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.
     Destroyed(Option<String>),
-    /// Corrected a name.
     Renamed {
         what: RenamedItem,
         /// The name before.
@@ -123,23 +113,17 @@ pub enum EventKind {
 /// Item whose name was corrected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RenamedItem {
-    /// The workspace.
     Workspace,
     /// The author.
     Oneself,
-    /// Another member.
     Member,
     /// A device of the author.
     Device,
-    /// An assessment.
     Assessment,
-    /// The scope of an assessment.
     Scope,
-    /// A review.
     Review,
 }
 
-/// Description of an invitation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InviteDescription {
     /// The invitation is unknown.
@@ -148,7 +132,6 @@ pub enum InviteDescription {
     Noted(String),
     /// For a further device of a member.
     DeviceOf(String),
-    /// For a role.
     Role(Role),
 }
 
@@ -167,7 +150,6 @@ impl NameSummary {
         Self { more: n - first.len(), first }
     }
 
-    /// Returns whether there are none.
     pub fn is_empty(&self) -> bool {
         self.first.is_empty()
     }

@@ -69,7 +69,6 @@ pub struct ControlBody {
 pub struct ControlBodyError;
 
 impl ControlBody {
-    /// Encodes the content of a control envelope.
     pub fn encode(&self) -> Vec<u8> {
         postcard::to_stdvec(self).unwrap_or_default()
     }
@@ -92,7 +91,6 @@ impl ControlBody {
     }
 }
 
-/// Role of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -187,11 +185,9 @@ pub struct RevealedLane {
 pub struct SignedState {
     /// Each lane in which something was written, by member.
     pub lanes: Vec<SignedLane>,
-    /// Heads of the board.
     pub board: Vec<EditId>,
     /// Hash of everything the result depends on.
     pub inputs: [u8; 32],
-    /// Hash of the result.
     pub result: [u8; 32],
     /// The tier reached, if one was.
     pub tier: Option<RungId>,
@@ -202,11 +198,9 @@ pub struct SignedState {
 pub struct CountedHeads {
     /// Heads of each lane in which something was written; empty where a reveal fixed them before.
     pub lanes: Vec<(MemberId, Vec<EditId>)>,
-    /// Heads of the board.
     pub board: Vec<EditId>,
 }
 
-/// Heads of one lane in a signed review.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignedLane {
     pub member: MemberId,
@@ -219,21 +213,16 @@ pub struct SignedLane {
 /// Item whose name can be corrected. A new kind of item needs a new operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum RenameTarget {
-    /// The workspace.
     Workspace,
-    /// A member.
     Member(MemberId),
-    /// A device.
     Device(DeviceId),
     /// An assessment: its title.
     Assessment(AssessmentId),
     /// An assessment: its scope, which may be empty.
     Scope(AssessmentId),
-    /// A review.
     Review(ReviewId),
 }
 
-/// An operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ControlOp {
     /// Begins a workspace; its author becomes owner.
@@ -242,7 +231,6 @@ pub enum ControlOp {
         workspace: String,
         /// Name of the owner.
         member: String,
-        /// The owner's device.
         card: DeviceCard,
         /// Public signing key of the recovery code.
         recovery: DeviceId,
@@ -253,7 +241,6 @@ pub enum ControlOp {
     Invite {
         /// Derived from the ticket's secret.
         invite: InviteId,
-        /// The role given.
         role: Role,
         /// Set for a further device of this member.
         member: Option<MemberId>,
@@ -274,7 +261,6 @@ pub enum ControlOp {
     /// Passes on the request of a device with a ticket, so that an authorised member can decide on it.
     Request {
         invite: InviteId,
-        /// The device asking.
         card: DeviceCard,
         /// The name they gave.
         name: String,
@@ -291,10 +277,7 @@ pub enum ControlOp {
         proof: Vec<u8>,
     },
     /// Refuses a request.
-    Refuse {
-        /// The device that asked.
-        device: DeviceId,
-    },
+    Refuse { device: DeviceId },
     /// Applies a framework to a scope.
     CreateAssessment {
         /// Content hash of the framework.
@@ -310,7 +293,6 @@ pub enum ControlOp {
         title: String,
         /// Visibility of answers before the reveal.
         secrecy: Secrecy,
-        /// Due date for answers.
         due: Option<Date>,
         /// Assigned dimensions or questions, by member.
         assignments: Vec<(MemberId, NodeId)>,
@@ -406,7 +388,6 @@ pub enum ControlOp {
     Sign {
         review: ReviewId,
         state: SignedState,
-        /// Note by the signer.
         note: String,
         /// The device's signature of [`crate::signing::SignatureClaim::signed_bytes`]: it can be checked without the
         /// workspace.
@@ -415,11 +396,7 @@ pub enum ControlOp {
     /// Destroys the answers and decisions of a finished assessment on every device. The events and the signatures stay.
     Destroy { assessment: AssessmentId },
     /// Corrects a name.
-    Rename {
-        of: RenameTarget,
-        /// The name from now on.
-        to: String,
-    },
+    Rename { of: RenameTarget, to: String },
     /// Moves or removes the due date of a review.
     SetDue {
         review: ReviewId,

@@ -30,7 +30,6 @@ use crate::{
 #[derive(Debug, Clone, Copy)]
 pub struct Board<'a>(pub &'a SharedDocument);
 
-/// Something to write on a board.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BoardEdit {
     /// Records what the group agreed on.
@@ -51,11 +50,7 @@ pub enum BoardEdit {
     /// Adds a comment to an action.
     CommentAction { action: ActionId, text: String },
     /// Writes a field of an action.
-    Plan {
-        action: ActionId,
-        /// The field and its content.
-        entry: ActionEntry,
-    },
+    Plan { action: ActionId, entry: ActionEntry },
     /// Writes the status of an action that is assigned to the author, who may have no right to plan.
     ReportStatus { action: ActionId, status: ActionState },
 }

@@ -15,7 +15,6 @@ use crate::{
 
 /// Longest encoded edit, in bytes.
 const MAX_BYTES: usize = 255 * 1024;
-/// Most entries in an edit.
 const MAX_ENTRIES: usize = 5_000;
 /// Longest key, in bytes.
 const MAX_KEY: usize = 1024;
@@ -76,7 +75,6 @@ pub enum InvalidEdit {
 }
 
 impl DocumentEdit {
-    /// Returns the keys that the edit writes.
     pub(super) fn written_keys(&self) -> impl Iterator<Item = &str> {
         self.entries.iter().map(|(key, _)| key.as_str())
     }

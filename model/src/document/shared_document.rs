@@ -90,7 +90,6 @@ struct EditRun {
 }
 
 impl SharedDocument {
-    /// Creates an empty document.
     pub fn new(kind: DocumentKind) -> Self {
         Self { kind, automerge: Automerge::new(), edits_of_device: BTreeMap::new() }
     }
@@ -109,12 +108,10 @@ impl SharedDocument {
         edits
     }
 
-    /// Returns whether all of `edits` are here.
     pub fn has_edits(&self, edits: &[EditId]) -> bool {
         self.changes_of(edits).is_some()
     }
 
-    /// Returns the latest edit of `device`.
     pub(super) fn last_edit_of(&self, device: DeviceId) -> Option<EditId> {
         let actors = self.automerge.get_actors_for_author(&automerge_author(device));
         actors.iter().filter_map(edit_id).max()
@@ -265,7 +262,6 @@ impl SharedDocument {
         Ok(())
     }
 
-    /// Begins a run that follows `parents`.
     fn begin_run(
         &mut self,
         batch: &mut EditBatch,
@@ -284,7 +280,6 @@ impl SharedDocument {
         Ok(EditRun { base, last: None, next, written: BTreeMap::new() })
     }
 
-    /// Applies the changes in the batch.
     fn apply_batch(&mut self, batch: &mut EditBatch) -> Result<(), EditError> {
         batch.edits.clear();
         let changes = std::mem::take(&mut batch.changes);

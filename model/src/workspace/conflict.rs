@@ -35,7 +35,6 @@ pub enum ConflictSubject {
     Agreed,
 }
 
-/// One of several current values.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ConflictingValue {
     pub content: ConflictContent,
@@ -61,19 +60,15 @@ impl ConflictingValue {
 /// The content of a value; `None` if it removes the previous one.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum ConflictContent {
-    /// One person's answer.
     Answer(Option<Answer>),
-    /// The agreed answer of the group.
     Agreed(Option<Agreement>),
 }
 
 /// A field of an action that was set to different values concurrently.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConflictingField {
-    /// Assessment of the plan.
     pub assessment: AssessmentId,
     pub action: ActionId,
-    /// Title of the action.
     pub title: String,
     pub field: ActionField,
     /// All values. The first one counts until the conflict is resolved.

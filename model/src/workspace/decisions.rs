@@ -32,7 +32,6 @@ pub struct PastAgreement {
     pub status: AgreementStatus,
 }
 
-/// Validity of an agreed answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum AgreementStatus {

@@ -47,7 +47,6 @@ impl Workspace {
         }
     }
 
-    /// Returns whether an assessment has the title already.
     pub fn has_assessment(&self, title: &str) -> bool {
         self.assessments.values().any(|it| is_same_name(&it.title, title))
     }

@@ -21,7 +21,6 @@ pub struct SnapshotDiff {
 }
 
 impl SnapshotDiff {
-    /// Compares the snapshots `before` and `after`.
     pub fn between(before: &Workspace, after: &Workspace) -> Self {
         let mut diff = Self::default();
         let new = after.members.iter().filter(|(id, _)| !before.members.contains_key(id));

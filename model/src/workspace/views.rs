@@ -57,7 +57,6 @@ pub(crate) use self::fingerprint::fingerprint_text;
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
 pub type VerifyClaim = Arc<dyn Fn(&JoinClaim<'_>) -> bool + Send + Sync>;
 
-/// All views of one workspace on this device.
 pub struct WorkspaceViews {
     workspace: WorkspaceId,
     device: DeviceId,
@@ -79,7 +78,6 @@ pub struct WorkspaceViews {
     logs: DeviceLogs,
     documents: DocumentStore,
     cache: ReviewCache,
-    /// Checked signatures, by operation.
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
 }
 
@@ -89,7 +87,6 @@ pub struct DocumentChange {
     pub envelope: EnvelopeId,
     /// The device that signed it.
     pub author: DeviceId,
-    /// The stream it belongs to.
     pub stream: StreamId,
     /// The key its envelope is sealed with; `None` where nothing was sealed.
     pub sealing_key: Option<KeyId>,
@@ -199,7 +196,6 @@ impl WorkspaceViews {
         }
     }
 
-    /// Adds a framework.
     pub fn add_framework(&mut self, framework: impl Into<Arc<Framework>>) {
         let framework = framework.into();
         self.frameworks.entry(framework.hash()).or_insert(framework);
@@ -214,7 +210,6 @@ impl WorkspaceViews {
         self.documents.add_changes(changes);
     }
 
-    /// Returns the folded control history.
     pub fn control(&self) -> &ControlState {
         let verify_claim = |id: EnvelopeId, claim: &JoinClaim<'_>| {
             let check = || (*claim.invite, (self.verify_claim)(claim));

@@ -45,7 +45,6 @@ pub enum Warning {
         member: Option<String>,
         /// Title of the review.
         review: String,
-        /// Description of the problem.
         alarm: ReviewAlarm,
     },
     /// A sign-off claims another result than the one that this device computes from the signed edits.
@@ -63,18 +62,9 @@ pub enum Warning {
     /// A record of the log is damaged.
     InvalidRecord { row: u64, why: EnvelopeFlaw },
     /// The content of an envelope is invalid.
-    InvalidEnvelope {
-        envelope: EnvelopeId,
-        /// The device that wrote it.
-        device: DeviceId,
-        why: EnvelopeFlaw,
-    },
+    InvalidEnvelope { envelope: EnvelopeId, device: DeviceId, why: EnvelopeFlaw },
     /// A key that was sent to this device does not open.
-    UnusableKey {
-        key: KeyId,
-        /// Devices that sent it.
-        from: Vec<DeviceId>,
-    },
+    UnusableKey { key: KeyId, from: Vec<DeviceId> },
     /// The log of a device has forked: it signed two envelopes with the same predecessor.
     ForkedLog(DeviceId),
     /// Number of envelopes that wait for earlier ones of their author.
@@ -114,11 +104,9 @@ pub enum ChangeRefusal {
 /// Reason why this device left a workspace.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceExit {
-    /// Its member left.
     Left,
     /// Its member was removed, by the member with this name.
     Removed(Option<String>),
-    /// It was revoked.
     Revoked,
 }
 

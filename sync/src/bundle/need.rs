@@ -15,7 +15,6 @@ const CHECKSUM_LENGTH: usize = 16;
 /// Largest need file, in bytes: two million envelopes.
 const MAX_LENGTH: usize = 16 << 20;
 
-/// First bytes of an id.
 type ShortId = [u8; 8];
 
 /// Summary of the envelopes and files a replica has. It contains no names.

@@ -16,7 +16,6 @@ use crate::{keys::ContentKey, replica::JoinRequest};
 /// First bytes of a request file.
 const MAGIC: &[u8; 13] = b"MUSTERREQUEST";
 
-/// A sealed join request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestFile {
     /// The workspace to join. The id reveals nothing to outsiders.
@@ -28,7 +27,6 @@ impl RequestFile {
     /// Largest request file, in bytes. One with the longest names takes a quarter of it.
     pub const MAX: u64 = 8 << 10;
 
-    /// Returns whether a file begins like a request.
     pub fn is_request(first: &[u8]) -> bool {
         first.starts_with(MAGIC)
     }

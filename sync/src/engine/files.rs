@@ -38,14 +38,10 @@ const MAX_AVAILABLE: usize = 1 << 16;
 /// Time limit for a peer's response.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
-/// Input of the file exchange.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileInput {
-    /// A connection was opened.
     Connected(FileLinkId),
-    /// A message was received.
     Message(FileLinkId, FileMessage),
-    /// The connection ended.
     Disconnected(FileLinkId),
     /// Files that answers refer to and that are missing here, with their lengths. Small ones are fetched first.
     MissingFiles(BTreeMap<FileId, u64>),
@@ -55,37 +51,29 @@ pub enum FileInput {
     DownloadStarted(FileId, Option<u32>),
     /// A file was added by the user or by a bundle.
     FileAdded(FileId),
-    /// Time passed.
     Tick,
 }
 
 /// Action for the caller, to be performed in order.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileAction {
-    /// Send this message over the connection.
     Send(FileLinkId, FileMessage),
     /// Start or resume storing a file, and answer with [`FileInput::DownloadStarted`].
     StartDownload(FileId, PieceHashes),
-    /// Append this piece.
     AppendPiece(FileId, Vec<u8>),
     /// Finish a file, all of whose pieces are stored.
     FinishFile(FileId),
-    /// Close the connection.
     Disconnect(FileLinkId, ProtocolViolation),
 }
 
-/// Request of a peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileRequest {
-    /// The piece hashes of a file.
     Hashes(FileId),
-    /// A piece of it.
     Piece(FileId, u32),
 }
 
 #[derive(Debug, Default)]
 struct FilePeer {
-    /// Files that the peer has.
     available: BTreeSet<FileId>,
     /// `true` once the peer has said which files it has.
     has_announced: bool,
@@ -104,7 +92,6 @@ struct FileDownload {
     piece_hashes: Option<PieceHashes>,
     /// Whether the caller has sent [`FileInput::DownloadStarted`]. No piece is requested before that.
     is_started: bool,
-    /// Next piece to request.
     next_request: u32,
     /// Number of pieces that are stored, including those of earlier attempts. Also the index of the next expected
     /// piece.
@@ -113,7 +100,6 @@ struct FileDownload {
     last_message: Duration,
 }
 
-/// File exchange of one workspace.
 #[derive(Debug, Default)]
 pub struct FileExchange {
     peers: BTreeMap<FileLinkId, FilePeer>,

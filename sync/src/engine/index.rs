@@ -72,7 +72,6 @@ pub struct IndexEntry {
     pub is_control: bool,
 }
 
-/// Summary of one group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupSummary {
     pub prefix: DevicePrefix,
@@ -86,7 +85,6 @@ pub struct EnvelopeIndex {
     groups: BTreeMap<DevicePrefix, IndexGroup>,
     /// Envelopes that need no placeholder: they have their payload, or it was destroyed on purpose.
     complete: BTreeSet<EnvelopeId>,
-    /// Ids of the placeholders themselves.
     placeholders: BTreeSet<EnvelopeId>,
     /// Cached root digest; cleared by every change.
     root: OnceLock<RootDigest>,
@@ -177,7 +175,6 @@ impl EnvelopeIndex {
         u32::try_from(count).unwrap_or(u32::MAX)
     }
 
-    /// Returns the digest of everything.
     pub fn root_digest(&self) -> RootDigest {
         *self.root.get_or_init(|| {
             let mut hasher = blake3::Hasher::new_derive_key("muster index root v1");

@@ -33,7 +33,6 @@ pub type EndpointKey = [u8; 32];
 /// Id of a link, assigned by the caller.
 pub type PeerLinkId = u64;
 
-/// Input of the peer table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PeerInput {
     /// A member's device may be reachable: found on the network, or its address was typed or came with a ticket.
@@ -66,7 +65,6 @@ pub enum DialledBy {
     Them,
 }
 
-/// Action for the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PeerAction {
     /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
@@ -169,7 +167,6 @@ impl PeerTable {
         out
     }
 
-    /// Returns the known devices.
     pub fn endpoints(&self) -> impl Iterator<Item = &EndpointKey> {
         self.known.keys()
     }

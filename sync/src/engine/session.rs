@@ -56,12 +56,9 @@ const MAX_ROUND_INTERVAL: Duration = Duration::from_mins(1);
 /// offers all their ids.
 const MAX_GROUPS: usize = 8192;
 
-/// Input of a session.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SessionInput {
-    /// The connection was opened.
     Connected,
-    /// A message was received.
     Message(SyncMessage),
     /// The received bytes aren't a message.
     Garbled(WireError),
@@ -138,14 +135,11 @@ pub enum ProtocolViolation {
     Silent,
 }
 
-/// Sync over one connection.
 #[derive(Debug)]
 pub struct SyncSession {
-    /// Group of this device's own envelopes.
     own_group: DevicePrefix,
     /// Group of the peer's own envelopes, once it said hello.
     peer_group: Option<DevicePrefix>,
-    /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
     /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
     own_count_at_peer: Option<u32>,
@@ -454,7 +448,6 @@ fn request_storing(records: Vec<Vec<u8>>, out: &mut Vec<SessionAction>) {
     }
 }
 
-/// Returns the length of all records together.
 fn total_length(records: &[Vec<u8>]) -> u64 {
     records
         .iter()

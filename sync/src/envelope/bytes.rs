@@ -7,7 +7,6 @@ use muster_model::{
 
 use super::{EnvelopeHeader, EnvelopeKind, NO_PREV};
 
-/// Version of the format.
 const VERSION: u8 = 1;
 /// Length of `len` and `check`.
 const FRAME_LENGTH: usize = 4 + CHECKSUM_LENGTH;
@@ -17,13 +16,11 @@ const CHECKSUM_LENGTH: usize = 8;
 const HEADER_LENGTH: usize = 1 + 32 + 4 + 32 + 16 + 1 + 32 + 24;
 /// Length of the tag that ends the ciphertext.
 const TAG_LENGTH: usize = muster_cipher::TAG_LENGTH;
-/// Length of the signature.
 const SIGNATURE_LENGTH: usize = 64;
 /// Length of the digest that stands for a ciphertext.
 const DIGEST_LENGTH: usize = 32;
 /// Block size of padded payloads. Padding hides their exact length.
 const PADDING_BLOCK: usize = 256;
-/// Longest padded payload.
 const MAX_PADDED: usize = 256 * 1024;
 /// Length of everything in a record except the padded payload.
 const OVERHEAD: usize = FRAME_LENGTH + HEADER_LENGTH + TAG_LENGTH + SIGNATURE_LENGTH;
@@ -37,7 +34,6 @@ pub const MIN_RECORD: usize = OVERHEAD + PADDING_BLOCK;
 /// Longest record, in bytes.
 pub const MAX_RECORD: usize = OVERHEAD + MAX_PADDED;
 
-/// Parts of a record, apart from the frame.
 pub(super) struct RecordParts<'a> {
     pub(super) head: &'a [u8],
     /// The ciphertext, or the digest that stands for it.
@@ -53,13 +49,11 @@ impl<'a> RecordParts<'a> {
         Some(Self { head, content, signature })
     }
 
-    /// Returns the digest of the ciphertext.
     pub(super) fn content_digest(&self) -> [u8; DIGEST_LENGTH] {
         let digest = <[u8; DIGEST_LENGTH]>::try_from(self.content);
         digest.unwrap_or_else(|_| blake3::derive_key("muster envelope content v1", self.content))
     }
 
-    /// Returns the record.
     pub(super) fn to_record(&self) -> Vec<u8> {
         let signed = [self.head, self.content, self.signature].concat();
         let len = u32::try_from(signed.len()).unwrap_or(u32::MAX);
@@ -120,7 +114,6 @@ fn take_array<const N: usize>(rest: &mut &[u8]) -> Option<[u8; N]> {
     Some(*piece)
 }
 
-/// Encodes a header.
 pub(super) fn write_header(header: &EnvelopeHeader) -> Vec<u8> {
     let EnvelopeHeader { author, seq, prev, stream, kind, key, nonce } = header;
     let parts: [&[u8]; 8] = [

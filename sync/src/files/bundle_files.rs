@@ -46,7 +46,6 @@ impl WorkspaceFiles {
         out
     }
 
-    /// Previews an import of `files`.
     pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {
         summary.files = files.len();
         for file in files {

@@ -25,7 +25,6 @@ use crate::store::folder;
 /// First bytes of a stored file.
 const MAGIC: &[u8; 10] = b"MUSTERFILE";
 const VERSION: u8 = 1;
-/// Extension of damaged files.
 const DAMAGED: &str = ".damaged";
 /// Length of the header before the piece hashes.
 const HEADER_LENGTH: usize = MAGIC.len() + 1 + 8;
@@ -83,7 +82,6 @@ pub struct FileStore {
     folder: PathBuf,
 }
 
-/// Ids of the files in a [`FileStore`].
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct StoredFiles {
     /// Files that have their final name, with their size on disk. Their content isn't verified.
@@ -249,7 +247,6 @@ impl FileStore {
     }
 }
 
-/// Returns the offset of piece `n`.
 fn piece_offset(piece_hashes: &PieceHashes, n: u32) -> u64 {
     let header_length =
         piece_hashes.hashes().len().saturating_mul(32).saturating_add(HEADER_LENGTH);

@@ -72,7 +72,6 @@ impl PieceHashes {
         usize::try_from(rest.min(piece)).unwrap_or(0)
     }
 
-    /// Returns whether `bytes` are piece `n` of the file `id`.
     pub fn matches_piece(&self, id: FileId, n: u32, bytes: &[u8]) -> bool {
         if bytes.is_empty() || bytes.len() != self.piece_length(n) {
             return false;

@@ -9,7 +9,6 @@ use muster_model::{
     workspace::Workspace,
 };
 
-/// A file that an answer refers to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileReference {
     /// The file and its key.

@@ -88,7 +88,6 @@ impl Identity {
         if Self::load(path)?.seed == self.seed { Ok(()) } else { Err(IdentityError::OtherKeys) }
     }
 
-    /// Returns the text of the key file.
     pub(super) fn file_text(&self) -> Zeroizing<String> {
         let seed = Zeroizing::new(data_encoding::HEXLOWER.encode(&*self.seed));
         Zeroizing::new(format!(

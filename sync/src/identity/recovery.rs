@@ -71,7 +71,6 @@ impl RecoverySecret {
         self.signer().device_id()
     }
 
-    /// Returns the signer of the recovery key.
     pub fn signer(&self) -> Signer {
         Signer::from_secret(&keys::derive_key(&self.0, b"muster recovery v1", "sign"))
     }
@@ -90,7 +89,6 @@ impl RecoverySecret {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecoveryNote {
     pub code: RecoverySecret,
-    /// The workspace, if the text names it.
     pub workspace: Option<WorkspaceId>,
 }
 

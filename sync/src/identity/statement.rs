@@ -23,7 +23,6 @@ impl SignedStatement {
         Self { author: signer.device_id(), signature: signer.sign_digest(&digest) }
     }
 
-    /// Returns whether the author signed `bytes`.
     pub fn is_valid_for(&self, bytes: &[u8]) -> bool {
         let digest = blake3::derive_key(CONTEXT, bytes);
         is_valid_signature(&self.author, &digest, &self.signature)

@@ -24,14 +24,12 @@ pub struct PeerConnection {
     receiver: ConnectionReceiver,
 }
 
-/// The sending half of a connection.
 #[derive(Debug)]
 pub struct ConnectionSender {
     connection: Connection,
     stream: SendStream,
 }
 
-/// The receiving half of a connection.
 #[derive(Debug)]
 pub struct ConnectionReceiver {
     connection: Connection,
@@ -66,7 +64,6 @@ impl PeerConnection {
         self.receiver.recv().await
     }
 
-    /// Closes the connection at once with a reason.
     pub fn close(&self, reason: &DisconnectReason) {
         self.sender.close(reason);
     }
@@ -123,30 +120,25 @@ impl ConnectionReceiver {
     }
 }
 
-/// Network path of a connection.
 #[derive(Debug, Clone)]
 pub struct ConnectionPath(Connection);
 
 impl ConnectionPath {
-    /// Returns the current transport.
     pub fn transport(&self) -> Transport {
         let paths = self.0.paths();
         selected_path(&paths).map_or(Transport::Direct, |it| transport_of(it.remote_addr()))
     }
 
-    /// Returns the current round-trip time.
     pub fn round_trip(&self) -> Duration {
         let paths = self.0.paths();
         selected_path(&paths).map_or(Duration::ZERO, |it| it.rtt())
     }
 }
 
-/// Closes the connection at once with a reason.
 pub(super) fn close_with_reason(connection: &Connection, reason: &DisconnectReason) {
     connection.close(VarInt::from_u32(reason.to_code()), b"");
 }
 
-/// Returns the path that is used.
 fn selected_path<'a>(paths: &'a PathList<'_>) -> Option<Path<'a>> {
     paths.iter().find(Path::is_selected).or_else(|| paths.iter().next())
 }

@@ -25,12 +25,10 @@ const READ_TIMEOUT: Duration = Duration::from_secs(10);
 /// Time limit for answering a request.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// An accepted connection.
 #[derive(Debug)]
 pub enum IncomingConnection {
     /// A member's device.
     Sync(PeerConnection),
-    /// A device that asks to join.
     Join {
         /// Verified key of the device.
         remote: [u8; 32],

@@ -26,7 +26,6 @@ use crate::{
 const BIND_ATTEMPTS: u32 = 25;
 const BIND_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Network mode and relay.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NetworkPolicy {
     pub mode: NetworkMode,

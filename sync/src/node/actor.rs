@@ -36,12 +36,10 @@ use super::{
 };
 use crate::identity::{Identity, IdentityError};
 
-/// Interval between ticks.
 const TICK: Duration = Duration::from_millis(200);
 /// Most messages handled in one pass of the loop. The records that they bring are then stored together.
 const MAX_BATCH: usize = 512;
 
-/// State of the actor.
 #[derive(Debug)]
 pub(super) struct NodeActor {
     context: NodeContext,

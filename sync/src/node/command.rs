@@ -77,7 +77,6 @@ pub enum AddressError {
     Shape,
     Endpoint,
     Socket(String),
-    /// The relay URL in it is invalid.
     Relay(RelayError),
 }
 
@@ -118,7 +117,6 @@ impl FromStr for DeviceAddress {
     }
 }
 
-/// Command to the node.
 #[derive(Debug)]
 pub enum NodeCommand {
     /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
@@ -248,12 +246,10 @@ pub enum JoinDecision {
     Admit,
 }
 
-/// Mode of a bundle import.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BundleImportMode {
     /// Preview only. Nothing changes.
     DryRun,
-    /// Import.
     Apply,
 }
 
@@ -268,7 +264,6 @@ pub struct AttachedFile {
     pub bytes: Vec<u8>,
     /// Kind of evidence; may be empty.
     pub kind: String,
-    /// Date of the evidence.
     pub date: Option<Date>,
 }
 
@@ -278,7 +273,6 @@ impl fmt::Debug for AttachedFile {
     }
 }
 
-/// Conditions of a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TicketOptions {
     pub role: Role,
@@ -290,11 +284,9 @@ pub struct TicketOptions {
     pub uses: u32,
     /// Time until it expires, in milliseconds.
     pub valid_ms: u64,
-    /// Note on the intended person.
     pub note: String,
 }
 
-/// Result of a command.
 #[derive(Debug)]
 pub enum CommandReply {
     /// The stored draft; empty if there is none.
@@ -334,7 +326,6 @@ pub enum CommandReply {
     AgreementHistory(Vec<PastAgreement>),
     /// An Automerge file; `None` if this device can read nothing there.
     Document(Option<Vec<u8>>),
-    /// The workspace as it was.
     PastWorkspace(Arc<Workspace>),
     /// A file was attached; the answer that names it is on disk.
     ///
@@ -343,7 +334,6 @@ pub enum CommandReply {
         file: FileId,
         envelopes: Vec<EnvelopeId>,
     },
-    /// A file that was opened.
     File {
         /// The name given by the member who attached it.
         name: String,
@@ -405,7 +395,6 @@ pub struct JoinFile {
     pub bytes: Option<Vec<u8>>,
 }
 
-/// Summary of an exchange.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
 pub struct SyncSummary {
     /// Received envelopes.
@@ -420,7 +409,6 @@ pub struct SyncSummary {
     pub idle: bool,
 }
 
-/// Result of `verify`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
 pub struct VerifyReport {
     /// Envelopes read and checked.

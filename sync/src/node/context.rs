@@ -19,23 +19,19 @@ use crate::{
     wire::DisconnectReason,
 };
 
-/// Message from another task to the node.
 #[derive(Debug)]
 pub(super) enum NodeMessage {
     /// Something happened in the network of a workspace.
     Network(WorkspaceId, Box<NetworkEvent>),
-    /// A join request was answered.
     JoinAnswered(Box<JoinOutcome>),
 }
 
-/// Event in the network of a workspace.
 #[derive(Debug)]
 pub(super) enum NetworkEvent {
     /// A device connected or sent a join request.
     Incoming(IncomingConnection),
     /// A dial ended.
     Dialled([u8; 32], Result<PeerConnection, NetError>),
-    /// A frame was received.
     Frame(LinkId, Vec<u8>),
     /// A connection ended, with the reason if the peer gave one.
     Disconnected(LinkId, Option<DisconnectReason>),

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{engine::session::PeerProgress, wire::DisconnectReason};
 
-/// Retention of entries in milliseconds.
 pub(super) const RETENTION_MS: u64 = 30 * 24 * 3_600_000;
 /// Most entries kept. Older ones are deleted.
 const MAX_KEPT: usize = 500;
@@ -35,7 +34,6 @@ pub struct ExchangeRecord {
     pub outcome: ExchangeOutcome,
 }
 
-/// Transport of the envelopes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Transport {
@@ -45,13 +43,10 @@ pub enum Transport {
     SameNetwork,
     /// Straight from device to device, over the internet.
     Direct,
-    /// Through a relay.
     Relay,
-    /// By a file.
     Bundle,
 }
 
-/// Outcome of an exchange.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExchangeOutcome {
@@ -111,7 +106,6 @@ impl ExchangeRecord {
         Self { begun, ended: begun, device, transport, sent: 0, received: 0, outcome }
     }
 
-    /// Counts envelopes that were sent or received.
     pub(super) fn count_envelopes(&mut self, now: Timestamp, sent: usize, received: usize) {
         self.ended = now;
         self.sent = self.sent.saturating_add(sent);

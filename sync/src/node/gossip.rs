@@ -5,7 +5,6 @@ use crate::wire::MAX_GOSSIP;
 
 /// Most addresses of other devices that one call of [`write_gossip`] passes on.
 const MAX_ADDRESSES: usize = 24;
-/// Limit of addresses in one message.
 const ADDRESSES_PER_MESSAGE: usize = 2;
 /// Limit of socket addresses for one device.
 const MAX_SOCKETS: usize = 8;

@@ -58,7 +58,6 @@ use crate::{
 const SETTINGS: &str = "network";
 /// Endpoints of devices that reported the removal of this one.
 const REMOVED_BY: &str = "removed-by";
-/// Addresses of other devices.
 const ADDRESSES: &str = "addresses";
 /// The [`LastSeen`] of each device.
 const LAST_SEEN: &str = "seen";
@@ -101,7 +100,6 @@ struct LastSeen {
     own_envelopes: u64,
 }
 
-/// One open workspace.
 #[derive(Debug)]
 pub(super) struct OpenWorkspace {
     pub(super) dir: WorkspaceDir,
@@ -113,7 +111,6 @@ pub(super) struct OpenWorkspace {
     pub(super) settings: NetworkSettings,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
-    /// Id that was given to the latest link.
     last_link: LinkId,
     join_limiter: JoinRateLimiter,
     /// Records that aren't stored yet.
@@ -124,7 +121,6 @@ pub(super) struct OpenWorkspace {
     /// Endpoints that the user asked to reach by address. If there are any, `muster sync` waits only for these to
     /// connect.
     requested_devices: BTreeSet<[u8; 32]>,
-    /// The current snapshot.
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.
     snapshot_revision: Option<u64>,
@@ -244,7 +240,6 @@ impl OpenWorkspace {
         written
     }
 
-    /// Sets and stores the network mode.
     pub(super) fn set_mode(&mut self, mode: NetworkMode) -> Result<(), CommandError> {
         self.mode = mode;
         self.settings.mode = mode;

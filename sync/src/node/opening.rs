@@ -14,7 +14,6 @@ use crate::{
 /// A workspace ready for work.
 pub(super) struct OpenedReplica {
     pub(super) replica: Replica,
-    /// Description of a repair, if there was one.
     pub(super) repair_notice: Option<String>,
     /// Reason why the workspace is read-only, if so.
     pub(super) read_only: Option<String>,

@@ -12,7 +12,6 @@ use tokio::sync::oneshot;
 use super::command::{CommandReply, CommandResult, SyncSummary};
 use crate::refusal::EditRefusal;
 
-/// Channel for the reply to a command.
 pub(super) type ReplySender = oneshot::Sender<CommandResult>;
 
 /// Time after which a silent device isn't waited for any more, even on a slow connection.
@@ -29,7 +28,6 @@ pub(super) fn send_reply(reply_sender: ReplySender, reply: CommandResult) {
     }
 }
 
-/// Pending replies in one workspace.
 #[derive(Debug, Default)]
 pub(super) struct PendingReplies {
     idle_waits: Vec<IdleWait>,
@@ -132,7 +130,6 @@ impl PendingReplies {
         }
     }
 
-    /// Notes that envelopes were received or sent.
     pub(super) fn note_transfer(&mut self, now: Duration, received: usize, sent: usize) {
         if self.idle_waits.is_empty() {
             let mut counts = self.take_recent_transfer(now);
@@ -150,7 +147,6 @@ impl PendingReplies {
         }
     }
 
-    /// Notes that a device was reached.
     pub(super) fn note_device(&mut self, now: Duration, device: DeviceId) {
         for wait in &mut self.idle_waits {
             // `|` instead of `||`: both sets must be updated.
@@ -178,7 +174,6 @@ impl PendingReplies {
         }
     }
 
-    /// Returns whether a reply is pending.
     pub(super) fn is_waiting(&self) -> bool {
         !self.idle_waits.is_empty() || !self.admission_waits.is_empty()
     }
@@ -191,7 +186,6 @@ impl PendingReplies {
         due.filter_map(|it| it.checked_sub(now)).filter(|it| !it.is_zero()).min()
     }
 
-    /// Sends the replies that are due.
     pub(super) fn send_due(&mut self, progress: SyncProgress) {
         let SyncProgress { now, workspace, .. } = progress;
         for wait in std::mem::take(&mut self.idle_waits) {

@@ -1,6 +1,5 @@
 //! Randomness of the operating system. No other module reads it.
 
-/// Fills `bytes` with randomness.
 pub fn fill_random(bytes: &mut [u8]) -> Result<(), RandomnessError> {
     getrandom::fill(bytes).map_err(RandomnessError)
 }

@@ -39,7 +39,6 @@ use crate::{
 
 /// First bytes of the file, ending in the format version.
 const MAGIC: &[u8] = b"muster shown \x01";
-/// Name under which the content is sealed.
 const SEAL_NAME: &str = "shown";
 /// Length of the `SQLite` file header, which contains a change counter.
 const LOG_HEADER: u64 = 100;
@@ -53,11 +52,9 @@ struct LogState {
     /// Another version of the program may compute other results.
     program: FileStamp,
     log: FileStamp,
-    /// The write-ahead log.
     write_ahead_log: FileStamp,
     /// The first [`LOG_HEADER`] bytes of the log.
     header: Vec<u8>,
-    /// Attached files.
     files: StoredFiles,
 }
 
@@ -166,7 +163,6 @@ impl CachedWorkspace {
         })
     }
 
-    /// Returns whether the log is unchanged.
     pub(super) fn is_current(&self) -> bool {
         LogState::read_state(&self.dir).is_ok_and(|it| it == self.state)
     }

@@ -48,7 +48,6 @@ pub struct UnopenedWorkspace {
     pub locked: Option<WorkspaceId>,
 }
 
-/// A workspace and its synchronisation state.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SyncedWorkspace {
     pub workspace: Arc<Workspace>,
@@ -78,7 +77,6 @@ pub struct SyncState {
     pub is_mode_chosen: bool,
     /// The user's own relay, whether it is in use or not.
     pub relay: Option<Relay>,
-    /// Address of this device while it is online.
     pub address: Option<DeviceAddress>,
     /// All devices of members except this one and guests' stand-in devices.
     pub peers: BTreeMap<DeviceId, PeerDevice>,
@@ -90,7 +88,6 @@ pub struct SyncState {
     pub read_only: Option<String>,
     /// Damage found when the workspace was opened, and its repair.
     pub repair_notice: Option<String>,
-    /// Problem with the network, if there is one.
     pub network_problem: Option<String>,
     /// Exchanges of the last thirty days, the latest first; at most 500.
     pub exchanges: Arc<Vec<ExchangeRecord>>,
@@ -99,7 +96,6 @@ pub struct SyncState {
 /// Status of a file that an answer refers to.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct FileAvailability {
-    /// Status on this device.
     pub status: FileStatus,
     /// Devices that are connected now and have it.
     pub online_holders: Vec<DeviceId>,
@@ -109,11 +105,9 @@ pub struct FileAvailability {
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct PeerDevice {
     pub member: MemberId,
-    /// Whether it is connected now.
     pub online: bool,
     /// Time of the last connection, by this device's clock.
     pub last_seen: Option<Timestamp>,
-    /// Whether it has all that this device has.
     pub has_everything: bool,
     /// Number of envelopes written by this device that the peer lacks, as far as known.
     pub lacks: usize,
@@ -124,7 +118,6 @@ pub struct PeerDevice {
     pub last_disconnect: Option<DisconnectReason>,
 }
 
-/// An event to show or to log.
 #[derive(Debug, Clone)]
 pub enum NodeEvent {
     /// Envelopes came from a device.

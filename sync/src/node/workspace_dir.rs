@@ -72,7 +72,6 @@ impl WorkspaceDir {
         Ok(())
     }
 
-    /// Deletes the folder and all in it, if it is there.
     pub(super) fn delete_folder(&self) -> io::Result<()> {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
@@ -123,7 +122,6 @@ impl WorkspaceDir {
         self.folder.join("draft")
     }
 
-    /// Folder of attached files.
     pub(super) fn files_path(&self) -> PathBuf {
         self.folder.join("files")
     }

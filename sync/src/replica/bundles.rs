@@ -44,7 +44,6 @@ pub struct BundleSummary {
 /// Reason why a part of a bundle was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleRefusal {
-    /// An envelope is invalid.
     Envelope(EnvelopeFlaw),
     /// An attached file can't be stored: the reason, in English.
     File(String),

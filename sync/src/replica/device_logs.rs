@@ -114,7 +114,6 @@ impl DeviceLogs {
         ends.and_then(BTreeSet::last).copied().unwrap_or(LogHead::EMPTY)
     }
 
-    /// Returns the ends of every branch of `device`'s log.
     pub(super) fn branch_ends(&self, device: DeviceId) -> Vec<EnvelopeId> {
         self.branch_ends.get(&device).into_iter().flatten().map(|it| it.id).collect()
     }
@@ -124,7 +123,6 @@ impl DeviceLogs {
         self.waiting.values().map(BTreeMap::len).sum()
     }
 
-    /// Returns the devices whose logs forked.
     pub(super) fn forked_devices(&self) -> impl Iterator<Item = DeviceId> {
         self.branch_ends.iter().filter(|(_, ends)| ends.len() > 1).map(|(device, _)| *device)
     }

@@ -30,7 +30,6 @@ const FILES_PENDING: &str = "destroyed-files";
 /// Tracks which envelopes of lanes and boards still have their content, and which streams are destroyed.
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
-    /// Streams whose content is destroyed.
     destroyed_streams: BTreeSet<StreamId>,
     /// Envelopes of all lanes and boards that are stored with their content, by stream.
     pub(super) with_payload: BTreeMap<StreamId, BTreeSet<EnvelopeId>>,

@@ -23,17 +23,14 @@ use crate::{
     refusal::NamedItem,
 };
 
-/// The first envelopes of a workspace.
 #[derive(Debug)]
 pub struct WorkspaceFounding {
     pub workspace: WorkspaceId,
-    /// First envelopes of the log.
     pub envelopes: Vec<VerifiedEnvelope>,
     /// The recovery code, which is shown once and stored nowhere.
     pub recovery: String,
 }
 
-/// Names given when a workspace is founded.
 #[derive(Debug, Clone, Copy)]
 pub struct FoundingNames<'a> {
     pub workspace: &'a str,

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{crypto_provider::CryptoProvider, encoding::decode_exact};
 
-/// Largest part, in bytes.
 const MAX_PART_BYTES: usize = 192 * 1024;
 /// Most parts of one pack: 8 MiB together, as much as a pack may have.
 const MAX_PARTS: u16 = 43;

@@ -40,7 +40,6 @@ pub struct JoinRequest {
     pub name: String,
     /// Proof of possession of the ticket and of the device's key.
     pub proof: Vec<u8>,
-    /// `true` if only a preview is requested.
     pub is_preview: bool,
 }
 
@@ -89,12 +88,9 @@ impl JoinRequest {
     }
 }
 
-/// Response to a join request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum JoinAnswer {
-    /// Preview of the invitation.
     Preview(InvitePreview),
-    /// The device is admitted.
     Admitted {
         /// The first envelope of the workspace.
         genesis: Vec<u8>,
@@ -106,7 +102,6 @@ pub enum JoinAnswer {
         /// The first envelope of the workspace.
         genesis: Vec<u8>,
     },
-    /// The request was refused, with the reason.
     Refused(String),
 }
 

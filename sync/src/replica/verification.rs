@@ -12,7 +12,6 @@ use muster_model::{
 use super::{PAGE, Replica};
 use crate::{identity::SignedStatement, node::command::VerifyReport, store::StoreError};
 
-/// A problem that the verification found.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum VerifyProblem {
     /// A record of the log is invalid.

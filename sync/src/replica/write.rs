@@ -62,7 +62,6 @@ impl From<EditRefusal> for WriteError {
 /// Ids of the envelopes that were written, in order, or the reason why there are none.
 pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
-/// Returns a refusal as an error.
 pub(super) fn refuse_edit<T>(why: impl Into<EditRefusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }

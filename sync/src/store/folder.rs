@@ -49,7 +49,6 @@ fn replace_file(
     written
 }
 
-/// Removes the file `path`, if it is there.
 pub(crate) fn remove_if_exists(path: &Path) -> io::Result<()> {
     fs::remove_file(path).or_else(ignore_missing)
 }

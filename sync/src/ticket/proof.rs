@@ -20,7 +20,6 @@ pub enum ProofPurpose<'a> {
     Join(&'a str),
     /// Joining with the recovery code. It adds no new member, and therefore signs no name.
     Recover,
-    /// Previewing a ticket.
     Preview,
 }
 

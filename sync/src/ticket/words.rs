@@ -16,7 +16,6 @@ pub fn verification_words(workspace: WorkspaceId, device: &DeviceId) -> String {
     words.join(" ")
 }
 
-/// Returns the word of a byte.
 pub(super) fn word_of(byte: u8) -> Option<&'static str> {
     WORDS.lines().filter(|it| !it.is_empty()).nth(usize::from(byte))
 }

@@ -32,7 +32,6 @@ pub struct ReviewClosing {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
-    /// The member who closed it.
     pub by: MemberId,
     /// Heads of the board. Later decisions don't count in the review.
     pub board: Vec<EditId>,

@@ -16,7 +16,6 @@ use crate::{
     ids::{DeviceId, EnvelopeId, WorkspaceId},
 };
 
-/// Operations that wait for their parents.
 #[derive(Debug, Default)]
 pub(super) struct WaitingOperations {
     /// Number of parents that each one still waits for.
@@ -106,7 +105,6 @@ impl<'a> OperationQueue<'a> {
         Self { entries, waiting, ready }
     }
 
-    /// Takes the operation that comes next.
     pub(super) fn next(&mut self) -> Option<&'a ControlEntry> {
         let (_, id) = self.ready.pop_first()?;
         self.entries.get(&id)

@@ -149,7 +149,6 @@ impl Receipts {
         later
     }
 
-    /// Returns whether any operation is confirmed.
     pub(super) fn has_confirmations(&self) -> bool {
         !self.confirmations.is_empty()
     }

@@ -237,7 +237,6 @@ impl PendingOperation<'_> {
         self.context.past.includes(later, earlier)
     }
 
-    /// Returns whether this operation and `other` are concurrent.
     fn is_concurrent_with(&self, other: EnvelopeId) -> bool {
         !self.follows_from(self.id, other) && !self.follows_from(other, self.id)
     }

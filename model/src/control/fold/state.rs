@@ -35,7 +35,6 @@ pub struct ControlState {
     pub founder: Option<MemberId>,
     /// Public signing keys of the recovery codes with the operations that named them, the current one last.
     pub recovery_codes: Vec<(EnvelopeId, DeviceId)>,
-    /// All members, by id.
     pub members: BTreeMap<MemberId, Member>,
     /// Current devices, with their members.
     pub devices: BTreeMap<DeviceId, MemberId>,
@@ -68,7 +67,6 @@ pub struct ControlState {
     pub guest_invites: BTreeSet<InviteId>,
     /// For each invitation: the operation that created it, and the device that created or last renewed it.
     pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
-    /// Admission of each device.
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
     /// Operations that removed or revoked devices.
     pub(super) device_removals: BTreeSet<EnvelopeId>,
@@ -88,7 +86,6 @@ pub struct ControlState {
 /// Whether a recovery code still works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryCodeStatus {
-    /// It is the current code, and works.
     Current,
     /// An owner made a new one since.
     Replaced,
@@ -118,7 +115,6 @@ pub struct RoleHistory {
     pub later: Vec<RoleChange>,
 }
 
-/// Change of a member's role.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleChange {
     pub(super) op: EnvelopeId,
@@ -128,7 +124,6 @@ pub struct RoleChange {
     pub cutoffs: Vec<LogCutoff>,
 }
 
-/// Admission of a device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct DeviceAdmission {
     pub(super) op: EnvelopeId,
@@ -138,7 +133,6 @@ pub(super) struct DeviceAdmission {
     pub(super) recovery_op: Option<EnvelopeId>,
 }
 
-/// A review.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ReviewRecord {
     pub id: ReviewId,
@@ -147,7 +141,6 @@ pub struct ReviewRecord {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
-    /// Due date for answers.
     pub due: Option<Date>,
     /// Time of opening, as claimed.
     pub opened: Timestamp,
@@ -200,7 +193,6 @@ impl DestroyedAssessment {
     }
 }
 
-/// A signature under a review.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct SignatureRecord {
     pub op: EnvelopeId,
@@ -240,13 +232,11 @@ pub struct LaneRecord {
     pub alarm: Option<ReviewAlarm>,
 }
 
-/// A submission of a lane.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct LaneSubmission {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
-    /// The device that submitted.
     pub device: DeviceId,
     /// The lane's heads, sorted.
     pub heads: Vec<EditId>,
@@ -300,7 +290,6 @@ impl ControlState {
         self.devices.get(device).copied().or_else(former)
     }
 
-    /// Returns the name and keys of a device.
     pub fn device_card(&self, device: &DeviceId) -> Option<&DeviceCard> {
         self.current_member_of(device)?.devices.iter().find(|it| it.device == *device)
     }
@@ -374,7 +363,6 @@ impl ControlState {
         lane.map(|it| it.keys.as_slice()).unwrap_or_default()
     }
 
-    /// Returns the current control key.
     pub fn current_key(&self) -> Option<KeyId> {
         self.control_keys.last().copied()
     }

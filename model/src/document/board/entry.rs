@@ -9,15 +9,11 @@ use crate::{
     setting::{Setting, SettingKey},
 };
 
-/// Key of an entry on a board.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum BoardKey {
-    /// The agreed answer to a question in a review.
     Agreed(ReviewId, NodeId),
-    /// A comment on a question in a review.
     Comment(ReviewId, NodeId, CommentId),
-    /// A comment on an action.
     ActionComment(ActionId, CommentId),
     /// A setting, with the review in which it was made; `None` if it was made before the first review.
     Setting(Option<ReviewId>, SettingKey),
@@ -77,7 +73,6 @@ impl BoardKey {
         (parsed.to_text() == key).then_some(parsed)
     }
 
-    /// Returns the key as it is written.
     pub(super) fn to_text(&self) -> String {
         to_json(self)
     }

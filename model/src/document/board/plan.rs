@@ -111,7 +111,6 @@ impl Board<'_> {
         assigned.is_some() && assignees.any(|it| it == assigned)
     }
 
-    /// Returns the ids of all actions.
     pub fn actions(self) -> BTreeSet<ActionId> {
         let mut actions = BTreeSet::new();
         for (key, _) in self.entries(None) {

@@ -95,7 +95,6 @@ pub(super) enum StreamTarget {
 /// Decision on a change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum WriteVerdict {
-    /// It may be written.
     Allowed,
     /// Its author had lost the right to write it, or its lane key isn't announced.
     Expired,
@@ -114,7 +113,6 @@ struct WriteRight {
     counted_logs: Vec<BTreeSet<EnvelopeId>>,
     /// Part of its log that others confirmed. It counts too.
     confirmed_log: BTreeSet<EnvelopeId>,
-    /// Role that the member was admitted with.
     first_role: Role,
     /// Each later role, with the envelopes that were written before the member got that role.
     later_roles: Vec<(Role, BTreeSet<EnvelopeId>)>,

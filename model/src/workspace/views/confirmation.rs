@@ -31,7 +31,6 @@ pub struct ReceivedHistory {
     submissions: Vec<ReceivedSubmission>,
 }
 
-/// A submission that had arrived.
 #[derive(Debug)]
 struct ReceivedSubmission {
     review: ReviewId,

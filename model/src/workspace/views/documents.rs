@@ -36,7 +36,6 @@ pub type Task<'a> = Box<dyn FnMut() + Send + 'a>;
 /// Reads all changes of a lane from the log.
 pub type ReadLane = Arc<dyn Fn(StreamId) -> Vec<DocumentChange> + Send + Sync>;
 
-/// Complete lanes by stream.
 pub type CompleteLanes = BTreeMap<StreamId, CompleteLane>;
 
 /// Summary of a lane whose changes are all in its document.
@@ -48,7 +47,6 @@ pub struct CompleteLane {
     pub(super) counted: Vec<EditId>,
     /// Devices that wrote the changes.
     devices: BTreeSet<DeviceId>,
-    /// Number of changes.
     pub changes: usize,
 }
 
@@ -97,7 +95,6 @@ enum ExclusionReason {
     Incomplete,
     /// It was written after its author lost the right to: after a removal, a revoked device or a change of role.
     Expired,
-    /// It never counts.
     Refused(ChangeRefusal),
 }
 
@@ -242,7 +239,6 @@ impl DocumentStream {
         matches!(why, Some(ExclusionReason::Expired | ExclusionReason::Refused(_)))
     }
 
-    /// Returns whether one of `devices` wrote a change.
     fn has_changes_of(&self, devices: &BTreeSet<DeviceId>) -> bool {
         !devices.is_empty() && self.changes.values().any(|it| devices.contains(&it.author))
     }
@@ -457,7 +453,6 @@ impl DocumentStore {
         self.apply_pending(&streams);
     }
 
-    /// Applies the permitted changes of `streams`.
     fn apply_pending(&mut self, streams: &BTreeSet<StreamId>) {
         let authority = &self.authority;
         let mut tasks: Vec<Task<'_>> = Vec::new();

@@ -20,7 +20,6 @@ use crate::{
     workspace::{LaneAccess, LaneView, ReviewAlarm},
 };
 
-/// Cached view of a lane.
 #[derive(Debug, Clone)]
 pub(super) struct CachedLane {
     pub(super) view: LaneView,

@@ -33,7 +33,6 @@ use crate::{
     },
 };
 
-/// Everything a review is computed from.
 pub(super) struct ReviewSource<'a> {
     pub(super) control: &'a ControlState,
     pub(super) documents: &'a DocumentStore,
@@ -157,7 +156,6 @@ struct ReviewCacheKey {
     me: Option<MemberId>,
     /// Revision of each lane, and whether it can be read here.
     lanes: BTreeMap<MemberId, (u64, bool)>,
-    /// Revision of the board.
     board: u64,
     /// Whether the framework is on this device.
     has_pack: bool,

@@ -22,7 +22,6 @@ use crate::{
     workspace::{LaneAccess, Review, ReviewState, Workspace, warning::Warning},
 };
 
-/// Cached result of checking a signature.
 #[derive(Debug, Clone)]
 pub(super) struct CheckedSignature {
     cache_key: SignatureCacheKey,
@@ -181,7 +180,6 @@ impl WorkspaceViews {
         CheckedSignature { cache_key, status, review }
     }
 
-    /// Compares the computed result with the signed one.
     fn compare_signed(&self, review: &Review, signed: &SignedState) -> SignatureStatus {
         let is_sealed = |it: &SignedLane| {
             let lane = review.lanes.get(&it.member);
@@ -243,7 +241,6 @@ impl SignatureCacheKey {
     }
 }
 
-/// Returns the latest signature of each signer.
 fn latest_signatures(record: &ReviewRecord) -> impl Iterator<Item = &SignatureRecord> {
     let mut last: BTreeMap<MemberId, EnvelopeId> = BTreeMap::new();
     last.extend(record.signed.iter().map(|it| (it.by, it.op)));

@@ -64,7 +64,6 @@ impl WorkspaceViews {
         review::ReviewSource { control, documents, frameworks, me, readable }
     }
 
-    /// Returns the snapshot without sign-offs.
     pub(super) fn snapshot_without_signatures(
         &mut self,
         readable: &dyn Fn(ReviewId, MemberId) -> bool,
@@ -103,7 +102,6 @@ impl WorkspaceViews {
         workspace
     }
 
-    /// Returns the action plan of each assessment that has one.
     fn action_plans(&self) -> BTreeMap<AssessmentId, Arc<ActionPlan>> {
         let control = self.control();
         let member_id_of = |device: &DeviceId| control.member_id_of(device);

@@ -18,7 +18,6 @@ pub enum EnvelopeFlaw {
     Operation,
     DamagedKeys,
     NewerKeys(u8),
-    /// The framework pack in it is invalid.
     Pack(PackFlaw),
 }
 

@@ -23,9 +23,7 @@ const MAX_UNDELIVERED: usize = 4096;
 /// Envelopes that the peer has and this replica lacks.
 #[derive(Debug, Default)]
 pub(super) struct RecordRequests {
-    /// Envelopes of the control history to request.
     control: VecDeque<EnvelopeId>,
-    /// All other envelopes to request.
     rest: VecDeque<EnvelopeId>,
     /// Ids that the peer offered in this round and that were missing.
     offered: BTreeSet<EnvelopeId>,
@@ -39,7 +37,6 @@ pub(super) struct RecordRequests {
     expected_records: Option<usize>,
     /// Bytes of received records that aren't stored yet.
     unstored_bytes: u64,
-    /// Number of invalid records received.
     invalid_count: usize,
 }
 

@@ -19,7 +19,6 @@ const MESSAGE_BYTES: usize = 64 * 1024;
 /// Envelopes to send, and the records being read for that.
 #[derive(Debug, Default)]
 pub(super) struct RecordSender {
-    /// Envelopes that the peer requested.
     requested: VecDeque<EnvelopeId>,
     /// `true` while a request of the peer is being answered.
     is_answering: bool,
@@ -39,7 +38,6 @@ struct PendingRead {
 }
 
 impl RecordSender {
-    /// Queues the records that the peer requests.
     pub(super) fn add_requested(&mut self, ids: Vec<EnvelopeId>) -> Result<(), ProtocolViolation> {
         if self.is_answering || ids.is_empty() {
             return Err(ProtocolViolation::Unexpected(
@@ -51,7 +49,6 @@ impl RecordSender {
         Ok(())
     }
 
-    /// Queues envelopes that are new on this device.
     pub(super) fn add_new(&mut self, ids: &[EnvelopeId]) {
         let room = MAX_QUEUED.saturating_sub(self.to_push.len());
         self.to_push.extend(ids.iter().take(room));
@@ -148,7 +145,6 @@ impl RecordSender {
         (1..).zip(batches).map(message).collect()
     }
 
-    /// Returns whether records are being read.
     pub(super) fn is_reading(&self) -> bool {
         self.pending_read.is_some()
     }

@@ -22,7 +22,6 @@ const MAX_DIGESTS: usize = 4096;
 /// Most bucket digests of one group: a million envelopes, more than the quota of a device allows.
 const MAX_GROUP_DIGESTS: usize = 16_384;
 
-/// State of a round.
 #[derive(Debug)]
 pub(super) enum SyncRound {
     /// No round is under way; the next one begins at `next`.

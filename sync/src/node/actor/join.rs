@@ -40,10 +40,8 @@ use crate::{
 
 /// Time without new envelopes after which a joiner stops waiting for the workspace.
 const JOIN_TIMEOUT: Duration = Duration::from_mins(1);
-/// Time that a joiner waits for a reply.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(9);
 
-/// Attempt to join with a ticket.
 #[derive(Debug)]
 struct JoinAttempt {
     ticket: Ticket,
@@ -52,7 +50,6 @@ struct JoinAttempt {
     request: JoinRequest,
 }
 
-/// Outcome of an attempt to join.
 #[derive(Debug)]
 pub(in crate::node) struct JoinOutcome {
     attempt: JoinAttempt,
@@ -161,7 +158,6 @@ impl NodeActor {
         }
     }
 
-    /// Handles the outcome of an attempt to join.
     pub(super) fn finish_join(&mut self, outcome: JoinOutcome) {
         let JoinOutcome { attempt, reply_sender, outcome } = outcome;
         let workspace = attempt.ticket.workspace;

@@ -28,7 +28,6 @@ use crate::{
 pub(super) const TICKET_EXTENSION: &str = "ticket";
 
 impl NodeActor {
-    /// Takes one step of joining by file.
     pub(super) fn join_by_file(&mut self, step: JoinByFile) -> CommandResult {
         match step {
             JoinByFile::Request { ticket, name, device } => {

@@ -73,12 +73,10 @@ impl OpenWorkspace {
         others.map(|it| (it.endpoint, it.device)).collect()
     }
 
-    /// Returns the member's device at `endpoint`, if there is one.
     pub(super) fn member_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
         self.member_endpoints().get(endpoint).copied()
     }
 
-    /// Returns whether the device at `endpoint` is a member's.
     pub(super) fn is_member_endpoint(&self, endpoint: &[u8; 32]) -> bool {
         self.member_device(endpoint).is_some()
     }

@@ -23,7 +23,6 @@ use crate::{
 };
 
 impl OpenWorkspace {
-    /// Passes an input to the file exchange.
     pub(super) fn handle_file_input(&mut self, input: FileInput) {
         let now = self.context.now();
         if matches!(input, FileInput::Message(..)) {

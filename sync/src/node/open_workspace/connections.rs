@@ -33,7 +33,6 @@ pub(super) const MAX_QUEUED_FRAMES: usize = 2_048;
 /// A connection's number in this process.
 pub(in crate::node) type LinkId = u64;
 
-/// One connection.
 #[derive(Debug)]
 pub(super) struct PeerLink {
     pub(super) endpoint: [u8; 32],
@@ -55,7 +54,6 @@ impl PeerLink {
         self.has_finished_round && self.session.is_idle()
     }
 
-    /// Counts envelopes that were sent or received.
     pub(super) fn count_envelopes(&mut self, sent: usize, received: usize) {
         let now = clock::now();
         let exchange = self.exchange.get_or_insert_with(|| ExchangeRecord::new(now));
@@ -128,7 +126,6 @@ impl OpenWorkspace {
         self.perform_peer_actions(actions);
     }
 
-    /// Starts a session on a connection.
     fn begin_session(&mut self, link_id: LinkId, connection: PeerConnection) {
         let now = self.context.now();
         let device = self.replica.identity().device_id();
@@ -290,7 +287,6 @@ impl OpenWorkspace {
         }
     }
 
-    /// Passes an input to all sessions.
     pub(super) fn handle_session_inputs(&mut self, input: &SessionInput) {
         for link in self.links.keys().copied().collect::<Vec<_>>() {
             self.handle_session_input(link, input.clone());

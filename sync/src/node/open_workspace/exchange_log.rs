@@ -13,7 +13,6 @@ use crate::node::{
 const EXCHANGES: &str = "exchanges";
 
 impl OpenWorkspace {
-    /// Adds an exchange to the log.
     pub(in crate::node) fn log_exchange(&mut self, exchange: ExchangeRecord) {
         if self.read_only.is_some() {
             return;

@@ -115,7 +115,6 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    /// Ends the network and all connections.
     pub(in crate::node) async fn stop_network(&mut self) {
         let Some(network) = self.network.take() else { return };
         self.has_changed = true;

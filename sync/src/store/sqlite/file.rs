@@ -97,7 +97,6 @@ fn fill_new(
     Ok(OpenOptions::new().write(true).open(new)?.sync_all()?)
 }
 
-/// Opens a log for reading and writing.
 pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     for file in
         std::iter::once(path.to_owned()).chain(COMPANION_FILES.map(|it| companion_path(path, it)))
@@ -163,7 +162,6 @@ pub(super) fn lock_exclusive(path: &Path) -> Result<File, StoreError> {
     }
 }
 
-/// Opens the lock file of a log.
 fn open_lock_file(path: &Path) -> io::Result<File> {
     folder::open_lock_file(&companion_path(path, ".guard"))
 }
@@ -240,7 +238,6 @@ fn has_write_ahead_log(path: &Path) -> bool {
     fs::metadata(companion_path(path, "-wal")).is_ok_and(|it| it.len() > 0)
 }
 
-/// Removes a temporary file.
 fn remove_temporary(new: &Path) {
     if let Err(err) = folder::remove_if_exists(new).and_then(|()| remove_companions(new)) {
         tracing::warn!(path = %new.display(), %err, "a temporary file could not be removed");
@@ -260,7 +257,6 @@ pub(super) fn companion_path(path: &Path, extension: &str) -> PathBuf {
     PathBuf::from(name)
 }
 
-/// Escapes a path for a `file:` URI.
 fn escape_uri(path: &Path) -> Result<String, StoreError> {
     let text = path.to_str().ok_or(io::Error::from(io::ErrorKind::InvalidFilename))?;
     Ok(text.replace('%', "%25").replace('?', "%3f").replace('#', "%23"))
