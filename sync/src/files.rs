@@ -89,7 +89,6 @@ pub enum FileStatus {
     /// The file is complete on this device.
     Here,
     /// It is being downloaded. Holds the number of received pieces and the total number.
-    #[serde(rename = "Coming")]
     Downloading(u32, u32),
     /// It is not here yet.
     Missing,

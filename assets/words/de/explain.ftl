@@ -409,7 +409,6 @@ explain-signed-tier = bei der Stufe
 explain-change-refused-foreign-lane = es sind die Antworten einer anderen Person
 explain-change-refused-observer = die Beobachtung antwortet nicht
 explain-change-refused-only-comments = mehr als kommentieren und den Stand von Maßnahmen melden dürfen nur Moderation und Leitung
-explain-change-refused-past = sie liegt jenseits dessen, was zählt
 explain-edit-refused-missing = eine frühere Änderung ist noch nicht hier
 explain-edit-refused-unreadable = sie ist nicht lesbar
 explain-edit-refused-misplaced = sie schreibt etwas, das nicht dorthin gehört

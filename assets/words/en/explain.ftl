@@ -400,7 +400,6 @@ explain-signed-tier = the tier
 explain-change-refused-foreign-lane = these are somebody else’s answers
 explain-change-refused-observer = an observer does not answer
 explain-change-refused-only-comments = only facilitators and owners do more than comment and report on actions
-explain-change-refused-past = it is past the end of what counts
 explain-edit-refused-missing = an earlier edit is not here yet
 explain-edit-refused-unreadable = it can’t be read
 explain-edit-refused-misplaced = it writes something that doesn’t belong there

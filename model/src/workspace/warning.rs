@@ -95,8 +95,6 @@ pub enum ChangeRefusal {
     Observer,
     /// On a board, members other than facilitators and owners may only comment and report the status of actions.
     OnlyComments,
-    /// Its author had been removed or demoted, or its device revoked, when it was written.
-    Past,
     /// The edit is invalid, or not for this kind of document.
     InvalidEdit(EditError),
 }

@@ -53,13 +53,10 @@ pub enum ExchangeOutcome {
     /// Both devices had the same envelopes in the end. Exported and imported bundles always have this outcome.
     Equal,
     /// The connection ended before both devices had the same envelopes.
-    #[serde(rename = "partly")]
     Incomplete,
     /// The other device refused to continue, for this reason.
-    #[serde(rename = "turned-away")]
     RefusedByPeer(DisconnectReason),
     /// This device refused to continue, for this reason.
-    #[serde(rename = "cut-off")]
     RefusedHere(DisconnectReason),
 }
 

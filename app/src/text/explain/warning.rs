@@ -223,7 +223,6 @@ fn describe_refused_change(it: &ChangeRefusal) -> String {
         ChangeRefusal::ForeignLane => tr!("explain-change-refused-foreign-lane").to_owned(),
         ChangeRefusal::Observer => tr!("explain-change-refused-observer").to_owned(),
         ChangeRefusal::OnlyComments => tr!("explain-change-refused-only-comments").to_owned(),
-        ChangeRefusal::Past => tr!("explain-change-refused-past").to_owned(),
         ChangeRefusal::InvalidEdit(why) => describe_edit_error(why),
     }
 }

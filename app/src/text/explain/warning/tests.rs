@@ -65,17 +65,12 @@ fn refused_change_warnings() -> Vec<Warning> {
         EditError::TooMany,
         EditError::Inapplicable,
     ];
-    [
-        ChangeRefusal::ForeignLane,
-        ChangeRefusal::Observer,
-        ChangeRefusal::OnlyComments,
-        ChangeRefusal::Past,
-    ]
-    .into_iter()
-    .chain(edit_errors.map(ChangeRefusal::InvalidEdit))
-    .zip([Some(text("Ana")), None].into_iter().cycle())
-    .map(|(why, by)| Warning::ChangeRefused { by, why })
-    .collect()
+    [ChangeRefusal::ForeignLane, ChangeRefusal::Observer, ChangeRefusal::OnlyComments]
+        .into_iter()
+        .chain(edit_errors.map(ChangeRefusal::InvalidEdit))
+        .zip([Some(text("Ana")), None].into_iter().cycle())
+        .map(|(why, by)| Warning::ChangeRefused { by, why })
+        .collect()
 }
 
 fn log_warnings() -> Vec<Warning> {
