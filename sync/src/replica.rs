@@ -554,12 +554,6 @@ impl Replica {
         self.control().role_of(&self.identity.device_id())
     }
 
-    /// Returns this member with their stream in `review`.
-    fn my_lane(&self, review: ReviewId) -> Option<(MemberId, StreamId)> {
-        let me = self.me()?;
-        Some((me, StreamId::lane(review, me)))
-    }
-
     /// Returns a function that tells whether this device has a key of a member's lane in a review.
     fn lanes_with_keys(&self) -> impl Fn(ReviewId, MemberId) -> bool + use<> {
         let mut readable = BTreeSet::new();

@@ -52,9 +52,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let control = self.control();
-        let Some(review_record) = control.review(review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_record = control.review(review).ok_or(EditRefusal::NoReview)?;
         let assessment = review_record.assessment;
         let has_agreements = edits.iter().any(|it| matches!(it, BoardEdit::Agree { .. }));
         let role = self.my_role();

@@ -66,9 +66,7 @@ impl Replica {
         match edit {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
             GuestEdit::Answer { guest, review, answers, route, date } => {
-                let Some((by, _)) = self.my_lane(review) else {
-                    return refuse_edit(EditRefusal::NotAdmitted);
-                };
+                let by = self.me().ok_or(EditRefusal::NotAdmitted)?;
                 let answers = with_recording(answers, Some(Recording { route, by, date }));
                 self.write_for_guest(guest, review, now, |it| {
                     it.write_answers(review, &answers, now)

@@ -223,8 +223,7 @@ impl Replica {
     /// Returns whether a device is admitted without a decision by an owner: the invitation allows it, or the device is
     /// the user's own.
     fn admits_immediately(&self, invite: &Invite) -> bool {
-        let me = self.me();
-        invite.auto_admit || (invite.member.is_some() && invite.member == me)
+        invite.auto_admit || (invite.member.is_some() && invite.member == self.me())
     }
 
     fn invite_preview(&self, invite: &Invite, card: &DeviceCard) -> InvitePreview {
@@ -243,16 +242,13 @@ impl Replica {
     fn genesis_record(&mut self) -> Result<Vec<u8>, WriteError> {
         let id = EnvelopeId::from_bytes(*self.workspace.as_bytes());
         let record = self.store.read_record(id)?;
-        record.ok_or_else(|| {
-            WriteError::Refused("the first envelope of the workspace is not here".into())
-        })
+        record.map_or_else(|| refuse_edit("the first envelope of the workspace is not here"), Ok)
     }
 
     /// Admits a device whose request was waiting for approval.
     pub(super) fn admit_waiting(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
-        let Some(pending) = self.control().requests.get(&device).cloned() else {
-            return refuse_edit(EditRefusal::NotWaiting);
-        };
+        let pending =
+            self.control().requests.get(&device).cloned().ok_or(EditRefusal::NotWaiting)?;
         let request = JoinRequest {
             workspace: self.workspace,
             invite: pending.invite,

@@ -25,18 +25,14 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let workspace = self.snapshot();
-        let Some(assessment) = workspace.assessments.get(&from) else {
-            return refuse_edit(EditRefusal::NoAssessment);
-        };
+        let assessment = workspace.assessments.get(&from).ok_or(EditRefusal::NoAssessment)?;
         let (title, scope) = (assessment.title.clone(), assessment.scope.clone());
         let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
             return refuse_edit(EditRefusal::PackNotHere);
         };
         let new_framework = Framework::parse(pack, "pack.json").ok();
         let new_framework = new_framework.filter(|it| is_version_of(old_framework, it));
-        let Some(new_framework) = new_framework else {
-            return refuse_edit(EditRefusal::OtherFramework);
-        };
+        let new_framework = new_framework.ok_or(EditRefusal::OtherFramework)?;
         let settings = workspace.settings.get(&from).cloned().unwrap_or_default();
         let plan = workspace.plans.get(&from).map(AsRef::as_ref);
         let carried = carry_over(old_framework, &new_framework, &settings, plan);

@@ -92,9 +92,7 @@ impl Replica {
             Some(RecoveryCodeStatus::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
             None => return refuse_edit(EditRefusal::OtherCode),
         }
-        let Some(card) = control.device_card(&device).cloned() else {
-            return refuse_edit(EditRefusal::OtherDevice);
-        };
+        let card = control.device_card(&device).cloned().ok_or(EditRefusal::OtherDevice)?;
         let (code_key, signer) = (code.signer(), self.identity.signer());
         let purpose = ProofPurpose::Recover;
         let proof = ticket::prove_with_key(self.workspace, &code_key, &card, signer, purpose);
@@ -219,9 +217,7 @@ impl Replica {
 
     /// Returns whether a former member knows the current key, and this device may replace it.
     fn must_renew_key(&self) -> bool {
-        let control = self.control();
-        let role = self.my_role();
-        control.needs_new_key && role >= Some(Role::Facilitator)
+        self.control().needs_new_key && self.my_role() >= Some(Role::Facilitator)
     }
 
     /// Replaces the control key if `must_renew_key` says so. Writes a copy of the new key for each device, links to the

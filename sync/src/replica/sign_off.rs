@@ -27,18 +27,15 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let snapshot = self.snapshot();
-        let Some(review_view) = snapshot.reviews.get(&review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_view = snapshot.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
         if review_view.secrecy != Secrecy::Open && review_view.revealed.is_none() {
             return refuse_edit(EditRefusal::NotRevealed);
         }
         if review_view.sealed {
             return refuse_edit(EditRefusal::SealedToSign);
         }
-        let Some(state) = self.state.views.state_to_sign(review_view) else {
-            return refuse_edit(EditRefusal::NothingToSign);
-        };
+        let state =
+            self.state.views.state_to_sign(review_view).ok_or(EditRefusal::NothingToSign)?;
         if review_view.fingerprint != fingerprint {
             return refuse_edit(EditRefusal::ResultMoved {
                 fingerprint: review_view.fingerprint.clone(),

@@ -36,9 +36,7 @@ use crate::refusal::EditRefusal;
 
 impl Replica {
     pub(super) fn write_submission(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let Some((me, _)) = self.my_lane(review) else {
-            return refuse_edit(EditRefusal::NotAdmitted);
-        };
+        let me = self.me().ok_or(EditRefusal::NotAdmitted)?;
         if self.state.views.lane(review, me).is_none() {
             return refuse_edit(EditRefusal::NothingToSubmit);
         }

@@ -274,9 +274,7 @@ impl Replica {
         key: KeyId,
         payload: &[u8],
     ) -> Result<VerifiedEnvelope, WriteError> {
-        let Some(key) = self.state.keys.keyring.get(&key) else {
-            return refuse_edit(EditRefusal::NoKey);
-        };
+        let key = self.state.keys.keyring.get(&key).ok_or(EditRefusal::NoKey)?;
         let mut writer = LogWriter {
             crypto: &*self.crypto,
             identity: &self.identity,
@@ -300,9 +298,7 @@ impl Replica {
         answers: &[(NodeId, Option<Answer>)],
         now: Timestamp,
     ) -> WriteResult {
-        let Some((me, stream)) = self.my_lane(review) else {
-            return refuse_edit(EditRefusal::NotAdmitted);
-        };
+        let me = self.me().ok_or(EditRefusal::NotAdmitted)?;
         let framework = self.framework_of(review)?;
         // `now` is in UTC, and the user's local date may be one day ahead.
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
@@ -326,6 +322,7 @@ impl Replica {
             lane.prepare_edit(now, answers)
         };
         let payload = payload.map_err(EditRefusal::from)?;
+        let stream = StreamId::lane(review, me);
         ids.push(self.write_envelope(EnvelopeKind::Lane, stream, key, &payload)?);
         ids.extend(self.renew_submission(review, me, now)?);
         Ok(ids)
@@ -341,9 +338,7 @@ impl Replica {
         ids: &mut Vec<EnvelopeId>,
     ) -> Result<KeyId, WriteError> {
         let control = self.control();
-        let Some(review_record) = control.review(review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_record = control.review(review).ok_or(EditRefusal::NoReview)?;
         if review_record.state == ReviewState::Closed {
             return refuse_edit(EditRefusal::ReviewClosed);
         }
@@ -421,7 +416,9 @@ impl Replica {
     fn write_assignment(&mut self, op: Op, now: Timestamp) -> WriteResult {
         if let Op::Assign { review, member, add, .. } = &op {
             for node in add {
-                self.check_node(*review, node)?;
+                if self.framework_of(*review)?.node(node).is_none() {
+                    return refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() });
+                }
             }
             if !add.is_empty() && self.is_strict(*review) {
                 self.refuse_guest(*member)?;
@@ -456,9 +453,7 @@ impl Replica {
     /// lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
-        let Some(review_record) = control.reviews.get(&review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_record = control.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
         let is_strict = review_record.secrecy == Secrecy::Strict;
         let mut lanes = Vec::new();
         // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
@@ -491,10 +486,8 @@ impl Replica {
     }
 
     fn framework_of(&self, review: ReviewId) -> Result<std::sync::Arc<Framework>, WriteError> {
-        match self.control().review(review) {
-            Some(review_record) => self.assessment_framework(review_record.assessment),
-            None => refuse_edit(EditRefusal::NoReview),
-        }
+        let review_record = self.control().review(review).ok_or(EditRefusal::NoReview)?;
+        self.assessment_framework(review_record.assessment)
     }
 
     pub(super) fn assessment_framework(
@@ -518,13 +511,6 @@ impl Replica {
             Ok(())
         } else {
             refuse_edit(EditRefusal::NoQuestion { question: question.clone() })
-        }
-    }
-
-    fn check_node(&self, review: ReviewId, node: &NodeId) -> Result<(), WriteError> {
-        match self.framework_of(review)?.node(node) {
-            Some(_) => Ok(()),
-            None => refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() }),
         }
     }
 }
