@@ -142,10 +142,7 @@ fn read_key_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, IdentityError> {
 /// return.
 fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
     let new = path.with_extension("new");
-    match fs::remove_file(&new) {
-        Err(err) if err.kind() != io::ErrorKind::NotFound => return Err(err),
-        Ok(()) | Err(_) => {}
-    }
+    folder::remove_if_exists(&new)?;
     let mut file = folder::create_private(&new)?;
     file.write_all(content)?;
     file.sync_all()?;

@@ -65,7 +65,7 @@ impl PeerConnection {
     }
 
     pub fn close(&self, reason: &DisconnectReason) {
-        self.sender.close(reason);
+        close_with_reason(&self.sender.connection, reason);
     }
 
     /// Returns a handle to the network path, which may change during a connection.
@@ -87,11 +87,6 @@ impl ConnectionSender {
         if !ended || timeout(CLOSE_TIMEOUT, self.stream.stopped()).await.is_err() {
             tracing::debug!("the last frames may not have arrived");
         }
-        self.close(reason);
-    }
-
-    /// Closes the connection at once with a reason. Frames in transit may be lost.
-    pub fn close(&self, reason: &DisconnectReason) {
         close_with_reason(&self.connection, reason);
     }
 }

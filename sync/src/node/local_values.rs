@@ -3,19 +3,19 @@
 
 use std::io;
 
-use serde::{Deserialize, Serialize};
+use serde::{Serialize, de::DeserializeOwned};
 
 use super::{command::CommandError, randomness};
 use crate::{keys::LocalKey, replica::Replica};
 
 /// Reads the value called `name`; `None` if there is none or it can't be read.
-pub(super) fn read_value<T: for<'de> Deserialize<'de>>(
+pub(super) fn read_value<T: DeserializeOwned + Default>(
     replica: &mut Replica,
     name: &str,
-) -> Result<Option<T>, CommandError> {
-    let Some(sealed) = replica.read_local_value(name)? else { return Ok(None) };
+) -> Result<T, CommandError> {
+    let Some(sealed) = replica.read_local_value(name)? else { return Ok(T::default()) };
     let opened = replica.identity().local_key().open_local_value(name, &sealed);
-    Ok(opened.and_then(|it| serde_json::from_slice(&it).ok()))
+    Ok(opened.and_then(|it| serde_json::from_slice(&it).ok()).unwrap_or_default())
 }
 
 /// Stores `value` as `name`, in place of the former value.

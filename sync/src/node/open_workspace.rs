@@ -144,14 +144,10 @@ impl OpenWorkspace {
         context: NodeContext,
     ) -> Result<Self, CommandError> {
         let OpenedReplica { mut replica, repair_notice, read_only } = opened;
-        let settings: NetworkSettings =
-            local_values::read_value(&mut replica, SETTINGS)?.unwrap_or_default();
-        let addresses: Vec<DeviceAddress> =
-            local_values::read_value(&mut replica, ADDRESSES)?.unwrap_or_default();
-        let seen: Vec<(DeviceId, LastSeen)> =
-            local_values::read_value(&mut replica, LAST_SEEN)?.unwrap_or_default();
-        let removed_by: Vec<[u8; 32]> =
-            local_values::read_value(&mut replica, REMOVED_BY)?.unwrap_or_default();
+        let settings: NetworkSettings = local_values::read_value(&mut replica, SETTINGS)?;
+        let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
+        let seen: Vec<(DeviceId, LastSeen)> = local_values::read_value(&mut replica, LAST_SEEN)?;
+        let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let workspace = Arc::new(replica.snapshot());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
         let synced =

@@ -104,7 +104,7 @@ pub(super) fn create_workspace(
     let unusable = |source| CommandError::DataDir { path: dir.folder().to_owned(), source };
     let new = dir.unfinished();
     new.delete_folder().map_err(unusable)?;
-    new.create_folder().map_err(unusable)?;
+    folder::make_private(new.folder()).map_err(unusable)?;
     identity.save(&new.key_path())?;
     let log = SqliteStore::open(&new.log_path())?;
     log.with_local_key(identity.local_key()).append_envelopes(first)?;

@@ -52,11 +52,6 @@ impl WorkspaceDir {
         self.workspace
     }
 
-    /// Makes the folder, readable by its owner alone.
-    pub(super) fn create_folder(&self) -> io::Result<()> {
-        folder::make_private(&self.folder)
-    }
-
     /// Moves the data directory's `frameworks` folder into this workspace, if this is the only workspace.
     ///
     /// That folder holds frameworks that the user imported before any workspace existed. After the move they are

@@ -27,13 +27,6 @@ impl From<PackFlaw> for EnvelopeFlaw {
     }
 }
 
-impl EnvelopeFlaw {
-    /// Returns whether the device that passed the envelope on is at fault. It isn't when the author wrote too much.
-    pub fn blames_sender(&self) -> bool {
-        !matches!(self, Self::OverQuota(_))
-    }
-}
-
 /// Problem with a received framework pack.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PackFlaw {

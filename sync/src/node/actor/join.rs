@@ -106,12 +106,8 @@ impl NodeActor {
             return Err(CommandError::Ticket(format!("it expired on {expires}")));
         }
         match self.open_workspaces.get(&ticket.workspace) {
-            Some(it) if it.is_removed() => {
-                Err(CommandError::Refused(EditRefusal::DeviceWasRemoved))
-            }
-            Some(it) if it.workspace.me.is_some() => {
-                Err(CommandError::Refused(EditRefusal::MemberAlready))
-            }
+            Some(it) if it.is_removed() => Err(EditRefusal::DeviceWasRemoved.into()),
+            Some(it) if it.workspace.me.is_some() => Err(EditRefusal::MemberAlready.into()),
             Some(_) | None => Ok(()),
         }
     }
@@ -161,24 +157,21 @@ impl NodeActor {
     pub(super) fn finish_join(&mut self, outcome: JoinOutcome) {
         let JoinOutcome { attempt, reply_sender, outcome } = outcome;
         let workspace = attempt.ticket.workspace;
-        let reply = outcome.and_then(|(net, answer)| match answer {
-            JoinAnswer::Preview(preview) => {
-                self.close_network(net);
-                Ok(CommandReply::Preview(preview))
-            }
-            JoinAnswer::Waiting { words, .. } => {
-                self.close_network(net);
-                Ok(CommandReply::AwaitingApproval { workspace, words })
-            }
-            JoinAnswer::Refused(reason) => {
-                self.close_network(net);
-                Err(CommandError::Ticket(reason))
-            }
-            JoinAnswer::Admitted { genesis } => {
-                self.verify_and_create(&attempt, &genesis)?;
-                self.connect_joined(&attempt, net)?;
-                Ok(CommandReply::Joined { workspace })
-            }
+        let reply = outcome.and_then(|(net, answer)| {
+            let reply = match answer {
+                JoinAnswer::Preview(preview) => Ok(CommandReply::Preview(preview)),
+                JoinAnswer::Waiting { words, .. } => {
+                    Ok(CommandReply::AwaitingApproval { workspace, words })
+                }
+                JoinAnswer::Refused(reason) => Err(CommandError::Ticket(reason)),
+                JoinAnswer::Admitted { genesis } => {
+                    self.verify_and_create(&attempt, &genesis)?;
+                    self.connect_joined(&attempt, net)?;
+                    return Ok(CommandReply::Joined { workspace });
+                }
+            };
+            self.close_network(net);
+            reply
         });
         let now = self.context.now();
         match (reply, self.open_workspace(workspace)) {

@@ -35,12 +35,6 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, ADDRESSES, &all)
     }
 
-    /// Returns the last known address of a device; it is empty if there is none.
-    pub(super) fn address_of(&self, endpoint: [u8; 32]) -> DeviceAddress {
-        let empty_address = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
-        self.addresses.get(&endpoint).cloned().unwrap_or_else(empty_address)
-    }
-
     pub(super) fn store_own_address(
         &mut self,
         address: &DeviceAddress,

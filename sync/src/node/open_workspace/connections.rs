@@ -19,6 +19,7 @@ use crate::{
     net::{ConnectionPath, IncomingConnection, NetError, PeerConnection},
     node::{
         clock,
+        command::DeviceAddress,
         context::{NetworkEvent, NodeContext},
         exchanges::{ConnectionEnd, ExchangeOutcome, ExchangeRecord},
         local_values, randomness,
@@ -274,7 +275,8 @@ impl OpenWorkspace {
 
     /// Dials a device, and aborts any running attempt to reach it.
     fn dial(&mut self, endpoint: [u8; 32]) {
-        let address = self.address_of(endpoint);
+        let empty_address = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
+        let address = self.addresses.get(&endpoint).cloned().unwrap_or_else(empty_address);
         let (id, context) = (self.id(), self.context.clone());
         let Some(network) = &mut self.network else { return };
         let net = Arc::clone(&network.net);

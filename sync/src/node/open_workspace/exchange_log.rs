@@ -31,7 +31,7 @@ impl OpenWorkspace {
     pub(super) fn read_exchanges(&mut self) {
         let read = local_values::read_value(&mut self.replica, EXCHANGES);
         let mut exchanges: Vec<ExchangeRecord> = match read {
-            Ok(exchanges) => exchanges.unwrap_or_default(),
+            Ok(exchanges) => exchanges,
             Err(err) => return tracing::warn!(%err, "the log of exchanges can't be read"),
         };
         let oldest = clock::now().0.saturating_sub(RETENTION_MS);

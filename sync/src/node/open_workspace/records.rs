@@ -83,10 +83,8 @@ impl OpenWorkspace {
                 Ok(id) => result.ids.push(id),
                 // A peer isn't at fault for records whose author exceeded the quota.
                 Err(EnvelopeFlaw::OverQuota(author)) => drop(over_quota.insert((link, author))),
-                Err(err) => {
-                    let invalid = usize::from(err.blames_sender());
-                    result.invalid = result.invalid.saturating_add(invalid);
-                }
+                // A record of a newer format counts too: it can't be verified, so any forgery could claim one.
+                Err(_) => result.invalid = result.invalid.saturating_add(1),
             }
         }
         let mut stored = StoredEnvelopes::new();

@@ -136,7 +136,7 @@ pub(crate) fn store_records(
     records: &[Vec<u8>],
 ) -> Result<SessionInput, StoreError> {
     let results = replica.accept_records(records)?;
-    let is_forged = |it: &&IngestResult| it.as_ref().is_err_and(EnvelopeFlaw::blames_sender);
+    let is_forged = |it: &&IngestResult| !matches!(it, Ok(_) | Err(EnvelopeFlaw::OverQuota(_)));
     let invalid = results.iter().filter(is_forged).count();
     let ids = results.into_iter().flatten().collect();
     let bytes = records.iter().map(|it| u64::try_from(it.len()).unwrap_or(u64::MAX)).sum();
