@@ -19,6 +19,8 @@ use std::{
     sync::Arc,
 };
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     answer::{Answer, AnswerState, PastAnswer},
     control::{
@@ -46,7 +48,7 @@ use crate::{
 };
 
 /// Snapshot of a workspace, as this device can see it.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Workspace {
     pub id: WorkspaceId,
     pub name: String,
@@ -88,9 +90,7 @@ pub struct Workspace {
 }
 
 /// Tells who can still read those answers of the user that this device can't decrypt. Ordered from best to worst.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum OwnAnswersAccess {
     /// Devices of other members can read them. The answers count until new ones replace them.
     ReadByOthers,
@@ -102,7 +102,7 @@ pub enum OwnAnswersAccess {
 
 /// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the
 /// member was removed or got another role.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExpiredChanges {
     /// Review of the answers; `None` for decisions on the board of an assessment.
     pub review: Option<ReviewId>,
@@ -199,7 +199,7 @@ impl Workspace {
 }
 
 /// A person or role holder in a workspace.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     pub id: MemberId,
     pub name: String,
@@ -241,7 +241,7 @@ impl Member {
 }
 
 /// Team of a member, with the author of the entry.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamMembership {
     /// Name of the team; empty for none.
     pub name: String,
@@ -252,7 +252,7 @@ pub struct TeamMembership {
     pub op: EnvelopeId,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invite {
     pub id: InviteId,
     pub role: Role,
@@ -278,7 +278,7 @@ pub struct Invite {
 }
 
 /// A device waiting for an owner's decision.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinRequest {
     pub invite: InviteId,
     pub card: DeviceCard,
@@ -291,7 +291,7 @@ pub struct JoinRequest {
 }
 
 /// One framework applied to one scope.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     pub id: AssessmentId,
     pub framework: FrameworkHash,
@@ -302,7 +302,7 @@ pub struct Assessment {
     pub created: Timestamp,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
@@ -311,9 +311,7 @@ pub struct RemovedReview {
     pub by: MemberId,
 }
 
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReviewState {
     /// People answer.
@@ -325,7 +323,7 @@ pub enum ReviewState {
 }
 
 /// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and result.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Review {
     pub id: ReviewId,
     pub assessment: AssessmentId,
@@ -409,7 +407,7 @@ impl Review {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
     /// The lane belongs to this device's member.
@@ -421,7 +419,7 @@ pub enum LaneAccess {
 }
 
 /// One respondent's answers in one review.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(from = "snapshot_bytes::SavedLane", into = "snapshot_bytes::SavedLane")]
 pub struct LaneView {
     pub member: MemberId,
@@ -457,9 +455,7 @@ fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc
 ///
 /// Every device compares the reveal with the submissions, so that a facilitator can't alter or leave out submitted
 /// answers unnoticed.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ReviewAlarm {
     /// The reveal names other answers than were submitted. Those submitted count.
     Altered,
@@ -485,7 +481,7 @@ impl ReviewAlarm {
 }
 
 /// Shared decisions of an assessment, for one review.
-#[derive(Debug, Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct BoardView {
     /// Agreed answers by question, each with author and time. Several were written concurrently; the first one counts.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
@@ -503,7 +499,7 @@ pub struct BoardView {
 }
 
 /// One line of the control history, for people.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryLine {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
