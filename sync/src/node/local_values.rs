@@ -8,7 +8,7 @@ use serde::{Serialize, de::DeserializeOwned};
 use super::{command::CommandError, randomness};
 use crate::{keys::LocalKey, replica::Replica};
 
-/// Reads the value called `name`; `None` if there is none or it can't be read.
+/// Reads the value called `name`; the default if there is none or it can't be read.
 pub(super) fn read_value<T: DeserializeOwned + Default>(
     replica: &mut Replica,
     name: &str,
