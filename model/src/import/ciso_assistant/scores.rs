@@ -18,6 +18,8 @@ const MAX_STEPS: i64 = 20;
 /// The scales of a library.
 #[derive(Debug, Default)]
 pub(super) struct LibraryScales {
+    /// Main language of the library.
+    language: String,
     default_scale: Option<ScaleId>,
     /// Scales by the name that requirements refer to.
     alternatives: BTreeMap<String, ScaleId>,
@@ -26,7 +28,7 @@ pub(super) struct LibraryScales {
 impl LibraryScales {
     /// Adds the scales of a framework to the pack.
     pub(super) fn new(builder: &mut PackBuilder, framework: &LocatedValue, language: &str) -> Self {
-        let mut out = Self::default();
+        let mut out = Self { language: language.to_owned(), ..Self::default() };
         // A list of levels, or a table with the default levels in `scale` and others in `alternatives`.
         let definition = framework.get("scores_definition");
         let default_levels =
@@ -69,9 +71,9 @@ impl LibraryScales {
         let name = if levels.is_empty() {
             format!("score-{}-{}", value.text_at("min_score"), value.text_at("max_score"))
         } else {
-            shorten_name(value.text_at("urn"))
+            value.text_at("urn").to_owned()
         };
-        add_scale(builder, &name, &range, "en").or_else(|| self.default_scale.clone())
+        add_scale(builder, &name, &range, &self.language).or_else(|| self.default_scale.clone())
     }
 
     pub(super) fn default_scale(&self) -> Option<&ScaleId> {

@@ -380,3 +380,25 @@ fn the_workbook_of_a_library_is_read_like_the_library() {
     "]],
     );
 }
+
+#[test]
+fn requirements_with_similar_long_urns_keep_their_own_scales_in_the_language_of_the_library() {
+    let stem = format!("urn:own:{}", "n".repeat(60));
+    let text = library(&format!(
+        "    locale: de
+    requirement_nodes:
+    - urn: {stem}:1
+      assessable: true
+      name: Werkzeug
+      scores_definition: [{{score: 1, name: Wüst}}, {{score: 2, name: Ordentlich}}]
+    - urn: {stem}:2
+      assessable: true
+      name: Boden
+      scores_definition: [{{score: 1, name: Nass}}, {{score: 2, name: Trocken}}]
+"
+    ));
+    let found = import_text("shed.yaml", &text).unwrap();
+    let scales = found.framework.pack().scales.values();
+    let lowest: Vec<&str> = scales.map(|it| it.options[0].label["de"].as_str()).collect();
+    assert_eq!(lowest, ["Wüst", "Nass"]);
+}
