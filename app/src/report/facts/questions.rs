@@ -88,7 +88,7 @@ pub(in crate::report) struct AnswerSpread {
 }
 
 /// Answer of one respondent.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct RespondentAnswer {
     /// Name or role; empty in an anonymous report.
     pub(in crate::report) by: String,
@@ -101,7 +101,7 @@ pub(in crate::report) struct RespondentAnswer {
 }
 
 /// A change of an answer after the reveal, which doesn't count.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(in crate::report) enum LateAnswer {
     /// They withdrew their answer.
@@ -112,7 +112,7 @@ pub(in crate::report) enum LateAnswer {
 }
 
 /// The value of an answer with its details.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct StatedAnswer {
     #[serde(rename = "said")]
     pub(in crate::report) value: AnswerValue,
@@ -132,7 +132,7 @@ pub(in crate::report) struct StatedAnswer {
 }
 
 /// Origin of an answer of a guest.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct RecordingFacts {
     pub(in crate::report) route: AnswerRoute,
     /// Name or role of the member who recorded it; empty in an anonymous report.
@@ -277,9 +277,7 @@ impl<'a> QuestionReader<'a> {
             .filter_map(|(member, lane)| self.respondent_answer(*member, lane, id))
             .collect();
         if self.pseudonyms.naming == PeopleNaming::Anonymous {
-            // In an anonymous report the order of people would reveal their identity, so answers are sorted
-            // by content.
-            answers.sort_by_cached_key(sort_key);
+            sort_by_content(&mut answers);
         }
         let title = |it: &Node| framework.localized(&it.text).to_owned();
         let scale = node.and_then(|it| framework.scale_of(it));
@@ -463,7 +461,12 @@ fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
     }
 }
 
-/// Returns the sort key of an answer in an anonymous report: its level, then its text.
+/// Sorts the answers of an anonymous report, in which the order of people would reveal their identity.
+fn sort_by_content(answers: &mut [RespondentAnswer]) {
+    answers.sort_by(|one, other| sort_key(one).cmp(&sort_key(other)).then_with(|| one.cmp(other)));
+}
+
+/// Returns the level of an answer, then its text.
 fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
     let stated_answer = respondent_answer.counted.as_ref();
     let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
@@ -490,5 +493,33 @@ fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<u
         | AnswerValue::DontKnow
         | AnswerValue::Text(_)
         | AnswerValue::Number(_) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn answer_with_evidence(evidence: &str) -> RespondentAnswer {
+        let counted = Some(StatedAnswer {
+            value: AnswerValue::DontKnow,
+            text: String::new(),
+            level: None,
+            note: String::new(),
+            basis: AnswerBasis::Claimed,
+            evidence: vec![evidence.to_owned()],
+            recording: None,
+            at: None,
+        });
+        RespondentAnswer { by: String::new(), counted, late: None, conflicting_values: Vec::new() }
+    }
+
+    #[test]
+    fn anonymous_answers_that_differ_only_in_evidence_lose_the_order_of_people() {
+        let mut one_order = ["policy", "audit"].map(answer_with_evidence);
+        let mut other_order = ["audit", "policy"].map(answer_with_evidence);
+        sort_by_content(&mut one_order);
+        sort_by_content(&mut other_order);
+        assert_eq!(one_order, other_order);
     }
 }
