@@ -126,12 +126,15 @@ fn color_attributes(name: &str, ink: ChartInk) -> String {
 /// Escapes the special characters of XML, and removes the forbidden ones.
 fn escape_xml(text: &str) -> String {
     let mut out = String::new();
-    for character in text.chars().filter(|it| !it.is_control()) {
+    for character in text.chars() {
         match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
+            '\t' => out.push(' '),
+            '\u{FFFE}' | '\u{FFFF}' => {}
+            it if it.is_control() => {}
             other => out.push(other),
         }
     }

@@ -185,8 +185,11 @@ impl DocxWriter {
             && let Some((width, height)) = picture::picture_size(logo.bytes())
         {
             let scaled = u64::from(width) * u64::from(LOGO_HEIGHT) / u64::from(height.max(1));
-            let width = u32::try_from(scaled).unwrap_or(MAX_LOGO_WIDTH).min(MAX_LOGO_WIDTH);
-            self.push_picture(logo.bytes().to_vec(), width, LOGO_HEIGHT);
+            let full_width = u32::try_from(scaled).unwrap_or(u32::MAX).max(1);
+            let width = full_width.min(MAX_LOGO_WIDTH);
+            // A logo that is too wide shrinks in both directions.
+            let height = (LOGO_HEIGHT * width / full_width).max(1);
+            self.push_picture(logo.bytes().to_vec(), width, height);
         }
         let workspace_line = self.paragraph().add_run(text_run(&document.workspace).color(MUTED));
         self.push_paragraph(workspace_line);
@@ -371,7 +374,8 @@ fn text_run(text: &str) -> Run {
         if nth > 0 {
             out = out.add_break(docx_rs::BreakType::TextWrapping);
         }
-        let line: String = line.chars().filter(|it| is_xml_character(*it)).collect();
+        let line: String =
+            line.replace('\t', " ").chars().filter(|it| is_xml_character(*it)).collect();
         out = out.add_text(line);
     }
     out

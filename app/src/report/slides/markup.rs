@@ -25,6 +25,7 @@ pub(super) fn escape_xml(text: &str) -> String {
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
+            '\t' => out.push(' '),
             '\u{FFFE}' | '\u{FFFF}' => {}
             it if it.is_control() => {}
             other => out.push(other),
