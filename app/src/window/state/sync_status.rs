@@ -60,10 +60,11 @@ pub struct OtherPerson {
     pub has_everything: bool,
 }
 
-/// Returns the status of every other member, over all their devices.
+/// Returns the status of every other member, over all their devices. Guests and removed members have none to sync with.
 pub fn other_people(workspace: &Workspace, sync: &SyncState) -> BTreeMap<MemberId, OtherPerson> {
     let members = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
     members
+        .filter(|it| !it.guest && it.removed.is_none())
         .map(|member| {
             let devices: BTreeSet<_> = member.devices.iter().map(|it| it.device).collect();
             let all = sync.peers.iter();
@@ -120,8 +121,8 @@ pub fn mode_name(mode: NetworkMode) -> &'static str {
 mod tests {
     use expect_test::{Expect, expect};
     use muster_model::{
-        control::op::Role,
-        ids::{DeviceId, WorkspaceId},
+        control::{fold::AuthoredOperation, op::Role},
+        ids::{DeviceId, EnvelopeId, WorkspaceId},
         workspace::Member,
     };
 
@@ -195,6 +196,20 @@ mod tests {
     #[test]
     fn a_sole_member_is_not_told_that_the_network_is_off() {
         check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · nobody else here yet"]);
+    }
+
+    #[test]
+    fn guests_and_removed_members_are_not_counted() {
+        let mut workspace = workspace(&["Me", "Mara", "Guest", "Removed"]);
+        for member in workspace.members.values_mut() {
+            let removal =
+                AuthoredOperation { op: EnvelopeId::from_bytes([9; 32]), by: member.id, at: NOW };
+            member.guest = member.name == "Guest";
+            member.removed = (member.name == "Removed").then_some(removal);
+        }
+        let others = other_people(&workspace, &SyncState::default());
+        let names: Vec<&str> = others.values().map(|it| it.name.as_str()).collect();
+        assert_eq!(names, ["Mara"]);
     }
 
     #[test]
