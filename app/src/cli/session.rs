@@ -320,7 +320,7 @@ impl CliSession {
         let mut sentences = Vec::new();
         for (old, new) in both {
             sentences.extend(late::describe_new_late(&old.workspace, &new.workspace));
-            sentences.extend(news::describe_overturned(&old.workspace, &new.workspace));
+            sentences.extend(news::describe_side_effects(&old.workspace, &new.workspace));
             let lost = news::lost_admissions(&old.workspace, &new.workspace);
             if lost.iter().any(|it| it.reject_reason == Some(RejectReason::InviteRevoked)) {
                 sentences.push(RENEW_INVITE_ADVICE.to_owned());

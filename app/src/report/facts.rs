@@ -245,7 +245,7 @@ impl ReportFacts {
 /// is anonymous.
 fn secrecy_text(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> String {
     let readers = early_access::early_readers(workspace, review);
-    let names: Vec<String> = readers.iter().map(|it| pseudonyms.name_for_programs(it.id)).collect();
+    let names: Vec<String> = readers.iter().map(|it| pseudonyms.name_or_empty(it.id)).collect();
     match review.secrecy {
         Secrecy::Open => tr!("reports-secrecy-open").to_owned(),
         Secrecy::Blind if names.iter().all(String::is_empty) => {

@@ -92,7 +92,7 @@ impl Pseudonyms {
     }
 
     /// Like `display_name`, but empty instead of “Somebody” in an anonymous report. The facts store this form.
-    pub(super) fn name_for_programs(&self, member: MemberId) -> String {
+    pub(super) fn name_or_empty(&self, member: MemberId) -> String {
         match self.naming {
             PeopleNaming::Names | PeopleNaming::Roles => self.display_name(member),
             PeopleNaming::Anonymous => String::new(),

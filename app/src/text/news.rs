@@ -1,5 +1,5 @@
 //! Notifications about changes that arrived from other members: events that concern all members, closed reviews whose
-//! result changed, and admissions that have no effect.
+//! result changed, admissions that have no effect, and members who joined too late to answer.
 
 use muster_model::{
     control::{fold::RejectReason, history_event::EventKind, op::Role},
@@ -10,7 +10,8 @@ use muster_model::{
 
 use crate::text::{explain, i18n::tr, labels};
 
-/// Returns whether `event` is announced to every member.
+/// Returns whether `event` is announced to every member. A revocation is announced only if it names another member as
+/// the device's user.
 pub(crate) fn is_news(event: &HistoryLine) -> bool {
     event.reject_reason.is_none()
         && matches!(
@@ -41,10 +42,11 @@ pub(crate) fn is_listed(workspace: &Workspace, event: &HistoryLine) -> bool {
     let is_by_stand_in = by.zip(who).is_some_and(|(by, who)| {
         who.strip_prefix(by.name.as_str()).is_some_and(|it| it.starts_with(" ("))
     });
-    let is_about_key = matches!(event.what.kind, EventKind::PassedKey(..))
+    // A revocation names no member if the device is its author's own.
+    let is_housekeeping = matches!(event.what.kind, EventKind::PassedKey(..))
         || (is_by_stand_in && matches!(event.what.kind, EventKind::Revoked(_, None)));
     let is_by_stranger = who.is_none() && event.reject_reason == Some(RejectReason::NotMember);
-    !is_about_key && !is_by_stranger
+    !is_housekeeping && !is_by_stranger
 }
 
 /// Returns a sentence for each announced event by other people that is in `current` and not in `before`.
@@ -57,9 +59,9 @@ pub(crate) fn describe_new_events(before: &Workspace, current: &Workspace) -> Ve
     current.events.iter().filter(is_new).map(|it| explain::describe_event(&it.what)).collect()
 }
 
-/// Returns sentences about results and admissions that changes by others overturned, between two snapshots of a
-/// workspace.
-pub(crate) fn describe_overturned(before: &Workspace, current: &Workspace) -> Vec<String> {
+/// Describes the side effects of changes between two snapshots: changed results of closed reviews, admissions without
+/// effect and, for facilitators, members who joined too late to answer.
+pub(crate) fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<String> {
     let mut sentences: Vec<String> = current
         .reviews
         .values()
@@ -146,8 +148,8 @@ fn describe_lost_admission(event: &HistoryLine) -> Option<String> {
     })
 }
 
-/// Explains that the member who joined with `device` has nothing to answer, because the review that they were invited
-/// for was closed before they joined; otherwise `None`.
+/// Explains that the member who joined with `device` has nothing to answer, because every review is closed and none
+/// was assigned to them; otherwise `None`.
 pub(crate) fn describe_missed_assignment(
     workspace: &Workspace,
     device: DeviceId,

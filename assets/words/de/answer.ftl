@@ -36,24 +36,24 @@ answer-submit-about =
 answer-submit-title = Eigene Antworten abgeben?
 answer-submit-now = Jetzt abgeben
 answer-not-yet = Abbrechen
-answer-show-open = Offene zeigen
+answer-show-unanswered = Offene zeigen
 answer-sum-answered = { $n } beantwortet
 answer-sum-dont-know = { $n } „weiß nicht“
 answer-sum-not-applicable = { $n } nicht anwendbar
-answer-sum-open = { $n } nicht beantwortet
+answer-sum-unanswered = { $n } nicht beantwortet
 answer-sum-conflicts =
     { $n ->
         [one] { $n } Frage hat zwei Werte von eigenen Geräten
        *[other] { $n } Fragen haben zwei Werte von eigenen Geräten
     }
 answer-sum-conflicts-choose = Vor dem Abgeben wählen, welcher zählt
-answer-sum-unready =
+answer-sum-unsaveable =
     { $n ->
         [one] { $n } Antwort ist noch nicht gespeichert
        *[other] { $n } Antworten sind noch nicht gespeichert
     }
-answer-sum-unready-means = { $names }: Es fehlt etwas. Bis es ergänzt ist, zählt die frühere Antwort.
-answer-show-unready = Fehlendes zeigen
+answer-sum-unsaveable-means = { $names }: Es fehlt etwas. Bis es ergänzt ist, zählt die frühere Antwort.
+answer-show-unsaveable = Fehlendes zeigen
 answer-submit-late = Die Antwortzeit ist vorbei: Spätere Antworten bleiben erhalten, zählen aber nicht
 
 answer-filter-mine = Eigene

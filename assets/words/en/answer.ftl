@@ -36,24 +36,24 @@ answer-submit-about =
 answer-submit-title = Submit your answers?
 answer-submit-now = Submit now
 answer-not-yet = Cancel
-answer-show-open = Show what is open
+answer-show-unanswered = Show what is open
 answer-sum-answered = { $n } answered
 answer-sum-dont-know = { $n } “don't know”
 answer-sum-not-applicable = { $n } not applicable
-answer-sum-open = { $n } not answered
+answer-sum-unanswered = { $n } not answered
 answer-sum-conflicts =
     { $n ->
         [one] { $n } question has two values from your devices
        *[other] { $n } questions have two values from your devices
     }
 answer-sum-conflicts-choose = Choose which one counts before you submit
-answer-sum-unready =
+answer-sum-unsaveable =
     { $n ->
         [one] { $n } answer isn't saved yet
        *[other] { $n } answers aren't saved yet
     }
-answer-sum-unready-means = { $names }: something is missing. Until you add it, the earlier answer counts.
-answer-show-unready = Show what is missing
+answer-sum-unsaveable-means = { $names }: something is missing. Until you add it, the earlier answer counts.
+answer-show-unsaveable = Show what is missing
 answer-submit-late = Answering has ended: answers given now are kept, but not counted
 
 answer-filter-mine = Mine

@@ -320,7 +320,7 @@ fn outcome(facts: &ReportFacts, question: &QuestionFacts) -> String {
         ValueState::NotApplicable => tr!("reports-does-not-apply").to_owned(),
         ValueState::Blank | ValueState::NotScored => String::new(),
     };
-    let parts = [value.as_str(), question.how_text.as_str()];
+    let parts = [value.as_str(), question.explanation.as_str()];
     let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
     parts.join(", ")
 }

@@ -223,7 +223,7 @@ pub(super) fn gap_lines(facts: &ReportFacts, limit: usize) -> Vec<String> {
         let title = format!("{}: {}", question.dimension, question_title(question));
         match target {
             Some(target) => format!("{title} ({current} → {target})"),
-            None => format!("{title} ({current}, {})", question.how_text),
+            None => format!("{title} ({current}, {})", question.explanation),
         }
     };
     listed_gaps(facts).into_iter().take(limit).map(line).collect()

@@ -175,14 +175,14 @@ impl ActionReader<'_> {
     fn authored_value(&self, it: &AuthoredEntry) -> FieldValue {
         FieldValue {
             text: self.describe_entry(&it.entry),
-            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_for_programs(it)),
+            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it)),
             at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
         }
     }
 
     fn comment_facts(&self, it: &plan::ActionComment) -> CommentFacts {
         CommentFacts {
-            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_for_programs(it)),
+            by: it.by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it)),
             at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
             text: self.pseudonyms.replace_names(&it.text),
         }

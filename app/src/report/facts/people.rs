@@ -104,7 +104,7 @@ fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Memb
         lane.filter(|_| shows_details && !sealed && (is_own || !review.is_blind_phase()));
     let removed = member.removed.as_ref().filter(|_| shows_details);
     PersonFacts {
-        name: pseudonyms.name_for_programs(member.id),
+        name: pseudonyms.name_or_empty(member.id),
         role: member.role,
         guest: member.guest,
         teams: member

@@ -44,10 +44,11 @@ pub(in crate::report) struct QuestionFacts {
     pub(in crate::report) value: Option<Exact>,
     pub(in crate::report) state: ValueState,
     /// Explanation of the value, in English.
-    pub(in crate::report) how: String,
+    #[serde(rename = "how")]
+    pub(in crate::report) english_explanation: String,
     /// The same explanation in the language of the report.
     #[serde(skip)]
-    pub(in crate::report) how_text: String,
+    pub(in crate::report) explanation: String,
     pub(in crate::report) disagreement: Option<AnswerSpread>,
     #[serde(rename = "voices")]
     pub(in crate::report) answers: Vec<RespondentAnswer>,
@@ -158,7 +159,7 @@ pub(in crate::report) struct AgreedAnswer {
     pub(in crate::report) by: String,
     pub(in crate::report) at: Option<Timestamp>,
     /// Answers it was based on; none if they weren't recorded or may not be shown.
-    pub(in crate::report) based_on: Vec<AgreementBasis>,
+    pub(in crate::report) based_on: Vec<UnderlyingAnswer>,
     /// Names of respondents who have changed their answer since the agreement. Only answers that this device
     /// can read are compared.
     #[serde(rename = "moved")]
@@ -169,10 +170,10 @@ pub(in crate::report) struct AgreedAnswer {
 
 /// An answer that an agreed answer was based on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(in crate::report) struct AgreementBasis {
+pub(in crate::report) struct UnderlyingAnswer {
     /// Name or role; empty in an anonymous report.
     pub(in crate::report) by: String,
-    /// Hash of the change that contains it; `None` in an anonymous report.
+    /// Hash of the change that contains it; only in a report with names.
     pub(in crate::report) change: Option<EditId>,
 }
 
@@ -250,7 +251,7 @@ impl<'a> QuestionReader<'a> {
         let named = pseudonyms.naming == PeopleNaming::Names;
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
         for (question, by, at, text) in &source.review.board.comments {
-            let by = by.map_or_else(String::new, |it| pseudonyms.name_for_programs(it));
+            let by = by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it));
             let (at, text) = (named.then_some(*at), pseudonyms.replace_names(text));
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
         }
@@ -292,10 +293,10 @@ impl<'a> QuestionReader<'a> {
             numbers,
             value,
             state,
-            how: outcome.map_or_else(String::new, |it| {
+            english_explanation: outcome.map_or_else(String::new, |it| {
                 in_english(|| explain::describe_value_explanation(&it.how))
             }),
-            how_text: outcome
+            explanation: outcome
                 .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),
             answers,
@@ -330,7 +331,7 @@ impl<'a> QuestionReader<'a> {
             || matches!(late_answer, Some(LateAnswer::Changed(_)))
             || conflicting_values.iter().any(Option::is_some);
         has_answer.then(|| RespondentAnswer {
-            by: self.pseudonyms.name_for_programs(member),
+            by: self.pseudonyms.name_or_empty(member),
             counted,
             late: late_answer,
             conflicting_values,
@@ -358,7 +359,7 @@ impl<'a> QuestionReader<'a> {
     /// Returns the origin of a guest's answer; `None` in an anonymous report, where it would set guests apart from
     /// members.
     fn recording_facts(&self, it: Recording) -> Option<RecordingFacts> {
-        let by = self.pseudonyms.name_for_programs(it.by);
+        let by = self.pseudonyms.name_or_empty(it.by);
         let on = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
         let is_shown = self.pseudonyms.naming != PeopleNaming::Anonymous;
         is_shown.then_some(RecordingFacts { route: it.route, by, on })
@@ -378,7 +379,7 @@ impl<'a> QuestionReader<'a> {
     }
 
     /// Returns the answers that `agreed` was based on, in the order of people.
-    fn agreement_basis(&self, agreed: &Agreement) -> Vec<AgreementBasis> {
+    fn underlying_answers(&self, agreed: &Agreement) -> Vec<UnderlyingAnswer> {
         if self.is_blind {
             return Vec::new();
         }
@@ -386,11 +387,11 @@ impl<'a> QuestionReader<'a> {
         let members = &self.source.workspace.members;
         let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
         all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
-        let answer_basis = |(who, change): &(MemberId, EditId)| AgreementBasis {
-            by: self.pseudonyms.name_for_programs(*who),
+        let to_underlying_answer = |(who, change): &(MemberId, EditId)| UnderlyingAnswer {
+            by: self.pseudonyms.name_or_empty(*who),
             change: named.then_some(*change),
         };
-        all.into_iter().map(answer_basis).collect()
+        all.into_iter().map(to_underlying_answer).collect()
     }
 
     /// Returns the names of respondents who have changed their answer since the agreement.
@@ -400,7 +401,7 @@ impl<'a> QuestionReader<'a> {
         } else {
             self.source.review.changed_since_agreement(id, agreed)
         };
-        all.into_iter().map(|it| self.pseudonyms.name_for_programs(it)).collect()
+        all.into_iter().map(|it| self.pseudonyms.name_or_empty(it)).collect()
     }
 
     /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
@@ -409,7 +410,7 @@ impl<'a> QuestionReader<'a> {
         for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
             let counts = out.is_empty();
             let answer = self.agreed_answer(id, agreement);
-            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_for_programs(it));
+            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it));
             let at = (self.pseudonyms.naming == PeopleNaming::Names).then_some(*at);
             out.push(AgreedAnswer { by, at, counts, ..answer });
         }
@@ -422,7 +423,7 @@ impl<'a> QuestionReader<'a> {
         let value = agreement.value.as_ref().map(|it| self.without_names(it));
         let text = value.as_ref().map(|it| describe_value(framework, id, it));
         let dissent = agreement.dissent.iter().map(|(member, text)| {
-            (self.pseudonyms.name_for_programs(*member), self.pseudonyms.replace_names(text))
+            (self.pseudonyms.name_or_empty(*member), self.pseudonyms.replace_names(text))
         });
         AgreedAnswer {
             text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
@@ -433,7 +434,7 @@ impl<'a> QuestionReader<'a> {
             dissent: dissent.collect(),
             by: String::new(),
             at: None,
-            based_on: self.agreement_basis(agreement),
+            based_on: self.underlying_answers(agreement),
             changed_since: self.changed_since(id, agreement),
             counts: false,
         }

@@ -114,7 +114,7 @@ fn setting_fact<T>(
         StatedSetting {
             value,
             text,
-            by: it.by.map_or_else(String::new, |it| pseudonyms.name_for_programs(it)),
+            by: it.by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it)),
             at: (pseudonyms.naming == PeopleNaming::Names).then_some(it.at),
         }
     };

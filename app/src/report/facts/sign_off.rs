@@ -81,7 +81,7 @@ pub(super) fn gather_signatures(source: ReportSource<'_>, pseudonyms: &Pseudonym
         let signature = sign_off.signature_of(it.member);
         let proof = signature.filter(|_| pseudonyms.naming == PeopleNaming::Names);
         ApprovalFacts {
-            name: pseudonyms.name_for_programs(it.member),
+            name: pseudonyms.name_or_empty(it.member),
             state: it.state,
             text: it.text,
             at: signature.map(|it| it.at),

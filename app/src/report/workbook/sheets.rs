@@ -205,7 +205,7 @@ fn question_sheet(facts: &ReportFacts) -> WorkbookSheet {
             SheetCell::score(range.map(|it| &it.0)),
             SheetCell::score(range.map(|it| &it.1)),
             SheetCell::text(if splits { tr!("reports-yes") } else { "" }),
-            SheetCell::text(&it.how_text),
+            SheetCell::text(&it.explanation),
         ]
     });
     let header = [

@@ -19,7 +19,7 @@ pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<String> {
         let (old, new) = (&old.workspace, &new.workspace);
         sentences.extend(late::describe_new_late(old, new));
         sentences.extend(news::describe_new_events(old, new));
-        sentences.extend(news::describe_overturned(old, new));
+        sentences.extend(news::describe_side_effects(old, new));
     }
     sentences.split_off(sentences.len().saturating_sub(MAX_LISTED))
 }

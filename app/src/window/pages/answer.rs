@@ -129,7 +129,7 @@ fn update_draft(
     let draft = &mut cx.drafts.answer;
     let can_edit = question.is_some_and(|it| it.read_only.is_none()) || ctx.text_edit_focused();
     draft.forget_saved_input(place.filter(|_| can_edit));
-    draft.incomplete = draft.find_incomplete(context, today);
+    draft.unsaveable = draft.find_unsaveable(context, today);
     draft.forget_day_request(question.map(|it| it.card));
 }
 

@@ -37,7 +37,7 @@ pub struct AnswerDraft {
     /// Time of the frame in which the last pending answer was added, in seconds since the window was opened.
     pub(super) sent_at: f64,
     /// Questions of the review with input that can't be saved yet, and the problem.
-    pub(super) incomplete: BTreeMap<NodeId, FieldProblem>,
+    pub(super) unsaveable: BTreeMap<NodeId, FieldProblem>,
     /// The last “not applicable” that was cleared before it had a reason, for Undo.
     pub(super) cleared_not_applicable: Option<(AnswerPlace, AnswerFields)>,
     /// Questions that the user marked for later.
@@ -108,18 +108,18 @@ impl AnswerDraft {
 
     /// Returns the questions of the review in `context` with input that can't be saved yet. A comment without a level
     /// isn't one of them: the question counts as unanswered.
-    pub(super) fn find_incomplete(
+    pub(super) fn find_unsaveable(
         &self,
         context: &AnswerContext<'_>,
         today: Date,
     ) -> BTreeMap<NodeId, FieldProblem> {
         let typed = self.typed.iter().filter(|(it, fields)| context.contains(it) && fields.dirty);
-        let incomplete = typed.filter_map(|(place, fields)| {
+        let unsaveable = typed.filter_map(|(place, fields)| {
             let card = AnswerCard::new(context, &place.question)?;
             let problem = fields.apply(&card.kind, card.answer.as_ref(), today).err()?;
             (problem != FieldProblem::NoAnswer).then(|| (place.question.clone(), problem))
         });
-        incomplete.collect()
+        unsaveable.collect()
     }
 
     /// Clears an unsaved “not applicable” at `place`; other input there stays. Returns whether there was one.

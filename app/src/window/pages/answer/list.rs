@@ -185,8 +185,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage, curre
                     draw_dimension(ui, title, *answered, *total);
                 }
                 AnswerLine::Question(row) => {
-                    let is_incomplete = cx.drafts.answer.incomplete.contains_key(&row.id);
-                    if draw_question(ui, row, (row.id == *current).into(), is_incomplete.into()) {
+                    let is_unsaveable = cx.drafts.answer.unsaveable.contains_key(&row.id);
+                    if draw_question(ui, row, (row.id == *current).into(), is_unsaveable.into()) {
                         cx.push_intent(Intent::ShowQuestion(Some(row.id.clone())));
                     }
                 }
@@ -220,14 +220,14 @@ fn draw_dimension(ui: &mut Ui, title: &str, answered: usize, total: usize) {
     );
 }
 
-/// Draws a question, which may be the current one or have incomplete input. Returns whether it was pressed.
+/// Draws a question, which may be the current one or have unsaveable input. Returns whether it was pressed.
 fn draw_question(
     ui: &mut Ui,
     row: &AnswerRow,
     current: ToggleState,
-    incomplete: ToggleState,
+    unsaveable: ToggleState,
 ) -> bool {
-    let status = if incomplete.is_on() {
+    let status = if unsaveable.is_on() {
         tr!("answer-mark-unready").to_owned()
     } else {
         row.status.describe()
@@ -235,7 +235,7 @@ fn draw_question(
     let name = format!("{}: {status}", row.text);
     ui.allocate_ui(Vec2::new(ui.available_width(), ROW_HEIGHT), |ui| {
         layout::row_button(ui, &name, current, |ui| {
-            if incomplete.is_on() {
+            if unsaveable.is_on() {
                 text::icon_in(ui, icon::CIRCLE_ALERT, 16.0, theme::colors(ui).warn.ink);
             } else {
                 draw_status_icon(ui, &row.status);

@@ -22,7 +22,7 @@ use super::data::{AnswerFilter, AnswerPage, AnswerSummary, SubmissionState};
 enum SubmissionAction {
     Confirm,
     ShowUnanswered,
-    ShowIncomplete,
+    ShowUnsaveable,
     Back,
 }
 
@@ -34,16 +34,17 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
         return;
     }
     let Some(review) = cx.state.review(cx.node_state).map(|it| it.id) else { return };
-    let incomplete = cx.drafts.answer.incomplete.clone();
+    // Typed input that can't be saved yet, such as a note without a level.
+    let unsaveable = cx.drafts.answer.unsaveable.clone();
     let result = dialog::show(ui, tr!("answer-submit"), 480.0, |ui| {
         let sentence = tr!("answer-submit-about");
         dialog::head(ui, tr!("answer-submit-title"), sentence);
         draw_summary(ui, page.summary);
-        if !incomplete.is_empty() {
-            let names: Vec<String> = incomplete.keys().map(|it| question_name(cx, it)).collect();
+        if !unsaveable.is_empty() {
+            let names: Vec<String> = unsaveable.keys().map(|it| question_name(cx, it)).collect();
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            let headline = tr!("answer-sum-unready", n = incomplete.len());
-            let sentence = tr!("answer-sum-unready-means", names = labels::join_names(&names));
+            let headline = tr!("answer-sum-unsaveable", n = unsaveable.len());
+            let sentence = tr!("answer-sum-unsaveable-means", names = labels::join_names(&names));
             feedback::warning_card(ui, &headline, &sentence);
         }
         dialog::buttons(ui, |ui| {
@@ -53,12 +54,13 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
             if Button::secondary(tr!("answer-not-yet")).ui(ui).clicked() {
                 return Some(SubmissionAction::Back);
             }
-            if !incomplete.is_empty() {
-                let show = Button::ghost(tr!("answer-show-unready")).ui(ui).clicked();
-                return show.then_some(SubmissionAction::ShowIncomplete);
+            if !unsaveable.is_empty() {
+                let show = Button::ghost(tr!("answer-show-unsaveable")).ui(ui).clicked();
+                return show.then_some(SubmissionAction::ShowUnsaveable);
             }
             let has_unanswered = page.summary.unanswered > 0;
-            let show = has_unanswered && Button::ghost(tr!("answer-show-open")).ui(ui).clicked();
+            let show =
+                has_unanswered && Button::ghost(tr!("answer-show-unanswered")).ui(ui).clicked();
             show.then_some(SubmissionAction::ShowUnanswered)
         })
     });
@@ -68,11 +70,12 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
         dialog::DialogResult::With(SubmissionAction::ShowUnanswered) => {
             cx.drafts.answer.filter = Some(AnswerFilter::Unanswered);
         }
-        dialog::DialogResult::With(SubmissionAction::ShowIncomplete) => {
-            cx.push_intent(Intent::ShowQuestion(incomplete.into_keys().next()));
+        dialog::DialogResult::With(SubmissionAction::ShowUnsaveable) => {
+            cx.push_intent(Intent::ShowQuestion(unsaveable.into_keys().next()));
         }
         dialog::DialogResult::With(SubmissionAction::Confirm) => {
             let now = ui.input(|it| it.time);
+            // All typed text is saved first, so that the submission includes it.
             super::save_typed(cx, now, |_, _| true);
             let edit = match cx.drafts.answer.guest {
                 Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review }),
@@ -97,7 +100,7 @@ fn draw_summary(ui: &mut Ui, summary: AnswerSummary) {
         (icon::CIRCLE_CHECK, tr!("answer-sum-answered", n = summary.answered)),
         (icon::CIRCLE_HELP, tr!("answer-sum-dont-know", n = summary.dont_know)),
         (icon::CIRCLE_SLASH, tr!("answer-sum-not-applicable", n = summary.not_applicable)),
-        (icon::CIRCLE_DASHED, tr!("answer-sum-open", n = summary.unanswered)),
+        (icon::CIRCLE_DASHED, tr!("answer-sum-unanswered", n = summary.unanswered)),
     ];
     for (mark, line) in lines {
         ui.horizontal(|ui| {
