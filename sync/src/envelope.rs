@@ -149,7 +149,7 @@ impl SealedEnvelope {
         if crypto.verify_signature(&author, envelope.id.as_bytes(), parts.signature) {
             Ok(envelope)
         } else {
-            Err(EnvelopeFlaw::Signature)
+            Err(EnvelopeFlaw::BadSignature)
         }
     }
 
@@ -248,7 +248,7 @@ impl VerifiedEnvelope {
         let is_open = key.id() == self.header().key
             && key.decrypt(&self.header().nonce, parts.head, &mut padded);
         let payload = if is_open { bytes::remove_padding(padded) } else { None };
-        payload.ok_or(EnvelopeFlaw::NotSealed)
+        payload.ok_or(EnvelopeFlaw::DecryptionFailed)
     }
 }
 

@@ -321,9 +321,13 @@ impl KeysPayload {
     /// Reads the bytes. Nothing may follow.
     pub fn parse(bytes: &[u8]) -> Result<Self, EnvelopeFlaw> {
         match bytes.split_first() {
-            Some((&Self::VERSION, rest)) => decode_exact(rest).ok_or(EnvelopeFlaw::DamagedKeys),
-            Some((&found, _)) if found > Self::VERSION => Err(EnvelopeFlaw::NewerKeys(found)),
-            Some(_) | None => Err(EnvelopeFlaw::DamagedKeys),
+            Some((&Self::VERSION, rest)) => {
+                decode_exact(rest).ok_or(EnvelopeFlaw::DamagedKeyPayload)
+            }
+            Some((&found, _)) if found > Self::VERSION => {
+                Err(EnvelopeFlaw::NewerKeyPayloadFormat(found))
+            }
+            Some(_) | None => Err(EnvelopeFlaw::DamagedKeyPayload),
         }
     }
 }

@@ -378,7 +378,9 @@ impl Replica {
                     let (id, sealing_key) = (envelope.id(), Some(key));
                     views.add_operation(ControlEntry { id, author, sealing_key, body });
                 }
-                Err(ControlBodyError) => self.add_warning(envelope, EnvelopeFlaw::Operation),
+                Err(ControlBodyError) => {
+                    self.add_warning(envelope, EnvelopeFlaw::UnreadableOperation)
+                }
             },
             EnvelopeKind::Keys => match KeysPayload::parse(payload) {
                 Ok(payload) => keys.add_payload(crypto, identity, author, payload),

@@ -19,7 +19,7 @@ fn files_of_newer_versions_are_refused_with_an_explanation() {
         advice::on_ticket(ticket).headline,
         expect!["The ticket was made by a newer version of Muster"],
     );
-    assert_eq!(KeysPayload::parse(&[2]).map(drop), Err(EnvelopeFlaw::NewerKeys(2)));
+    assert_eq!(KeysPayload::parse(&[2]).map(drop), Err(EnvelopeFlaw::NewerKeyPayloadFormat(2)));
     let pack = Framework::parse(b"muster_pack: 2\nid: x\n", "pack.yaml").map(drop).unwrap_err();
     check(
         pack[0].to_string(),

@@ -188,7 +188,12 @@ impl PeerTable {
 
     /// Returns whether it is worth waiting for a connection to `endpoint`: it isn't connected, no attempt has failed,
     /// and it is either not dialled yet or has been dialled for less than `time_limit`.
-    pub fn may_answer(&self, now: Duration, endpoint: &EndpointKey, time_limit: Duration) -> bool {
+    pub fn is_dial_pending(
+        &self,
+        now: Duration,
+        endpoint: &EndpointKey,
+        time_limit: Duration,
+    ) -> bool {
         let peer = self.known.get(endpoint).filter(|it| it.failed_attempts == 0);
         peer.is_some_and(|it| match it.state {
             PeerState::Waiting { .. } => true,
@@ -197,11 +202,11 @@ impl PeerTable {
         })
     }
 
-    /// Returns whether [`Self::may_answer`] holds for any known device.
-    pub fn any_may_answer(&self, now: Duration, time_limit: Duration) -> bool {
+    /// Returns whether [`Self::is_dial_pending`] holds for any known device.
+    pub fn has_pending_dial(&self, now: Duration, time_limit: Duration) -> bool {
         // At the limit of connections no further device will be dialled, so there is nothing to wait for.
         let has_room = self.count_links(DialledBy::Us) < MAX_DIALLING_ALL;
-        has_room && self.known.keys().any(|it| self.may_answer(now, it, time_limit))
+        has_room && self.known.keys().any(|it| self.is_dial_pending(now, it, time_limit))
     }
 
     fn peer_state(&self, endpoint: &EndpointKey) -> Option<PeerState> {

@@ -135,7 +135,7 @@ fn a_destroyed_envelope_proves_its_position_and_reveals_nothing() {
     assert_eq!((bare.id(), bare.header()), (whole.id(), whole.header()));
     let received = SealedEnvelope::parse(bare.record()).unwrap().verify(workspace()).unwrap();
     assert_eq!(received, bare);
-    assert_eq!(received.open_payload(&key()), Err(EnvelopeFlaw::NotSealed));
+    assert_eq!(received.open_payload(&key()), Err(EnvelopeFlaw::DecryptionFailed));
     assert_eq!(bare.without_payload(), bare);
     for at in 12..BARE_RECORD {
         let mut record = bare.record().to_vec();
@@ -182,14 +182,14 @@ fn an_envelope_is_invalid_in_another_workspace() {
     let other_workspace = WorkspaceId::from_bytes([1; 32]);
     for envelope in [genesis(), lane_envelope(b"level 3")] {
         let moved = SealedEnvelope::parse(envelope.record()).unwrap().verify(other_workspace);
-        assert_eq!(moved, Err(EnvelopeFlaw::Signature));
+        assert_eq!(moved, Err(EnvelopeFlaw::BadSignature));
     }
 }
 
 #[test]
 fn only_the_right_key_opens() {
     let other = ContentKey::from_bytes([8; 32]);
-    assert_eq!(lane_envelope(b"level 3").open_payload(&other), Err(EnvelopeFlaw::NotSealed));
+    assert_eq!(lane_envelope(b"level 3").open_payload(&other), Err(EnvelopeFlaw::DecryptionFailed));
 }
 
 #[test]
@@ -259,7 +259,7 @@ fn an_unknown_kind_is_kept() {
 fn a_signature_by_another_device_is_refused() {
     let eve = Signer::from_secret(&[6; 32]);
     let forged = with_valid_signature(&eve, lane_envelope(b"level 3").record());
-    check_result(&forged, &expect!["Signature"]);
+    check_result(&forged, &expect!["BadSignature"]);
 }
 
 #[test]
@@ -271,7 +271,7 @@ fn a_weak_public_key_is_rejected() {
     record[13..45].copy_from_slice(&neutral);
     let at = record.len() - 64;
     record[at..].copy_from_slice(&[neutral, [0; 32]].concat());
-    check_result(&with_valid_checksum(&record), &expect!["Signature"]);
+    check_result(&with_valid_checksum(&record), &expect!["BadSignature"]);
 }
 
 #[test]
@@ -290,7 +290,7 @@ fn padding_other_than_the_defined_one_is_rejected() {
     check_result(&sealed_with(padded(b"level 3", 256)), &expect!["opened 7 bytes"]);
     let wrong = [padded(b"level 3", 512), vec![0; 256], vec![1; 256], padded(b"level 3", 256 * 9)];
     for padded in wrong {
-        check_result(&sealed_with(padded), &expect!["NotSealed"]);
+        check_result(&sealed_with(padded), &expect!["DecryptionFailed"]);
     }
     check_result(&sealed_with(padded(b"level 3", 255)), &expect!["Damaged"]);
 }

@@ -119,13 +119,13 @@ fn the_encoding_of_sealed_keys_is_stable() {
 
     let mut newer = bytes.clone();
     newer[0] = 2;
-    assert_eq!(KeysPayload::parse(&newer), Err(EnvelopeFlaw::NewerKeys(2)));
+    assert_eq!(KeysPayload::parse(&newer), Err(EnvelopeFlaw::NewerKeyPayloadFormat(2)));
     assert_eq!(
         KeysPayload::parse(&[bytes.as_slice(), &[0]].concat()),
-        Err(EnvelopeFlaw::DamagedKeys)
+        Err(EnvelopeFlaw::DamagedKeyPayload)
     );
     for end in 0..bytes.len() {
-        assert_eq!(KeysPayload::parse(&bytes[..end]), Err(EnvelopeFlaw::DamagedKeys));
+        assert_eq!(KeysPayload::parse(&bytes[..end]), Err(EnvelopeFlaw::DamagedKeyPayload));
     }
 }
 
@@ -149,7 +149,7 @@ fn the_new_key_gives_access_to_the_old_one() {
     let other = ContentKey::from_bytes([9; 32]).id();
     assert_eq!(KeyRotationLink { older: other, ..link }.open(&new), None);
     for end in 0..bytes.len() {
-        assert_eq!(KeysPayload::parse(&bytes[..end]), Err(EnvelopeFlaw::DamagedKeys));
+        assert_eq!(KeysPayload::parse(&bytes[..end]), Err(EnvelopeFlaw::DamagedKeyPayload));
     }
 }
 

@@ -51,7 +51,7 @@ impl PackParts {
             let first = problems.first().map(ToString::to_string).unwrap_or_default();
             PackFlaw::Bad { problems: problems.len(), first }
         })?;
-        if framework.hash() == part.pack { Ok(Some(framework)) } else { Err(PackFlaw::Other) }
+        if framework.hash() == part.pack { Ok(Some(framework)) } else { Err(PackFlaw::WrongHash) }
     }
 }
 

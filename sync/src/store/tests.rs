@@ -148,7 +148,7 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
     let mark = Some(key.record_mark(workspace, &record));
     let marked = StoredRecord { row: 1, record: record.clone(), mark };
     assert!(marked.verify(workspace, &key).is_ok());
-    assert_eq!(marked.verify_fully(workspace), Err(EnvelopeFlaw::Signature));
+    assert_eq!(marked.verify_fully(workspace), Err(EnvelopeFlaw::BadSignature));
 
     // All other marks are rejected: those of another device, workspace or record, and a missing one.
     let bob = Identity::from_seed([2; 32]).local_key();
@@ -160,7 +160,7 @@ fn only_a_mark_of_this_device_replaces_signature_verification() {
         None,
     ] {
         let forged = StoredRecord { row: 1, record: record.clone(), mark };
-        assert_eq!(forged.verify(workspace, &key), Err(EnvelopeFlaw::Signature));
+        assert_eq!(forged.verify(workspace, &key), Err(EnvelopeFlaw::BadSignature));
     }
 }
 

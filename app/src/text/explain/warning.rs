@@ -245,21 +245,23 @@ pub(super) fn describe_flaw(it: &EnvelopeFlaw) -> String {
         EnvelopeFlaw::NewerFormat(format) => {
             return tr!("explain-flaw-newer-format", format = *format);
         }
-        EnvelopeFlaw::Signature => tr!("explain-flaw-signature"),
-        EnvelopeFlaw::NotSealed => tr!("explain-flaw-not-sealed"),
+        EnvelopeFlaw::BadSignature => tr!("explain-flaw-signature"),
+        EnvelopeFlaw::DecryptionFailed => tr!("explain-flaw-not-sealed"),
         EnvelopeFlaw::TooLarge(n) => return tr!("explain-flaw-too-large", n = *n),
         EnvelopeFlaw::OverQuota(device) => {
             return tr!("explain-flaw-over-quota", device = device.short());
         }
-        EnvelopeFlaw::Operation => tr!("explain-flaw-operation"),
-        EnvelopeFlaw::DamagedKeys => tr!("explain-flaw-damaged-keys"),
-        EnvelopeFlaw::NewerKeys(format) => return tr!("explain-flaw-newer-keys", format = *format),
+        EnvelopeFlaw::UnreadableOperation => tr!("explain-flaw-operation"),
+        EnvelopeFlaw::DamagedKeyPayload => tr!("explain-flaw-damaged-keys"),
+        EnvelopeFlaw::NewerKeyPayloadFormat(format) => {
+            return tr!("explain-flaw-newer-keys", format = *format);
+        }
         EnvelopeFlaw::Pack(PackFlaw::Unreadable) => tr!("explain-flaw-pack-unreadable"),
         EnvelopeFlaw::Pack(PackFlaw::TooLarge) => tr!("explain-flaw-pack-too-large"),
         EnvelopeFlaw::Pack(PackFlaw::Bad { problems, first }) => {
             return tr!("explain-flaw-pack-bad", problems = *problems, first = first);
         }
-        EnvelopeFlaw::Pack(PackFlaw::Other) => tr!("explain-flaw-pack-other"),
+        EnvelopeFlaw::Pack(PackFlaw::WrongHash) => tr!("explain-flaw-pack-other"),
     }
     .to_owned()
 }

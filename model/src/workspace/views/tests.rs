@@ -31,6 +31,10 @@ use crate::{
 };
 
 /// Ana founds, Fay facilitates, Ben and Cleo answer, Otto watches; `r` is a blind review and `q` an open one.
+///
+/// Each line is `LABEL AUTHOR VERB ARGUMENTS`. The label names the operation and what it creates: `x` is the assessment.
+/// `f`, `b` and `o` are invitations. In the last two lines Ben and Cleo give the keys of their lanes in `r` (`kb`, `kc`)
+/// to themselves and to Fay.
 const TEAM: &str = "
     g ana founds Acme
     tf ana invites f facilitator
@@ -142,7 +146,7 @@ impl World {
     /// chooses an option for one question, takes the answer to another back, and has seen all that is in the lane.
     fn answers(&mut self, text: &str) -> &mut Self {
         let (payload, who, review, owner) = self.prepare_answers(text);
-        self.add(who, StreamId::lane(review, owner), &payload)
+        self.add_envelope(who, StreamId::lane(review, owner), &payload)
     }
 
     /// Returns the edit that [`Self::answers`] would add, with its device and lane.
@@ -164,7 +168,7 @@ impl World {
     fn answers_concurrently(&mut self, one: &str, two: &str) -> &mut Self {
         for (payload, who, review, owner) in [self.prepare_answers(one), self.prepare_answers(two)]
         {
-            self.add(who, StreamId::lane(review, owner), &payload);
+            self.add_envelope(who, StreamId::lane(review, owner), &payload);
         }
         self
     }
@@ -172,7 +176,7 @@ impl World {
     /// Writes `edit` on the board.
     fn write_on_board(&mut self, who: &str, edit: BoardEdit) -> &mut Self {
         let payload = Board(&self.board).prepare_edit(device(who), Timestamp(5), &[edit]).unwrap();
-        self.add(device(who), StreamId::board(assessment_id()), &payload)
+        self.add_envelope(device(who), StreamId::board(assessment_id()), &payload)
     }
 
     /// Comments on the question about backups in `r`.
@@ -194,8 +198,8 @@ impl World {
         self.write_on_board(who, BoardEdit::Agree { review, question, agreed: Some(agreement) })
     }
 
-    /// Adds a change, and applies its edit.
-    fn add(&mut self, author: DeviceId, stream: StreamId, payload: &[u8]) -> &mut Self {
+    /// Records an envelope with `payload`, and applies its edit to the lane or board.
+    fn add_envelope(&mut self, author: DeviceId, stream: StreamId, payload: &[u8]) -> &mut Self {
         let envelope = op(&format!("change {}", self.changes.len()));
         let change = DocumentChange::decode(envelope, author, stream, None, payload);
         let edit = change.edit.as_deref().unwrap();

@@ -9,15 +9,15 @@ use crate::ids::DeviceId;
 pub enum EnvelopeFlaw {
     Damaged,
     NewerFormat(u8),
-    Signature,
-    NotSealed,
+    BadSignature,
+    DecryptionFailed,
+    /// The payload has this many bytes, which exceeds the limit.
     TooLarge(usize),
     /// Its author has exceeded the quota of one device in the log.
     OverQuota(DeviceId),
-    /// Its operation can't be read.
-    Operation,
-    DamagedKeys,
-    NewerKeys(u8),
+    UnreadableOperation,
+    DamagedKeyPayload,
+    NewerKeyPayloadFormat(u8),
     Pack(PackFlaw),
 }
 
@@ -37,5 +37,5 @@ pub enum PackFlaw {
         /// The first of them.
         first: String,
     },
-    Other,
+    WrongHash,
 }

@@ -31,7 +31,7 @@ fn samples() -> Vec<Warning> {
         Warning::SignatureBroken { by: ana, review, place: lane, whose: None },
         Warning::More(7),
         Warning::InvalidRecord { row: 12, why: EnvelopeFlaw::NewerFormat(9) },
-        Warning::InvalidEnvelope { envelope, device, why: EnvelopeFlaw::Pack(PackFlaw::Other) },
+        Warning::InvalidEnvelope { envelope, device, why: EnvelopeFlaw::Pack(PackFlaw::WrongHash) },
         Warning::UnusableKey { key: KeyId::from_bytes([9; 32]), from: vec![device] },
         Warning::ForkedLog(device),
         Warning::EnvelopesWait(3),

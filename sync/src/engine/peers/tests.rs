@@ -191,7 +191,7 @@ fn a_dial_round_tries_every_device_most_recent_first() {
     let dialled = peers.begin_dialling_all(ms(10), &last_reached);
     assert_eq!(dialled.len(), MAX_DIALLING_ALL - MAX_OUTGOING);
     assert_eq!(dialled[..2], last_reached.map(PeerAction::Dial));
-    assert!(peers.any_may_answer(ms(5_000), ms(1_000)), "some are not dialled yet");
+    assert!(peers.has_pending_dial(ms(5_000), ms(1_000)), "some are not dialled yet");
 
     // All dials fail except the last one.
     let mut now = 5_000;
@@ -199,11 +199,11 @@ fn a_dial_round_tries_every_device_most_recent_first() {
         peers.handle(ms(now), PeerInput::DialFailed([n; 32]));
         now += 1;
     }
-    assert!(peers.any_may_answer(ms(now), ms(1_000)));
-    assert!(!peers.any_may_answer(ms(now + 2_000), ms(1_000)), "it had time to answer");
-    assert!(peers.any_may_answer(ms(now + 2_000), Duration::MAX));
+    assert!(peers.has_pending_dial(ms(now), ms(1_000)));
+    assert!(!peers.has_pending_dial(ms(now + 2_000), ms(1_000)), "it had time to answer");
+    assert!(peers.has_pending_dial(ms(now + 2_000), Duration::MAX));
     peers.handle(ms(now), connected([99; 32], 1, DialledBy::Us));
-    assert!(!peers.any_may_answer(ms(now), Duration::MAX));
+    assert!(!peers.has_pending_dial(ms(now), Duration::MAX));
 
     peers.stop_dialling_all();
     let again = peers.handle(ms(now + 60_000), PeerInput::Tick);

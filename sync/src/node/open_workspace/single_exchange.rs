@@ -58,7 +58,7 @@ impl OpenWorkspace {
         let actions = network.peers.begin_dialling_all(now, &order);
         self.pending_replies.wait_for_idle(reply_sender, now, time_limit, min_search_time);
         self.note_connected_members();
-        // A round may have finished before the command arrived.
+        // The reply waits for a round (a full comparison with one peer). One that finished earlier counts too.
         if self.links.values().any(|it| it.has_finished_round) {
             self.pending_replies.note_round_end(now);
         }
@@ -121,15 +121,17 @@ impl OpenWorkspace {
     fn expects_connection(&self, now: Duration) -> bool {
         let Some(network) = &self.network else { return false };
         if self.requested_devices.is_empty() {
-            network.peers.any_may_answer(now, self.mode.response_time())
+            network.peers.has_pending_dial(now, self.mode.response_time())
         } else {
-            self.requested_devices.iter().any(|it| network.peers.may_answer(now, it, Duration::MAX))
+            self.requested_devices
+                .iter()
+                .any(|it| network.peers.is_dial_pending(now, it, Duration::MAX))
         }
     }
 
     /// Returns whether a known device is neither connected nor has failed to connect, however long its dial has taken.
     fn has_pending_dials(&self, now: Duration) -> bool {
-        self.network.as_ref().is_some_and(|it| it.peers.any_may_answer(now, Duration::MAX))
+        self.network.as_ref().is_some_and(|it| it.peers.has_pending_dial(now, Duration::MAX))
     }
 
     /// Returns the endpoints of all members' devices that were ever reached, the last reached first.

@@ -79,17 +79,17 @@ fn log_warnings() -> Vec<Warning> {
     let flaws = [
         EnvelopeFlaw::Damaged,
         EnvelopeFlaw::NewerFormat(9),
-        EnvelopeFlaw::Signature,
-        EnvelopeFlaw::NotSealed,
+        EnvelopeFlaw::BadSignature,
+        EnvelopeFlaw::DecryptionFailed,
         EnvelopeFlaw::TooLarge(7),
         EnvelopeFlaw::OverQuota(device),
-        EnvelopeFlaw::Operation,
-        EnvelopeFlaw::DamagedKeys,
-        EnvelopeFlaw::NewerKeys(9),
+        EnvelopeFlaw::UnreadableOperation,
+        EnvelopeFlaw::DamagedKeyPayload,
+        EnvelopeFlaw::NewerKeyPayloadFormat(9),
         EnvelopeFlaw::Pack(PackFlaw::Unreadable),
         EnvelopeFlaw::Pack(PackFlaw::TooLarge),
         EnvelopeFlaw::Pack(PackFlaw::Bad { problems: 3, first: text("x") }),
-        EnvelopeFlaw::Pack(PackFlaw::Other),
+        EnvelopeFlaw::Pack(PackFlaw::WrongHash),
     ];
     let all = flaws.into_iter().flat_map(|why| {
         let record = Warning::InvalidRecord { row: 12_345, why: why.clone() };

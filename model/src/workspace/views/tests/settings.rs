@@ -75,7 +75,7 @@ impl World {
             )
         });
         for (who, payload) in prepared {
-            self.add(who, stream, &payload);
+            self.add_envelope(who, stream, &payload);
         }
         self
     }

@@ -318,7 +318,7 @@ fn a_snapshot_at_an_earlier_time_contains_only_changes_written_by_then() {
     for (moment, option) in [(50_000, "3"), (90_000, "1")] {
         let said = [(node("restore"), answer(option))];
         let prepared = Lane(world.lane(review, owner)).prepare_edit(Timestamp(moment), &said);
-        world.add(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
+        world.add_envelope(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
     }
     let mut views = world.views("ben");
     let mut last: BTreeMap<DeviceId, EnvelopeId> = BTreeMap::new();

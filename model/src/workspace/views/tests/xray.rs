@@ -171,7 +171,7 @@ fn a_tested_high_level_is_not_found() {
         let (review, owner) = (review_id("q"), member("ben"));
         let said = [(node("restore"), Some(tested(day)))];
         let prepared = Lane(world.lane(review, owner)).prepare_edit(Timestamp(1000), &said);
-        world.add(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
+        world.add_envelope(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
         assert_eq!(findings_text(&world, "q").contains("NeverTested"), marked, "{day}");
     }
 }
