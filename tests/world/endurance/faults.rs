@@ -183,8 +183,8 @@ impl FaultTest {
     /// Checks that Ana's device shows what its log contains, and that nothing reported as saved is lost.
     fn check(&mut self, context: &str) {
         let ana = self.world.device("ana");
-        let trigger = ana.trigger.clone();
-        let verified = trigger.without_faults(|| ana.replica.verify()).unwrap();
+        let disk_fault = ana.disk_fault.clone();
+        let verified = disk_fault.without_faults(|| ana.replica.verify()).unwrap();
         assert_eq!(verified.problems, [], "{context}");
         let lost = self.saved.iter().find(|it| !ana.replica.index().contains(it));
         assert_eq!(lost, None, "reported as saved and lost: {context}");
@@ -192,10 +192,10 @@ impl FaultTest {
 
     /// Runs all steps, with a failure at one call, and returns the number of calls.
     fn run(mut self, failure: Option<PlannedFailure>) -> u64 {
-        let trigger = self.world.device("ana").trigger.clone();
-        let before = trigger.calls();
+        let disk_fault = self.world.device("ana").disk_fault.clone();
+        let before = disk_fault.calls();
         if let Some(PlannedFailure { call, fault, .. }) = failure {
-            trigger.arm(call, fault);
+            disk_fault.fail_after(call, fault);
         }
         let mut failed = false;
         for (number, step) in STEPS.iter().enumerate() {
@@ -203,12 +203,12 @@ impl FaultTest {
             match step(&mut self) {
                 Ok(ids) => self.saved.extend(ids),
                 Err(why) => {
-                    assert!(trigger.has_fired() && !failed, "{why:?}: {context}");
+                    assert!(disk_fault.has_fired() && !failed, "{why:?}: {context}");
                     failed = true;
                     if failure.is_some_and(|it| it.restarts || it.fault == Fault::PowerLost) {
                         self.world.reopen("ana");
                     } else {
-                        trigger.disarm();
+                        disk_fault.cancel();
                         self.world.device("ana").replica.refresh().unwrap();
                     }
                     self.check(&context);
@@ -221,7 +221,7 @@ impl FaultTest {
                 }
             }
         }
-        let calls = trigger.calls() - before;
+        let calls = disk_fault.calls() - before;
         self.check("at the end");
         self.world.reopen("ana");
         self.check("after a restart");

@@ -60,7 +60,7 @@ impl Default for FaultTrigger {
 
 impl FaultTrigger {
     /// Lets one call fail, after `successes` successful ones.
-    pub fn arm(&self, successes: u64, fault: Fault) {
+    pub fn fail_after(&self, successes: u64, fault: Fault) {
         let index = Fault::ALL.iter().position(|it| *it == fault);
         self.0.fault.store(index.and_then(|it| u8::try_from(it).ok()).unwrap_or(0), SeqCst);
         self.0.failing_call.store(self.calls().saturating_add(successes), SeqCst);
@@ -68,7 +68,7 @@ impl FaultTrigger {
     }
 
     /// Lets no further call fail.
-    pub fn disarm(&self) {
+    pub fn cancel(&self) {
         self.0.failing_call.store(NEVER, SeqCst);
         self.0.has_fired.store(false, SeqCst);
     }

@@ -143,7 +143,7 @@ struct Simulation {
     /// Names of the devices. Events refer to them by their position.
     names: Vec<String>,
     /// Name of the member who uses each device, by the device's name.
-    people: BTreeMap<String, String>,
+    person_of_device: BTreeMap<String, String>,
     review: ReviewId,
     secrecy: Secrecy,
     network: SimulatedNetwork,
@@ -156,7 +156,7 @@ struct Simulation {
     /// Records of another workspace.
     foreign_records: Vec<Vec<u8>>,
     /// Members who ever had a role above respondent.
-    trusted: BTreeSet<String>,
+    ever_facilitators: BTreeSet<String>,
     /// Members who attacked.
     attackers: BTreeSet<String>,
     /// Members who were ever asked to sign.
@@ -225,7 +225,7 @@ impl Simulation {
             backups: BTreeMap::new(),
             saved_by: BTreeMap::new(),
             foreign_records: foreign_records(),
-            trusted: BTreeSet::new(),
+            ever_facilitators: BTreeSet::new(),
             attackers: BTreeSet::new(),
             asked_to_sign: BTreeSet::new(),
             roles: BTreeMap::new(),

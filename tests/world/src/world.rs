@@ -54,7 +54,7 @@ pub struct Device {
     pub name: String,
     pub replica: Replica,
     /// Makes a chosen call of its store fail.
-    pub trigger: FaultTrigger,
+    pub disk_fault: FaultTrigger,
     /// Milliseconds by which its clock is ahead.
     ahead: u64,
 }
@@ -88,8 +88,8 @@ fn store_in_memory(
     let store = SqliteStore::in_memory().expect("a store in memory can be created");
     let mut store = store.with_local_key(identity.local_key());
     store.append_envelopes(envelopes).expect("an empty store accepts envelopes");
-    let trigger = FaultTrigger::default();
-    (Box::new(FaultyStore::new(Box::new(store), trigger.clone())), trigger)
+    let disk_fault = FaultTrigger::default();
+    (Box::new(FaultyStore::new(Box::new(store), disk_fault.clone())), disk_fault)
 }
 
 /// Returns what a device keeps for its next start.
@@ -150,12 +150,12 @@ impl World {
         let names = FoundingNames { workspace: "Harbour", member: founder, device: founder };
         let founding = WorkspaceFounding::prepare_with(&*crypto, &identity, &names, NOW);
         let founding = founding.expect("a workspace can be founded");
-        let (store, trigger) = store_in_memory(&identity, &founding.envelopes);
+        let (store, disk_fault) = store_in_memory(&identity, &founding.envelopes);
         let replica =
             Replica::open_with(Arc::clone(&crypto), founding.workspace, identity, store, None);
         let replica = replica.expect("a new workspace can be opened");
         let name = founder.to_owned();
-        let device = Device { name, replica, trigger, ahead: 0 };
+        let device = Device { name, replica, disk_fault, ahead: 0 };
         Self {
             devices: BTreeMap::from([(founder.to_owned(), device)]),
             framework,
@@ -269,12 +269,12 @@ impl World {
         let Ok(JoinAnswer::Admitted { genesis }) = answer else { return };
         let genesis = SealedEnvelope::parse(&genesis)
             .and_then(|it| it.verify_with(&*crypto, ticket.workspace));
-        let (store, trigger) =
+        let (store, disk_fault) =
             store_in_memory(&identity, &[genesis.expect("the genesis is valid")]);
         let replica = Replica::open_with(crypto, ticket.workspace, identity, store, None);
         let mut replica = replica.expect("a new member can open the workspace");
         exchange(&mut replica, host, Interruption::Never);
-        let device = Device { name: name.to_owned(), replica, trigger, ahead: 0 };
+        let device = Device { name: name.to_owned(), replica, disk_fault, ahead: 0 };
         self.devices.insert(name.to_owned(), device);
     }
 
@@ -363,10 +363,10 @@ impl World {
     /// If the store doesn't return its records.
     pub fn records(&mut self, name: &str) -> Vec<Vec<u8>> {
         let device = self.device(name);
-        let (replica, trigger) = (&mut device.replica, device.trigger.clone());
+        let (replica, disk_fault) = (&mut device.replica, device.disk_fault.clone());
         let mut ids = exchange::ids(replica);
         ids.extend(replica.missing_payloads());
-        let found = trigger.without_faults(|| replica.read_records(&ids, usize::MAX));
+        let found = disk_fault.without_faults(|| replica.read_records(&ids, usize::MAX));
         let mut records = found.expect("a store in memory returns its records").0;
         // Sorted by author and number, so that a seed selects the same records although their ids are random.
         records.sort_by_cached_key(|it| {
@@ -401,8 +401,8 @@ impl World {
         let verified: Vec<VerifiedEnvelope> =
             records.iter().map(|it| self.verify(workspace, it)).collect();
         let identity = self.device(name).replica.identity().clone();
-        let (store, trigger) = store_in_memory(&identity, &verified);
-        self.start(name, store, trigger);
+        let (store, disk_fault) = store_in_memory(&identity, &verified);
+        self.start(name, store, disk_fault);
     }
 
     fn verify(&mut self, workspace: WorkspaceId, record: &[u8]) -> VerifiedEnvelope {
@@ -422,10 +422,10 @@ impl World {
     /// If that fails.
     pub fn reopen(&mut self, name: &str) {
         let Some(device) = self.devices.remove(name) else { return };
-        let Device { name: device_name, mut replica, trigger, ahead } = device;
+        let Device { name: device_name, mut replica, disk_fault, ahead } = device;
         let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-        let has_failed = trigger.has_fired();
-        trigger.disarm();
+        let has_failed = disk_fault.has_fired();
+        disk_fault.cancel();
         let snapshot = (!has_failed).then(|| (replica.snapshot(), replica.complete_lanes()));
         let mut store = replica.close();
         store.rollback().expect("a transaction can be rolled back");
@@ -435,7 +435,7 @@ impl World {
         let crypto = Arc::clone(&self.crypto);
         let opened = Replica::open_with(crypto, workspace, identity, store, saved);
         let replica = opened.expect("a stored workspace can be opened");
-        let device = Device { name: device_name, replica, trigger, ahead };
+        let device = Device { name: device_name, replica, disk_fault, ahead };
         self.devices.insert(name.to_owned(), device);
     }
 
@@ -448,21 +448,21 @@ impl World {
         let records = self.records(name);
         let verified: Vec<VerifiedEnvelope> =
             records.iter().map(|it| self.verify(workspace, it)).collect();
-        let trigger = FaultTrigger::default();
-        let mut store = FaultyStore::new(store, trigger.clone());
+        let disk_fault = FaultTrigger::default();
+        let mut store = FaultyStore::new(store, disk_fault.clone());
         store.append_envelopes(&verified).expect("an empty store accepts envelopes");
-        self.start(name, Box::new(store), trigger);
+        self.start(name, Box::new(store), disk_fault);
     }
 
     /// Opens the workspace of the device `name` again from `store`.
-    fn start(&mut self, name: &str, store: Box<dyn EnvelopeStore>, trigger: FaultTrigger) {
+    fn start(&mut self, name: &str, store: Box<dyn EnvelopeStore>, disk_fault: FaultTrigger) {
         let crypto = Arc::clone(&self.crypto);
         let device = self.device(name);
         let workspace = device.replica.workspace();
         let identity = device.replica.identity().clone();
         device.replica = Replica::open_with(crypto, workspace, identity, store, None)
             .expect("a stored workspace can be opened");
-        device.trigger = trigger;
+        device.disk_fault = disk_fault;
     }
 
     /// Moves the devices in `names` to a world of their own, which can run in another thread.

@@ -76,7 +76,7 @@ impl Simulation {
         seed: u64,
     ) -> Result<(), String> {
         let (name, target) = (self.name(who), self.name(person));
-        let person = self.people.get(&target).cloned().unwrap_or_default();
+        let person = self.person_of_device.get(&target).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot(&name);
         let member = snapshot.members.values().find(|it| it.name == person).map(|it| it.id);
         let Some(member) = member else { return Ok(()) };
@@ -113,7 +113,7 @@ impl Simulation {
 
     fn may_sign(&self, name: &str) -> bool {
         self.may_facilitate(name)
-            || self.people.get(name).is_some_and(|it| self.asked_to_sign.contains(it))
+            || self.person_of_device.get(name).is_some_and(|it| self.asked_to_sign.contains(it))
     }
 
     /// Checks that only members who were allowed to sign have signed. Without removals, attacks or changed roles, all
@@ -124,7 +124,7 @@ impl Simulation {
         for signature in &sign_offs.signatures {
             let signer = snapshot.members.get(&signature.by).map_or("?", |it| it.name.as_str());
             let is_allowed = signer == "ana"
-                || self.trusted.contains(signer)
+                || self.ever_facilitators.contains(signer)
                 || self.asked_to_sign.contains(signer);
             if !is_allowed || !(self.revealed || self.secrecy == Secrecy::Open) {
                 return Err(format!("{name} is shown a signature of {signer}"));

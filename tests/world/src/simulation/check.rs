@@ -73,7 +73,7 @@ impl Simulation {
 
     /// Checks that members, roles, invitations and the state of the review come from authorised operations only.
     fn check_no_forgery(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
-        let people: BTreeSet<&String> = self.people.values().collect();
+        let people: BTreeSet<&String> = self.person_of_device.values().collect();
         for member in snapshot.members.values() {
             let given_roles = self.roles.get(&member.name);
             let role_is_fine = match member.role {
@@ -113,7 +113,7 @@ impl Simulation {
             return Ok(());
         }
         let Some(review) = snapshot.reviews.get(&self.review) else { return Ok(()) };
-        let person = self.people.get(name);
+        let person = self.person_of_device.get(name);
         let member_name = |it: MemberId| snapshot.members.get(&it).map(|it| &it.name);
         for lane in review.lanes.values().filter(|it| member_name(it.member) != person) {
             let empty = lane.answers.is_empty() && lane.counted.is_empty();
@@ -128,7 +128,7 @@ impl Simulation {
     /// lanes only. Every note names its author.
     fn check_no_plain_text(&mut self) -> Result<(), String> {
         for name in self.names.clone() {
-            let person = self.people.get(&name).cloned().unwrap_or_default();
+            let person = self.person_of_device.get(&name).cloned().unwrap_or_default();
             if self.may_facilitate(&name) && self.secrecy == Secrecy::Blind {
                 continue;
             }
@@ -210,11 +210,11 @@ impl Simulation {
     /// Repairs all disks, and restarts devices that stopped.
     fn repair(&mut self) -> Result<(), String> {
         for (n, name) in self.names.clone().into_iter().enumerate() {
-            if self.world.device(&name).trigger.has_fired() {
+            if self.world.device(&name).disk_fault.has_fired() {
                 self.world.reopen(&name);
                 self.resume(n)?;
             }
-            self.world.device(&name).trigger.disarm();
+            self.world.device(&name).disk_fault.cancel();
         }
         Ok(())
     }

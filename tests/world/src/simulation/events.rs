@@ -61,7 +61,7 @@ impl Simulation {
                 self.network.end_partition();
                 Ok(())
             }
-            SimulationEvent::Carry { from, to, seed } => {
+            SimulationEvent::DeliverRandomRecords { from, to, seed } => {
                 self.deliver_random_records(from, to, seed)
             }
             SimulationEvent::Bundle { from, to } => self.exchange_bundle(from, to),
@@ -85,7 +85,7 @@ impl Simulation {
             SimulationEvent::Forge { from, to, seed } => {
                 self.deliver_corrupted_records(from, to, seed)
             }
-            SimulationEvent::Replay { to } => {
+            SimulationEvent::DeliverForeignRecords { to } => {
                 let records = self.foreign_records.clone();
                 self.deliver_forged(to, &records)
             }
@@ -94,7 +94,7 @@ impl Simulation {
             SimulationEvent::SetRole { person, role } => self.set_role(person, role),
             SimulationEvent::Fail { who, calls, fault } => {
                 let name = self.name(who);
-                self.world.device(&name).trigger.arm(calls, fault);
+                self.world.device(&name).disk_fault.fail_after(calls, fault);
                 Ok(())
             }
             SimulationEvent::AskToSign { who, person, seed } => {
@@ -142,7 +142,7 @@ impl Simulation {
     fn answer(&mut self, who: usize, question: usize, level: usize) -> Result<(), String> {
         let name = self.name(who);
         self.answer_count += 1;
-        let person = self.people.get(&name).cloned().unwrap_or_default();
+        let person = self.person_of_device.get(&name).cloned().unwrap_or_default();
         // The note names its author. The checks search for such notes where they must not be shown.
         let note = format!("needle-{person}-{}", self.answer_count);
         let question = self.question(question);
@@ -189,11 +189,13 @@ impl Simulation {
 
     /// Returns whether the member who uses `name` has, or ever had, a role above respondent.
     pub(super) fn may_facilitate(&self, name: &str) -> bool {
-        self.people.get(name).is_some_and(|it| it == "ana" || self.trusted.contains(it))
+        self.person_of_device
+            .get(name)
+            .is_some_and(|it| it == "ana" || self.ever_facilitators.contains(it))
     }
 
     pub(super) fn is_owner(&self, name: &str) -> bool {
-        self.people.get(name).is_some_and(|it| it == "ana")
+        self.person_of_device.get(name).is_some_and(|it| it == "ana")
     }
 
     /// Revokes a device, except Ana's first one, which is needed until the end.
@@ -203,7 +205,8 @@ impl Simulation {
             return Ok(());
         }
         let device = self.world.device(&target).replica.identity().device_id();
-        let is_allowed = self.is_owner(&name) || self.people.get(&name) == self.people.get(&target);
+        let is_allowed = self.is_owner(&name)
+            || self.person_of_device.get(&name) == self.person_of_device.get(&target);
         let written = self.world.edit(&name, Edit::RevokeDevice(device));
         if written.is_ok() && !is_allowed {
             return Err(format!("{name} could revoke {target}"));
@@ -214,11 +217,11 @@ impl Simulation {
 
     fn remove(&mut self, who: usize, person: usize) -> Result<(), String> {
         let (name, target) = (self.name(who), self.name(person));
-        let person = self.people.get(&target).cloned().unwrap_or_default();
+        let person = self.person_of_device.get(&target).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot(&name);
         let member = snapshot.members.values().find(|it| it.name == person).map(|it| it.id);
         let Some(member) = member.filter(|_| person != "ana") else { return Ok(()) };
-        let is_allowed = self.is_owner(&name) || self.people.get(&name) == Some(&person);
+        let is_allowed = self.is_owner(&name) || self.person_of_device.get(&name) == Some(&person);
         let written = self.world.edit(&name, Edit::Remove(member));
         if written.is_ok() && !is_allowed {
             return Err(format!("{name} could remove {person}"));
@@ -230,7 +233,7 @@ impl Simulation {
     /// Gives a member another role. Attackers get no higher role, because their forged operations might take effect
     /// then.
     fn set_role(&mut self, person: usize, role: Role) -> Result<(), String> {
-        let person = self.people.get(&self.name(person)).cloned().unwrap_or_default();
+        let person = self.person_of_device.get(&self.name(person)).cloned().unwrap_or_default();
         let snapshot = self.world.snapshot("ana");
         let member = snapshot.members.values().find(|it| it.name == person).map(|it| it.id);
         let Some(member) = member.filter(|_| person != "ana") else { return Ok(()) };
@@ -239,16 +242,17 @@ impl Simulation {
         }
         let written = self.world.edit("ana", Edit::SetRole { member, role });
         if role > Role::Respondent {
-            self.trusted.insert(person.clone());
+            self.ever_facilitators.insert(person.clone());
         }
         self.roles.entry(person).or_default().insert(role);
         self.record_saved(0, written)
     }
 
+    /// Admits a new member. Joins and bundles aren't tested with disk faults, so a pending fault is cancelled.
     fn join(&mut self, host: usize) -> Result<(), String> {
         let (host, name) = (self.name(host), format!("p{}", self.names.len()));
         if self.names.len() < MAX_JOINED_DEVICES && self.is_owner(&host) {
-            self.world.device(&host).trigger.disarm();
+            self.world.device(&host).disk_fault.cancel();
             self.world.join(&host, &name);
             self.add_device(&host, &name, &name)?;
         }
@@ -259,8 +263,8 @@ impl Simulation {
         let (host, name) = (self.name(host), format!("p{}", self.names.len()));
         let is_member = self.world.snapshot(&host).me.is_some();
         if self.names.len() < MAX_JOINED_DEVICES && is_member {
-            let person = self.people.get(&host).cloned().unwrap_or_default();
-            self.world.device(&host).trigger.disarm();
+            let person = self.person_of_device.get(&host).cloned().unwrap_or_default();
+            self.world.device(&host).disk_fault.cancel();
             self.world.join_own_device(&host, &name);
             self.add_device(&host, &name, &person)?;
         }
@@ -269,11 +273,11 @@ impl Simulation {
 
     fn reinvite(&mut self, who: usize) -> Result<(), String> {
         let (name, person) = (format!("p{}", self.names.len()), self.name(who));
-        let person = self.people.get(&person).cloned().unwrap_or_default();
+        let person = self.person_of_device.get(&person).cloned().unwrap_or_default();
         let members = self.world.snapshot("ana").members;
         let is_known = members.values().any(|it| it.name == person);
         if self.names.len() < MAX_JOINED_DEVICES && is_known && !self.has_removals {
-            self.world.device("ana").trigger.disarm();
+            self.world.device("ana").disk_fault.cancel();
             self.world.reinvite("ana", &name, &person);
             self.add_device("ana", &name, &person)?;
         }
@@ -284,7 +288,7 @@ impl Simulation {
         if self.world.devices.contains_key(name) {
             self.network.add_device(self.names.len());
             self.names.push(name.to_owned());
-            self.people.insert(name.to_owned(), person.to_owned());
+            self.person_of_device.insert(name.to_owned(), person.to_owned());
             self.world.device(name).replica.drain_new_envelopes();
         }
         let host = self.names.iter().position(|it| it == host).unwrap_or(0);
@@ -319,7 +323,7 @@ impl Simulation {
         let describe_error =
             |err: &dyn std::fmt::Debug| format!("a bundle from {sender} to {receiver}: {err:?}");
         for name in [&sender, &receiver] {
-            self.world.device(name).trigger.disarm();
+            self.world.device(name).disk_fault.cancel();
         }
         let need = self
             .world
@@ -432,7 +436,7 @@ impl Simulation {
         let forged: Vec<Vec<u8>> = (0..8)
             .filter_map(|_| {
                 let record = rng.clone().one_of(&records)?.clone();
-                let corrupted = with_valid_head(rng.corrupt(&record));
+                let corrupted = with_valid_frame(rng.corrupt(&record));
                 (corrupted != record).then_some(corrupted)
             })
             .collect();
@@ -464,7 +468,7 @@ impl Simulation {
         if self.may_facilitate(&name) {
             return Ok(());
         }
-        self.attackers.extend(self.people.get(&name).cloned());
+        self.attackers.extend(self.person_of_device.get(&name).cloned());
         let mut rng = SeededRng::new(seed);
         let snapshot = self.world.snapshot(&name);
         let Some(target) = AttackTarget::choose(&snapshot, &mut rng) else { return Ok(()) };
@@ -479,16 +483,16 @@ impl Simulation {
     }
 }
 
-/// Length of the head of a record: four bytes for the length of the body, eight for its checksum.
-const RECORD_HEAD: usize = 12;
+/// Length of the frame of a record: four bytes for the length of the body, eight for its checksum.
+const FRAME_LENGTH: usize = 12;
 
 /// Corrects length and checksum of a corrupted record, so that later checks are tested too.
-fn with_valid_head(mut record: Vec<u8>) -> Vec<u8> {
-    let Some((_head, body)) = record.split_at_checked(RECORD_HEAD) else { return record };
+fn with_valid_frame(mut record: Vec<u8>) -> Vec<u8> {
+    let Some((_frame, body)) = record.split_at_checked(FRAME_LENGTH) else { return record };
     let len = u32::try_from(body.len()).unwrap_or(u32::MAX).to_be_bytes();
     let check = blake3::hash(body);
-    let head = len.into_iter().chain(check.as_bytes().iter().copied().take(8));
-    for (it, byte) in record.iter_mut().zip(head) {
+    let frame = len.into_iter().chain(check.as_bytes().iter().copied().take(8));
+    for (it, byte) in record.iter_mut().zip(frame) {
         *it = byte;
     }
     record

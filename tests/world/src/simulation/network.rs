@@ -210,7 +210,7 @@ impl Simulation {
         err: &dyn std::error::Error,
     ) -> Result<(), String> {
         let name = self.name(device);
-        if !self.world.device(&name).trigger.has_fired() {
+        if !self.world.device(&name).disk_fault.has_fired() {
             return Err(format!("the disk of {name} failed without an injected fault: {err}"));
         }
         self.failures += 1;

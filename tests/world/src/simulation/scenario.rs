@@ -60,7 +60,7 @@ pub enum SimulationEvent {
     /// The partitions are connected again.
     Rejoin,
     /// Some envelopes of a device reach another by file: a few twice, in random order.
-    Carry { from: usize, to: usize, seed: u64 },
+    DeliverRandomRecords { from: usize, to: usize, seed: u64 },
     /// A bundle with everything that a device lacks reaches it.
     Bundle { from: usize, to: usize },
     /// A device crashes and restarts.
@@ -76,7 +76,7 @@ pub enum SimulationEvent {
     /// Corrupted envelopes arrive.
     Forge { from: usize, to: usize, seed: u64 },
     /// Envelopes of another workspace arrive.
-    Replay { to: usize },
+    DeliverForeignRecords { to: usize },
     /// Revokes a device, if allowed.
     Revoke { who: usize, device: usize },
     /// Removes a member with all their devices, if allowed.
@@ -162,7 +162,7 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
         65..=69 => SimulationEvent::Disconnect { a: who, b: to },
         70 | 71 => SimulationEvent::Split { seed },
         72 | 73 => SimulationEvent::Rejoin,
-        74..=77 => SimulationEvent::Carry { from: who, to, seed },
+        74..=77 => SimulationEvent::DeliverRandomRecords { from: who, to, seed },
         78 => SimulationEvent::Bundle { from: who, to },
         79..=81 => SimulationEvent::Crash { who, seed },
         82 | 83 => SimulationEvent::Backup { who },
@@ -170,7 +170,7 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
         85 | 86 => SimulationEvent::Clock { who, ahead_ms: seed % 100_000_000_000 },
         87..=89 => SimulationEvent::CorruptMessage { a: who, b: to, seed },
         90..=92 => SimulationEvent::Forge { from: who, to, seed },
-        93 => SimulationEvent::Replay { to },
+        93 => SimulationEvent::DeliverForeignRecords { to },
         94 => SimulationEvent::Revoke { who: to, device: who },
         95 => SimulationEvent::Remove { who: if rng.once_in(2) { 0 } else { to }, person: who },
         96 | 97 => {
