@@ -46,7 +46,6 @@ use crate::{
     wire::{DisconnectReason, WireError},
 };
 
-/// Name of the protocol between members.
 const SYNC_PROTOCOL: &[u8] = b"muster/sync/1";
 const JOIN_PROTOCOL: &[u8] = b"muster/join/1";
 /// Longest request to join and longest reply.
@@ -161,7 +160,6 @@ impl NetworkEndpoint {
         DeviceAddress { endpoint: *self.endpoint.id().as_bytes(), sockets, relay }
     }
 
-    /// Returns the network mode and relay in use.
     pub fn policy(&self) -> &NetworkPolicy {
         &self.policy
     }
@@ -171,7 +169,6 @@ impl NetworkEndpoint {
         self.policy.mode.uses_discovery()
     }
 
-    /// Returns the current network problem, if there is one.
     pub fn network_problem(&self) -> Option<String> {
         self.problem.borrow().clone()
     }

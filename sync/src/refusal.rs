@@ -134,7 +134,6 @@ impl LimitedText {
 }
 
 impl EditRefusal {
-    /// Returns the refusal of a new member without a usable name.
     pub fn nameless_member() -> Self {
         Self::BadName { what: NamedItem::Member, most: LONGEST_NAME }
     }

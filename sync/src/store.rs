@@ -97,7 +97,6 @@ pub trait EnvelopeStore: Send {
     /// Commits the transaction. On return all of it is on disk; on error nothing is.
     fn commit(&mut self) -> Result<(), StoreError>;
 
-    /// Rolls the transaction back, if there is one.
     fn rollback(&mut self) -> Result<(), StoreError>;
 
     /// Appends envelopes in order, and returns whether each was new.

@@ -32,7 +32,6 @@ pub use self::{
     words::verification_words,
 };
 
-/// A text that is not a usable ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketError {
     Empty,
@@ -60,7 +59,6 @@ pub struct Ticket {
 
 impl Ticket {
     pub const MAX_HOSTS: usize = 4;
-    /// Most sockets a ticket carries for one host.
     pub const MAX_SOCKETS: usize = 6;
     /// Longest text that is looked at, in bytes.
     pub const MAX_TEXT: usize = 64 * 1024;

@@ -22,7 +22,6 @@ use crate::{
 pub const MAX_FRAME: usize = MAX_RECORD + 1024;
 /// Bytes of a frame's length.
 pub const LENGTH_SIZE: usize = 4;
-/// Most ids that one message lists.
 pub const MAX_IDS: usize = 4096;
 /// Limit of a gossip message in bytes.
 pub const MAX_GOSSIP: usize = 1024;

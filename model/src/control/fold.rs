@@ -98,7 +98,6 @@ pub fn fold_history(
     control
 }
 
-/// Inputs of one reading of the history.
 struct FoldContext<'a> {
     workspace: WorkspaceId,
     /// Tells which operations the author of an operation had seen.

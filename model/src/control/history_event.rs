@@ -110,7 +110,6 @@ pub enum EventKind {
     Newer,
 }
 
-/// Item whose name was corrected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RenamedItem {
     Workspace,

@@ -94,7 +94,6 @@ impl SharedDocument {
         Self { kind, automerge: Automerge::new(), edits_of_device: BTreeMap::new() }
     }
 
-    /// Returns whether nothing was ever written.
     pub fn is_empty(&self) -> bool {
         self.edits_of_device.is_empty()
     }

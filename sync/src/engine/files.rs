@@ -35,7 +35,6 @@ pub const IN_FLIGHT: u32 = 4;
 pub const MAX_REQUESTS: usize = 8;
 /// Most files that one peer may announce.
 const MAX_AVAILABLE: usize = 1 << 16;
-/// Time limit for a peer's response.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -15,7 +15,6 @@ use crate::wire::DisconnectReason;
 pub const MAX_OUTGOING: usize = 6;
 /// Maximum number of additional outgoing links to devices on the local network.
 pub const MAX_NEARBY: usize = 10;
-/// Maximum number of incoming links.
 pub const MAX_INCOMING: usize = 32;
 /// Maximum number of outgoing links and attempts while all known devices are dialled.
 pub const MAX_DIALLING_ALL: usize = 64;
@@ -56,7 +55,6 @@ pub enum PeerInput {
     Tick,
 }
 
-/// Side that opened the connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DialledBy {
     /// This side.

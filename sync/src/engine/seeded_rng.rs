@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-/// Generator of pseudorandom numbers.
 #[derive(Debug, Clone)]
 pub(crate) struct SeededRng(u64);
 

@@ -107,7 +107,6 @@ pub enum SessionAction {
     Close(ProtocolViolation),
 }
 
-/// Progress of the peer compared with this replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerProgress {
     /// `true` if both replicas have exactly the same envelopes.
@@ -212,7 +211,6 @@ impl SyncSession {
         matches!(self.round, SyncRound::Idle { .. })
     }
 
-    /// Returns the progress of the peer, as far as it is known.
     pub fn peer_progress(&self, index: &EnvelopeIndex) -> Option<PeerProgress> {
         let has_everything = self.peer_state?.root == index.root_digest();
         let own_count = index.count_in(self.own_group);
@@ -423,7 +421,6 @@ impl SyncSession {
         self.own_count_at_peer = state.by_receiver.or(self.own_count_at_peer);
     }
 
-    /// Reports the progress of the peer if it changed.
     fn report_progress(&mut self, index: &EnvelopeIndex, out: &mut Vec<SessionAction>) {
         let Some(progress) = self.peer_progress(index) else { return };
         self.own_count_at_peer =

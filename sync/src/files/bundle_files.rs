@@ -9,7 +9,6 @@ use crate::{
 /// Most bytes of files in one bundle; the rest goes into the next one.
 const MAX_BYTES: u64 = 256 << 20;
 
-/// Files for a bundle, in their stored format.
 #[derive(Debug, Default)]
 pub struct PackedFiles {
     pub files: Vec<Vec<u8>>,

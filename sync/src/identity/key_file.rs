@@ -100,7 +100,6 @@ impl Identity {
         ))
     }
 
-    /// Reads the text of a key file.
     pub(super) fn parse(text: &[u8]) -> Result<Self, IdentityError> {
         let text = std::str::from_utf8(text).ok().ok_or(IdentityError::Damaged)?;
         let mut lines = text.lines().map(str::trim_end).filter(|it| !it.starts_with('#'));

@@ -10,7 +10,6 @@ use zeroize::{ZeroizeOnDrop, Zeroizing};
 use super::Signer;
 use crate::keys;
 
-/// A text that is not a recovery code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryError {
     NotACode,

@@ -44,7 +44,6 @@ impl PeerConnection {
         }
     }
 
-    /// Returns the key of the device at the other end.
     pub fn remote_key(&self) -> [u8; 32] {
         *self.sender.connection.remote_id().as_bytes()
     }

@@ -39,7 +39,6 @@ pub enum IncomingConnection {
     },
 }
 
-/// Devices that may connect.
 #[derive(Debug, Default)]
 pub(super) struct AccessList {
     /// Devices of current members.

@@ -223,7 +223,6 @@ impl NodeActor {
         }
     }
 
-    /// Does the periodic work.
     async fn on_tick(&mut self, ticks: u64) {
         if !self.cached_workspaces.values().all(CachedWorkspace::is_current) {
             self.open_cached_workspaces();

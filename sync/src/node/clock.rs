@@ -4,7 +4,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use muster_model::time::Timestamp;
 
-/// Reads the wall clock.
 #[expect(clippy::disallowed_methods, reason = "this is the node's clock")]
 pub fn now() -> Timestamp {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();

@@ -71,7 +71,6 @@ pub struct DeviceAddress {
     pub relay: Option<RelayUrl>,
 }
 
-/// A text that is not an address of a device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AddressError {
     Shape,
@@ -512,7 +511,6 @@ impl From<WriteError> for CommandError {
     }
 }
 
-/// Data folder and behaviour of the node.
 #[derive(Debug, Clone)]
 pub struct NodeOptions {
     pub data_dir: PathBuf,

@@ -41,7 +41,6 @@ pub(super) enum NetworkEvent {
     Discovered([u8; 32]),
 }
 
-/// Options, clock and channels of the node.
 #[derive(Debug, Clone)]
 pub(super) struct NodeContext {
     pub(super) options: NodeOptions,

@@ -208,7 +208,6 @@ impl OpenWorkspace {
         self.context.send_event(NodeEvent::Warning { workspace, sentence: sentence.into() });
     }
 
-    /// Fails if the workspace is read-only.
     pub(super) fn check_writable(&self) -> Result<(), CommandError> {
         match &self.read_only {
             Some(why) => Err(CommandError::ReadOnly(why.clone())),
@@ -356,7 +355,6 @@ impl OpenWorkspace {
         }
     }
 
-    /// Does the periodic work of the network.
     pub(super) fn on_tick(&mut self, ticks: u64) {
         if let Some(network) = &mut self.network {
             network.remove_finished_tasks();

@@ -11,7 +11,6 @@ use crate::{
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, folder},
 };
 
-/// A workspace ready for work.
 pub(super) struct OpenedReplica {
     pub(super) replica: Replica,
     pub(super) repair_notice: Option<String>,

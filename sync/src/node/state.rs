@@ -93,7 +93,6 @@ pub struct SyncState {
     pub exchanges: Arc<Vec<ExchangeRecord>>,
 }
 
-/// Status of a file that an answer refers to.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct FileAvailability {
     pub status: FileStatus,

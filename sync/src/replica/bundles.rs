@@ -41,7 +41,6 @@ pub struct BundleSummary {
     pub refused: Vec<BundleRefusal>,
 }
 
-/// Reason why a part of a bundle was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleRefusal {
     Envelope(EnvelopeFlaw),

@@ -14,12 +14,10 @@ impl Replica {
         self.state.keys.keyring.get(first).map(|it| *it.as_bytes())
     }
 
-    /// Returns the endpoints of former devices of members.
     pub fn former_endpoints(&self) -> BTreeSet<[u8; 32]> {
         self.control().former.values().map(|it| it.card.endpoint).collect()
     }
 
-    /// Returns the former device of a member that had this endpoint.
     pub fn former_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
         let former = &self.control().former;
         former.iter().find(|(_, it)| it.card.endpoint == *endpoint).map(|(device, _)| *device)

@@ -9,7 +9,6 @@ const MAX_PER_DEVICE: u64 = 256 * 1024 * 1024;
 /// Most record bytes of all unknown devices together. Their records may arrive before the operation that admits them.
 const MAX_UNKNOWN: u64 = 32 * 1024 * 1024;
 
-/// Storage used by each device.
 #[derive(Debug)]
 pub(super) struct StorageQuota {
     /// Record bytes by author. The key `None` occurs only in a copy from [`Self::for_batch`].

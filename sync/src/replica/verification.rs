@@ -60,7 +60,6 @@ impl Replica {
         Ok(report)
     }
 
-    /// Checks every record of the log.
     fn verify_log(&mut self, report: &mut VerifyReport) -> Result<(), StoreError> {
         let mut row = 0;
         loop {

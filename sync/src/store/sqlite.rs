@@ -27,7 +27,6 @@ use file::data_version;
 
 pub use salvage::{SalvagedLog, salvage_log};
 
-/// Keeps envelopes in an `SQLite` file.
 #[derive(Debug)]
 pub struct SqliteStore {
     db: Connection,

@@ -50,7 +50,6 @@ impl Revocation {
     }
 }
 
-/// Revocations that apply during a reading.
 #[derive(Debug, Default)]
 pub(super) struct Revocations {
     applied: BTreeMap<EnvelopeId, Revocation>,

@@ -57,7 +57,6 @@ struct LazyLane {
     stream: OnceLock<DocumentStream>,
 }
 
-/// The lanes and boards of a workspace.
 #[derive(Default)]
 pub(super) struct DocumentStore {
     /// Write permissions with which the documents were built.
@@ -385,7 +384,6 @@ impl DocumentStore {
         self.stream(stream).into_iter().flat_map(|it| it.changes.values())
     }
 
-    /// Returns the expired changes, which don’t count.
     pub(super) fn expired_changes(&self) -> impl Iterator<Item = &DocumentChange> {
         let expired = self.left_out().filter(|(_, why)| **why == ExclusionReason::Expired);
         expired.map(|(change, _)| change)

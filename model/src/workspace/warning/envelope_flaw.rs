@@ -27,7 +27,6 @@ impl From<PackFlaw> for EnvelopeFlaw {
     }
 }
 
-/// Problem with a received framework pack.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PackFlaw {
     Unreadable,

@@ -20,7 +20,6 @@ pub(super) type ReceivedRecords = Vec<(LinkId, Vec<u8>)>;
 /// Ids of the envelopes that were just stored, by the connection that delivered them.
 type StoredEnvelopes = BTreeMap<LinkId, BTreeSet<EnvelopeId>>;
 
-/// Result of storing the records of one connection.
 #[derive(Default)]
 struct StoreResult {
     ids: Vec<EnvelopeId>,

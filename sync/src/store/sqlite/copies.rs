@@ -16,7 +16,6 @@ pub(super) fn write_copy(db: &Connection, id: EnvelopeId) -> Result<(), StoreErr
     Ok(())
 }
 
-/// Returns how many copies there are.
 pub(super) fn count_copies(db: &Connection) -> Result<usize, StoreError> {
     let count: i64 = db.query_row("SELECT count(*) FROM copy", [], |row| row.get(0))?;
     Ok(usize::try_from(count).unwrap_or(0))

@@ -15,7 +15,6 @@ use crate::{
     store::{StoreError, folder},
 };
 
-/// Records recovered from a damaged log.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SalvagedLog {
     /// Records, as they were stored; their signatures are still to be checked.
