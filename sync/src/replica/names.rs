@@ -111,10 +111,8 @@ impl Replica {
 
     /// Brings a removed review back, unless another one took its title.
     pub(super) fn restore_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let record = self.control().reviews.get(&review);
-        let Some((assessment, title)) = record.map(|it| (it.assessment, it.title.clone())) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let record = self.control().reviews.get(&review).ok_or(EditRefusal::NoReview)?;
+        let (assessment, title) = (record.assessment, record.title.clone());
         self.check_review_title(assessment, &title)?;
         self.write_one(ControlOp::RestoreReview { review }, now)
     }

@@ -494,10 +494,9 @@ impl Replica {
         &self,
         assessment: AssessmentId,
     ) -> Result<std::sync::Arc<Framework>, WriteError> {
-        let Some(assessment) = self.control().assessments.get(&assessment) else {
-            return refuse_edit(EditRefusal::NoAssessment);
-        };
-        let pack = self.state.views.framework(assessment.framework);
+        let record =
+            self.control().assessments.get(&assessment).ok_or(EditRefusal::NoAssessment)?;
+        let pack = self.state.views.framework(record.framework);
         pack.ok_or(WriteError::Refused(EditRefusal::PackNotHere))
     }
 
