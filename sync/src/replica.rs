@@ -379,7 +379,7 @@ impl Replica {
                     views.add_operation(ControlEntry { id, author, sealing_key, body });
                 }
                 Err(ControlBodyError) => {
-                    self.add_warning(envelope, EnvelopeFlaw::UnreadableOperation)
+                    self.add_warning(envelope, EnvelopeFlaw::UnreadableOperation);
                 }
             },
             EnvelopeKind::Keys => match KeysPayload::parse(payload) {

@@ -44,6 +44,7 @@ impl PeerConnection {
         }
     }
 
+    /// Returns the key of the device at the other end.
     pub fn remote_key(&self) -> [u8; 32] {
         *self.sender.connection.remote_id().as_bytes()
     }
@@ -64,7 +65,7 @@ impl PeerConnection {
     }
 
     pub fn close(&self, reason: &DisconnectReason) {
-        close_with_reason(&self.sender.connection, reason);
+        self.sender.close(reason);
     }
 
     /// Returns a handle to the network path, which may change during a connection.
@@ -86,6 +87,11 @@ impl ConnectionSender {
         if !ended || timeout(CLOSE_TIMEOUT, self.stream.stopped()).await.is_err() {
             tracing::debug!("the last frames may not have arrived");
         }
+        self.close(reason);
+    }
+
+    /// Closes the connection at once with a reason. Frames in transit may be lost.
+    pub fn close(&self, reason: &DisconnectReason) {
         close_with_reason(&self.connection, reason);
     }
 }

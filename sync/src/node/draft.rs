@@ -32,7 +32,7 @@ mod tests {
     fn a_draft_is_kept_sealed_and_removed_when_it_is_empty() {
         let folder = tempfile::tempdir().unwrap();
         let dir = WorkspaceDir::new(folder.path(), WorkspaceId::from_bytes([1; 32]));
-        dir.create_folder().unwrap();
+        folder::make_private(dir.folder()).unwrap();
         let [mine, other] = [1, 2].map(|it| Identity::from_seed([it; 32]).local_key());
         assert_eq!(read_draft(&dir, &mine), b"");
         write_draft(&dir, &mine, b"needs a deputy").unwrap();

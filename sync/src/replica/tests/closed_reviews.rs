@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use muster_model::ids::StreamId;
+
 use super::*;
 use crate::{crypto_provider::SystemCrypto, envelope::EnvelopeKind, replica::SavedReviews};
 
@@ -93,7 +95,7 @@ fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let saved = save_reviews(&mut ana, "2026 H2");
     let me = member_id(&mut ben);
     // Ben's device wrote this answer before it learned of the closing.
-    let (_, stream) = ben.my_lane(id).unwrap();
+    let stream = StreamId::lane(id, me);
     let key = *ben.control().lane_keys(id, me).last().unwrap();
     let lane = ben.state.views.lane(id, me).unwrap();
     let payload = lane.prepare_edit(NOW, &[(first_question(), None)]).unwrap();
