@@ -121,7 +121,7 @@ pub fn mode_name(mode: NetworkMode) -> &'static str {
 mod tests {
     use expect_test::{Expect, expect};
     use muster_model::{
-        control::{fold::AuthoredOperation, op::Role},
+        control::op::{AuthoredOperation, Role},
         ids::{DeviceId, EnvelopeId, WorkspaceId},
         workspace::Member,
     };
