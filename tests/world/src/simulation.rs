@@ -187,7 +187,7 @@ impl Simulation {
     fn new(scenario: &Scenario) -> Self {
         // The world and the network use different random numbers.
         let mut world = World::from_seed(scenario.seed ^ 0xb17e5, "ana", small_framework());
-        let mut people = BTreeMap::from([("ana".to_owned(), "ana".to_owned())]);
+        let mut person_of_device = BTreeMap::from([("ana".to_owned(), "ana".to_owned())]);
         let mut names = vec!["ana".to_owned()];
         for number in 1..scenario.devices {
             let name = format!("p{number}");
@@ -196,10 +196,10 @@ impl Simulation {
                 let host = format!("p{}", number - 1);
                 world.join_own_device(&host, &name);
                 world.sync_devices("ana", &host, crate::world::Interruption::Never);
-                people.insert(name.clone(), host);
+                person_of_device.insert(name.clone(), host);
             } else {
                 world.join("ana", &name);
-                people.insert(name.clone(), name.clone());
+                person_of_device.insert(name.clone(), name.clone());
             }
             names.push(name);
         }
@@ -217,7 +217,7 @@ impl Simulation {
         Self {
             world,
             names,
-            people,
+            person_of_device,
             review,
             secrecy: scenario.secrecy,
             network,

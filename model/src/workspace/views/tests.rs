@@ -32,9 +32,9 @@ use crate::{
 
 /// Ana founds, Fay facilitates, Ben and Cleo answer, Otto watches; `r` is a blind review and `q` an open one.
 ///
-/// Each line is `LABEL AUTHOR VERB ARGUMENTS`. The label names the operation and what it creates: `x` is the assessment.
-/// `f`, `b` and `o` are invitations. In the last two lines Ben and Cleo give the keys of their lanes in `r` (`kb`, `kc`)
-/// to themselves and to Fay.
+/// Each line is `LABEL AUTHOR VERB ARGUMENTS`. The label names the operation and what it creates: `x` is the
+/// assessment. `f`, `b` and `o` are invitations. In the last two lines Ben and Cleo give the keys of their lanes in `r`
+/// (`kb`, `kc`) to themselves and to Fay.
 const TEAM: &str = "
     g ana founds Acme
     tf ana invites f facilitator
