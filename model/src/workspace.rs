@@ -19,6 +19,8 @@ use std::{
     sync::Arc,
 };
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     answer::{Answer, AnswerState, PastAnswer},
     control::{
@@ -46,14 +48,13 @@ use crate::{
 };
 
 /// Snapshot of a workspace, as this device can see it.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Workspace {
     pub id: WorkspaceId,
     pub name: String,
     /// Member that this device belongs to; `None` before admission.
     pub me: Option<MemberId>,
     pub device: DeviceId,
-    /// All members, by id.
     pub members: BTreeMap<MemberId, Member>,
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices waiting for an owner's decision.
@@ -89,9 +90,7 @@ pub struct Workspace {
 }
 
 /// Tells who can still read those answers of the user that this device can't decrypt. Ordered from best to worst.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum OwnAnswersAccess {
     /// Devices of other members can read them. The answers count until new ones replace them.
     ReadByOthers,
@@ -103,20 +102,18 @@ pub enum OwnAnswersAccess {
 
 /// Changes of this device's member in one review or board that don't count any more: a device was revoked, or the
 /// member was removed or got another role.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExpiredChanges {
     /// Review of the answers; `None` for decisions on the board of an assessment.
     pub review: Option<ReviewId>,
     /// Title of the review or assessment.
     pub title: String,
-    /// Number of changes.
     pub changes: usize,
     /// The questions they were about.
     pub questions: BTreeSet<NodeId>,
 }
 
 impl Workspace {
-    /// Returns the member this device belongs to.
     pub fn own_member(&self) -> Option<&Member> {
         self.members.get(&self.me?)
     }
@@ -202,10 +199,9 @@ impl Workspace {
 }
 
 /// A person or role holder in a workspace.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     pub id: MemberId,
-    /// Display name.
     pub name: String,
     pub role: Role,
     /// Current devices, in the order of admission. They include a guest's stand-in devices; [`Self::own_devices`]
@@ -245,7 +241,7 @@ impl Member {
 }
 
 /// Team of a member, with the author of the entry.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TeamMembership {
     /// Name of the team; empty for none.
     pub name: String,
@@ -256,11 +252,9 @@ pub struct TeamMembership {
     pub op: EnvelopeId,
 }
 
-/// An invitation.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invite {
     pub id: InviteId,
-    /// The role given.
     pub role: Role,
     /// Set for a further device of this member.
     pub member: Option<MemberId>,
@@ -271,7 +265,6 @@ pub struct Invite {
     pub expires: Timestamp,
     /// Whether any member may admit a device that presents the ticket, without asking.
     pub auto_admit: bool,
-    /// Whether it was taken back.
     pub revoked: bool,
     /// Devices that joined with it, with the operations that admitted them.
     pub joined: Vec<(DeviceId, AuthoredOperation)>,
@@ -285,9 +278,8 @@ pub struct Invite {
 }
 
 /// A device waiting for an owner's decision.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinRequest {
-    /// The invitation presented.
     pub invite: InviteId,
     pub card: DeviceCard,
     /// The name they gave.
@@ -299,7 +291,7 @@ pub struct JoinRequest {
 }
 
 /// One framework applied to one scope.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     pub id: AssessmentId,
     pub framework: FrameworkHash,
@@ -310,21 +302,16 @@ pub struct Assessment {
     pub created: Timestamp,
 }
 
-/// A review that was removed.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
-    /// The member who removed it.
     pub by: MemberId,
 }
 
-/// State of a review.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReviewState {
     /// People answer.
@@ -336,7 +323,7 @@ pub enum ReviewState {
 }
 
 /// A review: one pass through an assessment, such as “2026 H2”, with its answers, decisions and result.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Review {
     pub id: ReviewId,
     pub assessment: AssessmentId,
@@ -344,7 +331,6 @@ pub struct Review {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
-    /// Due date for answers.
     pub due: Option<Date>,
     /// Time of opening, as claimed.
     pub opened: Timestamp,
@@ -421,8 +407,7 @@ impl Review {
     }
 }
 
-/// Access of this device to a lane.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
     /// The lane belongs to this device's member.
@@ -434,7 +419,7 @@ pub enum LaneAccess {
 }
 
 /// One respondent's answers in one review.
-#[derive(Debug, Clone, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(from = "snapshot_bytes::SavedLane", into = "snapshot_bytes::SavedLane")]
 pub struct LaneView {
     pub member: MemberId,
@@ -470,9 +455,7 @@ fn collect_answers(lanes: &BTreeMap<MemberId, LaneView>) -> BTreeMap<NodeId, Arc
 ///
 /// Every device compares the reveal with the submissions, so that a facilitator can't alter or leave out submitted
 /// answers unnoticed.
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize,
-)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ReviewAlarm {
     /// The reveal names other answers than were submitted. Those submitted count.
     Altered,
@@ -498,7 +481,7 @@ impl ReviewAlarm {
 }
 
 /// Shared decisions of an assessment, for one review.
-#[derive(Debug, Clone, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct BoardView {
     /// Agreed answers by question, each with author and time. Several were written concurrently; the first one counts.
     pub agreed: BTreeMap<NodeId, Vec<(Agreement, Option<MemberId>, Timestamp)>>,
@@ -516,9 +499,8 @@ pub struct BoardView {
 }
 
 /// One line of the control history, for people.
-#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryLine {
-    /// The operation.
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,

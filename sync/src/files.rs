@@ -84,13 +84,11 @@ impl From<io::Error> for FileError {
     }
 }
 
-/// Status of a file on this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum FileStatus {
     /// The file is complete on this device.
     Here,
     /// It is being downloaded. Holds the number of received pieces and the total number.
-    #[serde(rename = "Coming")]
     Downloading(u32, u32),
     /// It is not here yet.
     Missing,
@@ -103,17 +101,13 @@ pub enum FileStatus {
 /// Action for the caller to perform, or an event for it to report.
 #[derive(Debug)]
 pub enum FileTask {
-    /// Send this message over the connection.
     Send(FileLinkId, FileMessage),
-    /// Close the connection.
     Disconnect(FileLinkId, ProtocolViolation),
     /// A file is complete on this device now.
     FileAdded(FileId),
-    /// The disk failed.
     DiskFailed(FileError),
 }
 
-/// The files of one workspace on this device.
 #[derive(Debug)]
 pub struct WorkspaceFiles {
     file_store: FileStore,
@@ -168,7 +162,6 @@ impl WorkspaceFiles {
         self.local_files = complete;
     }
 
-    /// Returns the files that answers refer to.
     pub fn referenced_files(&self) -> &BTreeMap<FileId, FileReference> {
         self.references.references()
     }

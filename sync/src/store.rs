@@ -56,12 +56,10 @@ impl From<io::Error> for StoreError {
     }
 }
 
-/// A record as it was read.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredRecord {
     /// Number of the record in this store, from 1. Other stores number their records differently.
     pub row: u64,
-    /// The whole record.
     pub record: Vec<u8>,
     /// MAC of the record under this device's local key, stored after the signature was checked. It spares checking the
     /// signature again at each start.
@@ -99,7 +97,6 @@ pub trait EnvelopeStore: Send {
     /// Commits the transaction. On return all of it is on disk; on error nothing is.
     fn commit(&mut self) -> Result<(), StoreError>;
 
-    /// Rolls the transaction back, if there is one.
     fn rollback(&mut self) -> Result<(), StoreError>;
 
     /// Appends envelopes in order, and returns whether each was new.
@@ -127,10 +124,8 @@ pub trait EnvelopeStore: Send {
     /// Returns whether another process wrote since the last call.
     fn has_changed(&mut self) -> Result<bool, StoreError>;
 
-    /// Returns a local value.
     fn read_local_value(&mut self, key: &str) -> Result<Option<Vec<u8>>, StoreError>;
 
-    /// Stores a local value.
     fn set_local_value(&mut self, key: &str, value: &[u8]) -> Result<(), StoreError>;
 }
 

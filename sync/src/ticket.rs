@@ -32,7 +32,6 @@ pub use self::{
     words::verification_words,
 };
 
-/// A text that is not a usable ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketError {
     Empty,
@@ -59,9 +58,7 @@ pub struct Ticket {
 }
 
 impl Ticket {
-    /// Most hosts a ticket carries.
     pub const MAX_HOSTS: usize = 4;
-    /// Most sockets a ticket carries for one host.
     pub const MAX_SOCKETS: usize = 6;
     /// Longest text that is looked at, in bytes.
     pub const MAX_TEXT: usize = 64 * 1024;
@@ -97,7 +94,6 @@ impl Ticket {
         prove_with_key(self.workspace, &self.invite_key(), card, signer, purpose)
     }
 
-    /// Returns the ticket as the text of a file.
     pub fn file_text(&self) -> String {
         format!(
             "# A ticket to join a Muster workspace. Whoever has it can ask to join.\n\

@@ -64,7 +64,6 @@ pub struct JoinClaim<'a> {
 /// that the result can be cached.
 pub type VerifyClaimOf<'a> = &'a dyn Fn(EnvelopeId, &JoinClaim<'_>) -> bool;
 
-/// Folds the operations of `workspace`.
 pub fn fold_history(
     workspace: WorkspaceId,
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
@@ -99,7 +98,6 @@ pub fn fold_history(
     control
 }
 
-/// Inputs of one reading of the history.
 struct FoldContext<'a> {
     workspace: WorkspaceId,
     /// Tells which operations the author of an operation had seen.

@@ -15,7 +15,6 @@ use crate::wire::DisconnectReason;
 pub const MAX_OUTGOING: usize = 6;
 /// Maximum number of additional outgoing links to devices on the local network.
 pub const MAX_NEARBY: usize = 10;
-/// Maximum number of incoming links.
 pub const MAX_INCOMING: usize = 32;
 /// Maximum number of outgoing links and attempts while all known devices are dialled.
 pub const MAX_DIALLING_ALL: usize = 64;
@@ -33,7 +32,6 @@ pub type EndpointKey = [u8; 32];
 /// Id of a link, assigned by the caller.
 pub type PeerLinkId = u64;
 
-/// Input of the peer table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PeerInput {
     /// A member's device may be reachable: found on the network, or its address was typed or came with a ticket.
@@ -57,7 +55,6 @@ pub enum PeerInput {
     Tick,
 }
 
-/// Side that opened the connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DialledBy {
     /// This side.
@@ -66,7 +63,6 @@ pub enum DialledBy {
     Them,
 }
 
-/// Action for the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PeerAction {
     /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
@@ -169,7 +165,6 @@ impl PeerTable {
         out
     }
 
-    /// Returns the known devices.
     pub fn endpoints(&self) -> impl Iterator<Item = &EndpointKey> {
         self.known.keys()
     }
@@ -191,7 +186,12 @@ impl PeerTable {
 
     /// Returns whether it is worth waiting for a connection to `endpoint`: it isn't connected, no attempt has failed,
     /// and it is either not dialled yet or has been dialled for less than `time_limit`.
-    pub fn may_answer(&self, now: Duration, endpoint: &EndpointKey, time_limit: Duration) -> bool {
+    pub fn is_dial_pending(
+        &self,
+        now: Duration,
+        endpoint: &EndpointKey,
+        time_limit: Duration,
+    ) -> bool {
         let peer = self.known.get(endpoint).filter(|it| it.failed_attempts == 0);
         peer.is_some_and(|it| match it.state {
             PeerState::Waiting { .. } => true,
@@ -200,11 +200,11 @@ impl PeerTable {
         })
     }
 
-    /// Returns whether [`Self::may_answer`] holds for any known device.
-    pub fn any_may_answer(&self, now: Duration, time_limit: Duration) -> bool {
+    /// Returns whether [`Self::is_dial_pending`] holds for any known device.
+    pub fn has_pending_dial(&self, now: Duration, time_limit: Duration) -> bool {
         // At the limit of connections no further device will be dialled, so there is nothing to wait for.
         let has_room = self.count_links(DialledBy::Us) < MAX_DIALLING_ALL;
-        has_room && self.known.keys().any(|it| self.may_answer(now, it, time_limit))
+        has_room && self.known.keys().any(|it| self.is_dial_pending(now, it, time_limit))
     }
 
     fn peer_state(&self, endpoint: &EndpointKey) -> Option<PeerState> {

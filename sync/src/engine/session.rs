@@ -56,12 +56,9 @@ const MAX_ROUND_INTERVAL: Duration = Duration::from_mins(1);
 /// offers all their ids.
 const MAX_GROUPS: usize = 8192;
 
-/// Input of a session.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SessionInput {
-    /// The connection was opened.
     Connected,
-    /// A message was received.
     Message(SyncMessage),
     /// The received bytes aren't a message.
     Garbled(WireError),
@@ -110,7 +107,6 @@ pub enum SessionAction {
     Close(ProtocolViolation),
 }
 
-/// Progress of the peer compared with this replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerProgress {
     /// `true` if both replicas have exactly the same envelopes.
@@ -138,14 +134,11 @@ pub enum ProtocolViolation {
     Silent,
 }
 
-/// Sync over one connection.
 #[derive(Debug)]
 pub struct SyncSession {
-    /// Group of this device's own envelopes.
     own_group: DevicePrefix,
     /// Group of the peer's own envelopes, once it said hello.
     peer_group: Option<DevicePrefix>,
-    /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
     /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
     own_count_at_peer: Option<u32>,
@@ -218,7 +211,6 @@ impl SyncSession {
         matches!(self.round, SyncRound::Idle { .. })
     }
 
-    /// Returns the progress of the peer, as far as it is known.
     pub fn peer_progress(&self, index: &EnvelopeIndex) -> Option<PeerProgress> {
         let has_everything = self.peer_state?.root == index.root_digest();
         let own_count = index.count_in(self.own_group);
@@ -429,7 +421,6 @@ impl SyncSession {
         self.own_count_at_peer = state.by_receiver.or(self.own_count_at_peer);
     }
 
-    /// Reports the progress of the peer if it changed.
     fn report_progress(&mut self, index: &EnvelopeIndex, out: &mut Vec<SessionAction>) {
         let Some(progress) = self.peer_progress(index) else { return };
         self.own_count_at_peer =
@@ -454,7 +445,6 @@ fn request_storing(records: Vec<Vec<u8>>, out: &mut Vec<SessionAction>) {
     }
 }
 
-/// Returns the length of all records together.
 fn total_length(records: &[Vec<u8>]) -> u64 {
     records
         .iter()

@@ -9,7 +9,6 @@ use crate::{
 /// Most bytes of files in one bundle; the rest goes into the next one.
 const MAX_BYTES: u64 = 256 << 20;
 
-/// Files for a bundle, in their stored format.
 #[derive(Debug, Default)]
 pub struct PackedFiles {
     pub files: Vec<Vec<u8>>,
@@ -46,7 +45,6 @@ impl WorkspaceFiles {
         out
     }
 
-    /// Previews an import of `files`.
     pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {
         summary.files = files.len();
         for file in files {

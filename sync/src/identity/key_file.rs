@@ -88,7 +88,6 @@ impl Identity {
         if Self::load(path)?.seed == self.seed { Ok(()) } else { Err(IdentityError::OtherKeys) }
     }
 
-    /// Returns the text of the key file.
     pub(super) fn file_text(&self) -> Zeroizing<String> {
         let seed = Zeroizing::new(data_encoding::HEXLOWER.encode(&*self.seed));
         Zeroizing::new(format!(
@@ -101,7 +100,6 @@ impl Identity {
         ))
     }
 
-    /// Reads the text of a key file.
     pub(super) fn parse(text: &[u8]) -> Result<Self, IdentityError> {
         let text = std::str::from_utf8(text).ok().ok_or(IdentityError::Damaged)?;
         let mut lines = text.lines().map(str::trim_end).filter(|it| !it.starts_with('#'));
@@ -143,10 +141,7 @@ fn read_key_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, IdentityError> {
 /// return.
 fn write_beside(path: &Path, content: &[u8]) -> io::Result<PathBuf> {
     let new = path.with_extension("new");
-    match fs::remove_file(&new) {
-        Err(err) if err.kind() != io::ErrorKind::NotFound => return Err(err),
-        Ok(()) | Err(_) => {}
-    }
+    folder::remove_if_exists(&new)?;
     let mut file = folder::create_private(&new)?;
     file.write_all(content)?;
     file.sync_all()?;

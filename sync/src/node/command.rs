@@ -71,13 +71,11 @@ pub struct DeviceAddress {
     pub relay: Option<RelayUrl>,
 }
 
-/// A text that is not an address of a device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AddressError {
     Shape,
     Endpoint,
     Socket(String),
-    /// The relay URL in it is invalid.
     Relay(RelayError),
 }
 
@@ -118,7 +116,6 @@ impl FromStr for DeviceAddress {
     }
 }
 
-/// Command to the node.
 #[derive(Debug)]
 pub enum NodeCommand {
     /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
@@ -248,12 +245,10 @@ pub enum JoinDecision {
     Admit,
 }
 
-/// Mode of a bundle import.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BundleImportMode {
     /// Preview only. Nothing changes.
     DryRun,
-    /// Import.
     Apply,
 }
 
@@ -268,7 +263,6 @@ pub struct AttachedFile {
     pub bytes: Vec<u8>,
     /// Kind of evidence; may be empty.
     pub kind: String,
-    /// Date of the evidence.
     pub date: Option<Date>,
 }
 
@@ -278,7 +272,6 @@ impl fmt::Debug for AttachedFile {
     }
 }
 
-/// Conditions of a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TicketOptions {
     pub role: Role,
@@ -290,11 +283,9 @@ pub struct TicketOptions {
     pub uses: u32,
     /// Time until it expires, in milliseconds.
     pub valid_ms: u64,
-    /// Note on the intended person.
     pub note: String,
 }
 
-/// Result of a command.
 #[derive(Debug)]
 pub enum CommandReply {
     /// The stored draft; empty if there is none.
@@ -334,7 +325,6 @@ pub enum CommandReply {
     AgreementHistory(Vec<PastAgreement>),
     /// An Automerge file; `None` if this device can read nothing there.
     Document(Option<Vec<u8>>),
-    /// The workspace as it was.
     PastWorkspace(Arc<Workspace>),
     /// A file was attached; the answer that names it is on disk.
     ///
@@ -343,7 +333,6 @@ pub enum CommandReply {
         file: FileId,
         envelopes: Vec<EnvelopeId>,
     },
-    /// A file that was opened.
     File {
         /// The name given by the member who attached it.
         name: String,
@@ -405,7 +394,6 @@ pub struct JoinFile {
     pub bytes: Option<Vec<u8>>,
 }
 
-/// Summary of an exchange.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
 pub struct SyncSummary {
     /// Received envelopes.
@@ -420,7 +408,6 @@ pub struct SyncSummary {
     pub idle: bool,
 }
 
-/// Result of `verify`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize)]
 pub struct VerifyReport {
     /// Envelopes read and checked.
@@ -524,7 +511,6 @@ impl From<WriteError> for CommandError {
     }
 }
 
-/// Data folder and behaviour of the node.
 #[derive(Debug, Clone)]
 pub struct NodeOptions {
     pub data_dir: PathBuf,

@@ -58,7 +58,6 @@ use crate::{
 const SETTINGS: &str = "network";
 /// Endpoints of devices that reported the removal of this one.
 const REMOVED_BY: &str = "removed-by";
-/// Addresses of other devices.
 const ADDRESSES: &str = "addresses";
 /// The [`LastSeen`] of each device.
 const LAST_SEEN: &str = "seen";
@@ -101,7 +100,6 @@ struct LastSeen {
     own_envelopes: u64,
 }
 
-/// One open workspace.
 #[derive(Debug)]
 pub(super) struct OpenWorkspace {
     pub(super) dir: WorkspaceDir,
@@ -113,7 +111,6 @@ pub(super) struct OpenWorkspace {
     pub(super) settings: NetworkSettings,
     pub(super) network: Option<NetworkState>,
     links: BTreeMap<LinkId, PeerLink>,
-    /// Id that was given to the latest link.
     last_link: LinkId,
     join_limiter: JoinRateLimiter,
     /// Records that aren't stored yet.
@@ -124,7 +121,6 @@ pub(super) struct OpenWorkspace {
     /// Endpoints that the user asked to reach by address. If there are any, `muster sync` waits only for these to
     /// connect.
     requested_devices: BTreeSet<[u8; 32]>,
-    /// The current snapshot.
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.
     snapshot_revision: Option<u64>,
@@ -148,14 +144,10 @@ impl OpenWorkspace {
         context: NodeContext,
     ) -> Result<Self, CommandError> {
         let OpenedReplica { mut replica, repair_notice, read_only } = opened;
-        let settings: NetworkSettings =
-            local_values::read_value(&mut replica, SETTINGS)?.unwrap_or_default();
-        let addresses: Vec<DeviceAddress> =
-            local_values::read_value(&mut replica, ADDRESSES)?.unwrap_or_default();
-        let seen: Vec<(DeviceId, LastSeen)> =
-            local_values::read_value(&mut replica, LAST_SEEN)?.unwrap_or_default();
-        let removed_by: Vec<[u8; 32]> =
-            local_values::read_value(&mut replica, REMOVED_BY)?.unwrap_or_default();
+        let settings: NetworkSettings = local_values::read_value(&mut replica, SETTINGS)?;
+        let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
+        let seen: Vec<(DeviceId, LastSeen)> = local_values::read_value(&mut replica, LAST_SEEN)?;
+        let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
         let workspace = Arc::new(replica.snapshot());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
         let synced =
@@ -216,7 +208,6 @@ impl OpenWorkspace {
         self.context.send_event(NodeEvent::Warning { workspace, sentence: sentence.into() });
     }
 
-    /// Fails if the workspace is read-only.
     pub(super) fn check_writable(&self) -> Result<(), CommandError> {
         match &self.read_only {
             Some(why) => Err(CommandError::ReadOnly(why.clone())),
@@ -244,7 +235,6 @@ impl OpenWorkspace {
         written
     }
 
-    /// Sets and stores the network mode.
     pub(super) fn set_mode(&mut self, mode: NetworkMode) -> Result<(), CommandError> {
         self.mode = mode;
         self.settings.mode = mode;
@@ -365,7 +355,6 @@ impl OpenWorkspace {
         }
     }
 
-    /// Does the periodic work of the network.
     pub(super) fn on_tick(&mut self, ticks: u64) {
         if let Some(network) = &mut self.network {
             network.remove_finished_tasks();

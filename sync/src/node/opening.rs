@@ -11,10 +11,8 @@ use crate::{
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, folder},
 };
 
-/// A workspace ready for work.
 pub(super) struct OpenedReplica {
     pub(super) replica: Replica,
-    /// Description of a repair, if there was one.
     pub(super) repair_notice: Option<String>,
     /// Reason why the workspace is read-only, if so.
     pub(super) read_only: Option<String>,
@@ -105,7 +103,7 @@ pub(super) fn create_workspace(
     let unusable = |source| CommandError::DataDir { path: dir.folder().to_owned(), source };
     let new = dir.unfinished();
     new.delete_folder().map_err(unusable)?;
-    new.create_folder().map_err(unusable)?;
+    folder::make_private(new.folder()).map_err(unusable)?;
     identity.save(&new.key_path())?;
     let log = SqliteStore::open(&new.log_path())?;
     log.with_local_key(identity.local_key()).append_envelopes(first)?;

@@ -52,11 +52,6 @@ impl WorkspaceDir {
         self.workspace
     }
 
-    /// Makes the folder, readable by its owner alone.
-    pub(super) fn create_folder(&self) -> io::Result<()> {
-        folder::make_private(&self.folder)
-    }
-
     /// Moves the data directory's `frameworks` folder into this workspace, if this is the only workspace.
     ///
     /// That folder holds frameworks that the user imported before any workspace existed. After the move they are
@@ -72,7 +67,6 @@ impl WorkspaceDir {
         Ok(())
     }
 
-    /// Deletes the folder and all in it, if it is there.
     pub(super) fn delete_folder(&self) -> io::Result<()> {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
@@ -123,7 +117,6 @@ impl WorkspaceDir {
         self.folder.join("draft")
     }
 
-    /// Folder of attached files.
     pub(super) fn files_path(&self) -> PathBuf {
         self.folder.join("files")
     }

@@ -41,10 +41,8 @@ pub struct BundleSummary {
     pub refused: Vec<BundleRefusal>,
 }
 
-/// Reason why a part of a bundle was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleRefusal {
-    /// An envelope is invalid.
     Envelope(EnvelopeFlaw),
     /// An attached file can't be stored: the reason, in English.
     File(String),

@@ -12,7 +12,6 @@ use muster_model::{
 use super::{PAGE, Replica};
 use crate::{identity::SignedStatement, node::command::VerifyReport, store::StoreError};
 
-/// A problem that the verification found.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum VerifyProblem {
     /// A record of the log is invalid.
@@ -61,7 +60,6 @@ impl Replica {
         Ok(report)
     }
 
-    /// Checks every record of the log.
     fn verify_log(&mut self, report: &mut VerifyReport) -> Result<(), StoreError> {
         let mut row = 0;
         loop {

@@ -62,7 +62,6 @@ impl From<EditRefusal> for WriteError {
 /// Ids of the envelopes that were written, in order, or the reason why there are none.
 pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
-/// Returns a refusal as an error.
 pub(super) fn refuse_edit<T>(why: impl Into<EditRefusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }
@@ -275,9 +274,7 @@ impl Replica {
         key: KeyId,
         payload: &[u8],
     ) -> Result<VerifiedEnvelope, WriteError> {
-        let Some(key) = self.state.keys.keyring.get(&key) else {
-            return refuse_edit(EditRefusal::NoKey);
-        };
+        let key = self.state.keys.keyring.get(&key).ok_or(EditRefusal::NoKey)?;
         let mut writer = LogWriter {
             crypto: &*self.crypto,
             identity: &self.identity,
@@ -301,9 +298,7 @@ impl Replica {
         answers: &[(NodeId, Option<Answer>)],
         now: Timestamp,
     ) -> WriteResult {
-        let Some((me, stream)) = self.my_lane(review) else {
-            return refuse_edit(EditRefusal::NotAdmitted);
-        };
+        let me = self.me().ok_or(EditRefusal::NotAdmitted)?;
         let framework = self.framework_of(review)?;
         // `now` is in UTC, and the user's local date may be one day ahead.
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
@@ -327,6 +322,7 @@ impl Replica {
             lane.prepare_edit(now, answers)
         };
         let payload = payload.map_err(EditRefusal::from)?;
+        let stream = StreamId::lane(review, me);
         ids.push(self.write_envelope(EnvelopeKind::Lane, stream, key, &payload)?);
         ids.extend(self.renew_submission(review, me, now)?);
         Ok(ids)
@@ -342,9 +338,7 @@ impl Replica {
         ids: &mut Vec<EnvelopeId>,
     ) -> Result<KeyId, WriteError> {
         let control = self.control();
-        let Some(review_record) = control.review(review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_record = control.review(review).ok_or(EditRefusal::NoReview)?;
         if review_record.state == ReviewState::Closed {
             return refuse_edit(EditRefusal::ReviewClosed);
         }
@@ -422,7 +416,9 @@ impl Replica {
     fn write_assignment(&mut self, op: Op, now: Timestamp) -> WriteResult {
         if let Op::Assign { review, member, add, .. } = &op {
             for node in add {
-                self.check_node(*review, node)?;
+                if self.framework_of(*review)?.node(node).is_none() {
+                    return refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() });
+                }
             }
             if !add.is_empty() && self.is_strict(*review) {
                 self.refuse_guest(*member)?;
@@ -457,9 +453,7 @@ impl Replica {
     /// lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
-        let Some(review_record) = control.reviews.get(&review) else {
-            return refuse_edit(EditRefusal::NoReview);
-        };
+        let review_record = control.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
         let is_strict = review_record.secrecy == Secrecy::Strict;
         let mut lanes = Vec::new();
         // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
@@ -492,20 +486,17 @@ impl Replica {
     }
 
     fn framework_of(&self, review: ReviewId) -> Result<std::sync::Arc<Framework>, WriteError> {
-        match self.control().review(review) {
-            Some(review_record) => self.assessment_framework(review_record.assessment),
-            None => refuse_edit(EditRefusal::NoReview),
-        }
+        let review_record = self.control().review(review).ok_or(EditRefusal::NoReview)?;
+        self.assessment_framework(review_record.assessment)
     }
 
     pub(super) fn assessment_framework(
         &self,
         assessment: AssessmentId,
     ) -> Result<std::sync::Arc<Framework>, WriteError> {
-        let Some(assessment) = self.control().assessments.get(&assessment) else {
-            return refuse_edit(EditRefusal::NoAssessment);
-        };
-        let pack = self.state.views.framework(assessment.framework);
+        let record =
+            self.control().assessments.get(&assessment).ok_or(EditRefusal::NoAssessment)?;
+        let pack = self.state.views.framework(record.framework);
         pack.ok_or(WriteError::Refused(EditRefusal::PackNotHere))
     }
 
@@ -519,13 +510,6 @@ impl Replica {
             Ok(())
         } else {
             refuse_edit(EditRefusal::NoQuestion { question: question.clone() })
-        }
-    }
-
-    fn check_node(&self, review: ReviewId, node: &NodeId) -> Result<(), WriteError> {
-        match self.framework_of(review)?.node(node) {
-            Some(_) => Ok(()),
-            None => refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() }),
         }
     }
 }

@@ -44,10 +44,11 @@ pub(in crate::report) struct QuestionFacts {
     pub(in crate::report) value: Option<Exact>,
     pub(in crate::report) state: ValueState,
     /// Explanation of the value, in English.
-    pub(in crate::report) how: String,
+    #[serde(rename = "how")]
+    pub(in crate::report) english_explanation: String,
     /// The same explanation in the language of the report.
     #[serde(skip)]
-    pub(in crate::report) how_text: String,
+    pub(in crate::report) explanation: String,
     pub(in crate::report) disagreement: Option<AnswerSpread>,
     #[serde(rename = "voices")]
     pub(in crate::report) answers: Vec<RespondentAnswer>,
@@ -88,7 +89,7 @@ pub(in crate::report) struct AnswerSpread {
 }
 
 /// Answer of one respondent.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct RespondentAnswer {
     /// Name or role; empty in an anonymous report.
     pub(in crate::report) by: String,
@@ -101,7 +102,7 @@ pub(in crate::report) struct RespondentAnswer {
 }
 
 /// A change of an answer after the reveal, which doesn't count.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(in crate::report) enum LateAnswer {
     /// They withdrew their answer.
@@ -112,7 +113,7 @@ pub(in crate::report) enum LateAnswer {
 }
 
 /// The value of an answer with its details.
-#[derive(Debug, Clone, PartialEq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct StatedAnswer {
     #[serde(rename = "said")]
     pub(in crate::report) value: AnswerValue,
@@ -132,7 +133,7 @@ pub(in crate::report) struct StatedAnswer {
 }
 
 /// Origin of an answer of a guest.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(in crate::report) struct RecordingFacts {
     pub(in crate::report) route: AnswerRoute,
     /// Name or role of the member who recorded it; empty in an anonymous report.
@@ -158,7 +159,7 @@ pub(in crate::report) struct AgreedAnswer {
     pub(in crate::report) by: String,
     pub(in crate::report) at: Option<Timestamp>,
     /// Answers it was based on; none if they weren't recorded or may not be shown.
-    pub(in crate::report) based_on: Vec<AgreementBasis>,
+    pub(in crate::report) based_on: Vec<UnderlyingAnswer>,
     /// Names of respondents who have changed their answer since the agreement. Only answers that this device
     /// can read are compared.
     #[serde(rename = "moved")]
@@ -169,10 +170,10 @@ pub(in crate::report) struct AgreedAnswer {
 
 /// An answer that an agreed answer was based on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(in crate::report) struct AgreementBasis {
+pub(in crate::report) struct UnderlyingAnswer {
     /// Name or role; empty in an anonymous report.
     pub(in crate::report) by: String,
-    /// Hash of the change that contains it; `None` in an anonymous report.
+    /// Hash of the change that contains it; only in a report with names.
     pub(in crate::report) change: Option<EditId>,
 }
 
@@ -250,7 +251,7 @@ impl<'a> QuestionReader<'a> {
         let named = pseudonyms.naming == PeopleNaming::Names;
         let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
         for (question, by, at, text) in &source.review.board.comments {
-            let by = by.map_or_else(String::new, |it| pseudonyms.name_for_programs(it));
+            let by = by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it));
             let (at, text) = (named.then_some(*at), pseudonyms.replace_names(text));
             comments.entry(question).or_default().push(CommentFacts { by, at, text });
         }
@@ -277,9 +278,7 @@ impl<'a> QuestionReader<'a> {
             .filter_map(|(member, lane)| self.respondent_answer(*member, lane, id))
             .collect();
         if self.pseudonyms.naming == PeopleNaming::Anonymous {
-            // In an anonymous report the order of people would reveal their identity, so answers are sorted
-            // by content.
-            answers.sort_by_cached_key(sort_key);
+            sort_by_content(&mut answers);
         }
         let title = |it: &Node| framework.localized(&it.text).to_owned();
         let scale = node.and_then(|it| framework.scale_of(it));
@@ -294,10 +293,10 @@ impl<'a> QuestionReader<'a> {
             numbers,
             value,
             state,
-            how: outcome.map_or_else(String::new, |it| {
+            english_explanation: outcome.map_or_else(String::new, |it| {
                 in_english(|| explain::describe_value_explanation(&it.how))
             }),
-            how_text: outcome
+            explanation: outcome
                 .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),
             answers,
@@ -332,7 +331,7 @@ impl<'a> QuestionReader<'a> {
             || matches!(late_answer, Some(LateAnswer::Changed(_)))
             || conflicting_values.iter().any(Option::is_some);
         has_answer.then(|| RespondentAnswer {
-            by: self.pseudonyms.name_for_programs(member),
+            by: self.pseudonyms.name_or_empty(member),
             counted,
             late: late_answer,
             conflicting_values,
@@ -360,7 +359,7 @@ impl<'a> QuestionReader<'a> {
     /// Returns the origin of a guest's answer; `None` in an anonymous report, where it would set guests apart from
     /// members.
     fn recording_facts(&self, it: Recording) -> Option<RecordingFacts> {
-        let by = self.pseudonyms.name_for_programs(it.by);
+        let by = self.pseudonyms.name_or_empty(it.by);
         let on = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
         let is_shown = self.pseudonyms.naming != PeopleNaming::Anonymous;
         is_shown.then_some(RecordingFacts { route: it.route, by, on })
@@ -380,7 +379,7 @@ impl<'a> QuestionReader<'a> {
     }
 
     /// Returns the answers that `agreed` was based on, in the order of people.
-    fn agreement_basis(&self, agreed: &Agreement) -> Vec<AgreementBasis> {
+    fn underlying_answers(&self, agreed: &Agreement) -> Vec<UnderlyingAnswer> {
         if self.is_blind {
             return Vec::new();
         }
@@ -388,11 +387,11 @@ impl<'a> QuestionReader<'a> {
         let members = &self.source.workspace.members;
         let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
         all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
-        let answer_basis = |(who, change): &(MemberId, EditId)| AgreementBasis {
-            by: self.pseudonyms.name_for_programs(*who),
+        let to_underlying_answer = |(who, change): &(MemberId, EditId)| UnderlyingAnswer {
+            by: self.pseudonyms.name_or_empty(*who),
             change: named.then_some(*change),
         };
-        all.into_iter().map(answer_basis).collect()
+        all.into_iter().map(to_underlying_answer).collect()
     }
 
     /// Returns the names of respondents who have changed their answer since the agreement.
@@ -402,7 +401,7 @@ impl<'a> QuestionReader<'a> {
         } else {
             self.source.review.changed_since_agreement(id, agreed)
         };
-        all.into_iter().map(|it| self.pseudonyms.name_for_programs(it)).collect()
+        all.into_iter().map(|it| self.pseudonyms.name_or_empty(it)).collect()
     }
 
     /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
@@ -411,7 +410,7 @@ impl<'a> QuestionReader<'a> {
         for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
             let counts = out.is_empty();
             let answer = self.agreed_answer(id, agreement);
-            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_for_programs(it));
+            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it));
             let at = (self.pseudonyms.naming == PeopleNaming::Names).then_some(*at);
             out.push(AgreedAnswer { by, at, counts, ..answer });
         }
@@ -424,7 +423,7 @@ impl<'a> QuestionReader<'a> {
         let value = agreement.value.as_ref().map(|it| self.without_names(it));
         let text = value.as_ref().map(|it| describe_value(framework, id, it));
         let dissent = agreement.dissent.iter().map(|(member, text)| {
-            (self.pseudonyms.name_for_programs(*member), self.pseudonyms.replace_names(text))
+            (self.pseudonyms.name_or_empty(*member), self.pseudonyms.replace_names(text))
         });
         AgreedAnswer {
             text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
@@ -435,7 +434,7 @@ impl<'a> QuestionReader<'a> {
             dissent: dissent.collect(),
             by: String::new(),
             at: None,
-            based_on: self.agreement_basis(agreement),
+            based_on: self.underlying_answers(agreement),
             changed_since: self.changed_since(id, agreement),
             counts: false,
         }
@@ -463,7 +462,12 @@ fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
     }
 }
 
-/// Returns the sort key of an answer in an anonymous report: its level, then its text.
+/// Sorts the answers of an anonymous report, in which the order of people would reveal their identity.
+fn sort_by_content(answers: &mut [RespondentAnswer]) {
+    answers.sort_by(|one, other| sort_key(one).cmp(&sort_key(other)).then_with(|| one.cmp(other)));
+}
+
+/// Returns the level of an answer, then its text.
 fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
     let stated_answer = respondent_answer.counted.as_ref();
     let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
@@ -490,5 +494,33 @@ fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<u
         | AnswerValue::DontKnow
         | AnswerValue::Text(_)
         | AnswerValue::Number(_) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn answer_with_evidence(evidence: &str) -> RespondentAnswer {
+        let counted = Some(StatedAnswer {
+            value: AnswerValue::DontKnow,
+            text: String::new(),
+            level: None,
+            note: String::new(),
+            basis: AnswerBasis::Claimed,
+            evidence: vec![evidence.to_owned()],
+            recording: None,
+            at: None,
+        });
+        RespondentAnswer { by: String::new(), counted, late: None, conflicting_values: Vec::new() }
+    }
+
+    #[test]
+    fn anonymous_answers_that_differ_only_in_evidence_lose_the_order_of_people() {
+        let mut one_order = ["policy", "audit"].map(answer_with_evidence);
+        let mut other_order = ["audit", "policy"].map(answer_with_evidence);
+        sort_by_content(&mut one_order);
+        sort_by_content(&mut other_order);
+        assert_eq!(one_order, other_order);
     }
 }

@@ -21,7 +21,7 @@ pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<(Workspac
         let mut sentences = Vec::new();
         sentences.extend(late::describe_new_late(old, new));
         sentences.extend(news::describe_new_events(old, new));
-        sentences.extend(news::describe_overturned(old, new));
+        sentences.extend(news::describe_side_effects(old, new));
         let skipped = sentences.len().saturating_sub(MAX_LISTED);
         listed.extend(sentences.into_iter().skip(skipped).map(|it| (*id, it)));
     }

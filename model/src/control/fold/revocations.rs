@@ -42,7 +42,6 @@ pub(super) struct Revocation {
 }
 
 impl Revocation {
-    /// Returns whether it applies to `device` of `member`.
     pub(super) fn applies_to(&self, device: DeviceId, member: MemberId) -> bool {
         match self.kind {
             RevocationKind::Role(target, _) | RevocationKind::Remove(target) => target == member,
@@ -51,7 +50,6 @@ impl Revocation {
     }
 }
 
-/// Revocations that apply during a reading.
 #[derive(Debug, Default)]
 pub(super) struct Revocations {
     applied: BTreeMap<EnvelopeId, Revocation>,

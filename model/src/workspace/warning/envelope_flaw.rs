@@ -9,16 +9,15 @@ use crate::ids::DeviceId;
 pub enum EnvelopeFlaw {
     Damaged,
     NewerFormat(u8),
-    Signature,
-    NotSealed,
+    BadSignature,
+    DecryptionFailed,
+    /// The payload has this many bytes, which exceeds the limit.
     TooLarge(usize),
     /// Its author has exceeded the quota of one device in the log.
     OverQuota(DeviceId),
-    /// Its operation can't be read.
-    Operation,
-    DamagedKeys,
-    NewerKeys(u8),
-    /// The framework pack in it is invalid.
+    UnreadableOperation,
+    DamagedKeyPayload,
+    NewerKeyPayloadFormat(u8),
     Pack(PackFlaw),
 }
 
@@ -28,14 +27,6 @@ impl From<PackFlaw> for EnvelopeFlaw {
     }
 }
 
-impl EnvelopeFlaw {
-    /// Returns whether the device that passed the envelope on is at fault. It isn't when the author wrote too much.
-    pub fn blames_sender(&self) -> bool {
-        !matches!(self, Self::OverQuota(_))
-    }
-}
-
-/// Problem with a received framework pack.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PackFlaw {
     Unreadable,
@@ -45,5 +36,5 @@ pub enum PackFlaw {
         /// The first of them.
         first: String,
     },
-    Other,
+    WrongHash,
 }

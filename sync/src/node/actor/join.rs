@@ -40,10 +40,8 @@ use crate::{
 
 /// Time without new envelopes after which a joiner stops waiting for the workspace.
 const JOIN_TIMEOUT: Duration = Duration::from_mins(1);
-/// Time that a joiner waits for a reply.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(9);
 
-/// Attempt to join with a ticket.
 #[derive(Debug)]
 struct JoinAttempt {
     ticket: Ticket,
@@ -52,7 +50,6 @@ struct JoinAttempt {
     request: JoinRequest,
 }
 
-/// Outcome of an attempt to join.
 #[derive(Debug)]
 pub(in crate::node) struct JoinOutcome {
     attempt: JoinAttempt,
@@ -109,12 +106,8 @@ impl NodeActor {
             return Err(CommandError::Ticket(format!("it expired on {expires}")));
         }
         match self.open_workspaces.get(&ticket.workspace) {
-            Some(it) if it.is_removed() => {
-                Err(CommandError::Refused(EditRefusal::DeviceWasRemoved))
-            }
-            Some(it) if it.workspace.me.is_some() => {
-                Err(CommandError::Refused(EditRefusal::MemberAlready))
-            }
+            Some(it) if it.is_removed() => Err(EditRefusal::DeviceWasRemoved.into()),
+            Some(it) if it.workspace.me.is_some() => Err(EditRefusal::MemberAlready.into()),
             Some(_) | None => Ok(()),
         }
     }
@@ -161,28 +154,24 @@ impl NodeActor {
         }
     }
 
-    /// Handles the outcome of an attempt to join.
     pub(super) fn finish_join(&mut self, outcome: JoinOutcome) {
         let JoinOutcome { attempt, reply_sender, outcome } = outcome;
         let workspace = attempt.ticket.workspace;
-        let reply = outcome.and_then(|(net, answer)| match answer {
-            JoinAnswer::Preview(preview) => {
-                self.close_network(net);
-                Ok(CommandReply::Preview(preview))
-            }
-            JoinAnswer::Waiting { words, .. } => {
-                self.close_network(net);
-                Ok(CommandReply::AwaitingApproval { workspace, words })
-            }
-            JoinAnswer::Refused(reason) => {
-                self.close_network(net);
-                Err(CommandError::Ticket(reason))
-            }
-            JoinAnswer::Admitted { genesis } => {
-                self.verify_and_create(&attempt, &genesis)?;
-                self.connect_joined(&attempt, net)?;
-                Ok(CommandReply::Joined { workspace })
-            }
+        let reply = outcome.and_then(|(net, answer)| {
+            let reply = match answer {
+                JoinAnswer::Preview(preview) => Ok(CommandReply::Preview(preview)),
+                JoinAnswer::Waiting { words, .. } => {
+                    Ok(CommandReply::AwaitingApproval { workspace, words })
+                }
+                JoinAnswer::Refused(reason) => Err(CommandError::Ticket(reason)),
+                JoinAnswer::Admitted { genesis } => {
+                    self.verify_and_create(&attempt, &genesis)?;
+                    self.connect_joined(&attempt, net)?;
+                    return Ok(CommandReply::Joined { workspace });
+                }
+            };
+            self.close_network(net);
+            reply
         });
         let now = self.context.now();
         match (reply, self.open_workspace(workspace)) {

@@ -35,12 +35,6 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, ADDRESSES, &all)
     }
 
-    /// Returns the last known address of a device; it is empty if there is none.
-    pub(super) fn address_of(&self, endpoint: [u8; 32]) -> DeviceAddress {
-        let empty_address = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
-        self.addresses.get(&endpoint).cloned().unwrap_or_else(empty_address)
-    }
-
     pub(super) fn store_own_address(
         &mut self,
         address: &DeviceAddress,
@@ -73,12 +67,10 @@ impl OpenWorkspace {
         others.map(|it| (it.endpoint, it.device)).collect()
     }
 
-    /// Returns the member's device at `endpoint`, if there is one.
     pub(super) fn member_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
         self.member_endpoints().get(endpoint).copied()
     }
 
-    /// Returns whether the device at `endpoint` is a member's.
     pub(super) fn is_member_endpoint(&self, endpoint: &[u8; 32]) -> bool {
         self.member_device(endpoint).is_some()
     }

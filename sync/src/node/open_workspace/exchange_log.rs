@@ -13,7 +13,6 @@ use crate::node::{
 const EXCHANGES: &str = "exchanges";
 
 impl OpenWorkspace {
-    /// Adds an exchange to the log.
     pub(in crate::node) fn log_exchange(&mut self, exchange: ExchangeRecord) {
         if self.read_only.is_some() {
             return;
@@ -32,7 +31,7 @@ impl OpenWorkspace {
     pub(super) fn read_exchanges(&mut self) {
         let read = local_values::read_value(&mut self.replica, EXCHANGES);
         let mut exchanges: Vec<ExchangeRecord> = match read {
-            Ok(exchanges) => exchanges.unwrap_or_default(),
+            Ok(exchanges) => exchanges,
             Err(err) => return tracing::warn!(%err, "the log of exchanges can't be read"),
         };
         let oldest = clock::now().0.saturating_sub(RETENTION_MS);

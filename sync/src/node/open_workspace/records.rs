@@ -20,7 +20,6 @@ pub(super) type ReceivedRecords = Vec<(LinkId, Vec<u8>)>;
 /// Ids of the envelopes that were just stored, by the connection that delivered them.
 type StoredEnvelopes = BTreeMap<LinkId, BTreeSet<EnvelopeId>>;
 
-/// Result of storing the records of one connection.
 #[derive(Default)]
 struct StoreResult {
     ids: Vec<EnvelopeId>,
@@ -83,10 +82,8 @@ impl OpenWorkspace {
                 Ok(id) => result.ids.push(id),
                 // A peer isn't at fault for records whose author exceeded the quota.
                 Err(EnvelopeFlaw::OverQuota(author)) => drop(over_quota.insert((link, author))),
-                Err(err) => {
-                    let invalid = usize::from(err.blames_sender());
-                    result.invalid = result.invalid.saturating_add(invalid);
-                }
+                // A record of a newer format counts too: it can't be verified, so any forgery could claim one.
+                Err(_) => result.invalid = result.invalid.saturating_add(1),
             }
         }
         let mut stored = StoredEnvelopes::new();

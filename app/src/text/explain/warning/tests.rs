@@ -65,17 +65,12 @@ fn refused_change_warnings() -> Vec<Warning> {
         EditError::TooMany,
         EditError::Inapplicable,
     ];
-    [
-        ChangeRefusal::ForeignLane,
-        ChangeRefusal::Observer,
-        ChangeRefusal::OnlyComments,
-        ChangeRefusal::Past,
-    ]
-    .into_iter()
-    .chain(edit_errors.map(ChangeRefusal::InvalidEdit))
-    .zip([Some(text("Ana")), None].into_iter().cycle())
-    .map(|(why, by)| Warning::ChangeRefused { by, why })
-    .collect()
+    [ChangeRefusal::ForeignLane, ChangeRefusal::Observer, ChangeRefusal::OnlyComments]
+        .into_iter()
+        .chain(edit_errors.map(ChangeRefusal::InvalidEdit))
+        .zip([Some(text("Ana")), None].into_iter().cycle())
+        .map(|(why, by)| Warning::ChangeRefused { by, why })
+        .collect()
 }
 
 fn log_warnings() -> Vec<Warning> {
@@ -84,17 +79,17 @@ fn log_warnings() -> Vec<Warning> {
     let flaws = [
         EnvelopeFlaw::Damaged,
         EnvelopeFlaw::NewerFormat(9),
-        EnvelopeFlaw::Signature,
-        EnvelopeFlaw::NotSealed,
+        EnvelopeFlaw::BadSignature,
+        EnvelopeFlaw::DecryptionFailed,
         EnvelopeFlaw::TooLarge(7),
         EnvelopeFlaw::OverQuota(device),
-        EnvelopeFlaw::Operation,
-        EnvelopeFlaw::DamagedKeys,
-        EnvelopeFlaw::NewerKeys(9),
+        EnvelopeFlaw::UnreadableOperation,
+        EnvelopeFlaw::DamagedKeyPayload,
+        EnvelopeFlaw::NewerKeyPayloadFormat(9),
         EnvelopeFlaw::Pack(PackFlaw::Unreadable),
         EnvelopeFlaw::Pack(PackFlaw::TooLarge),
         EnvelopeFlaw::Pack(PackFlaw::Bad { problems: 3, first: text("x") }),
-        EnvelopeFlaw::Pack(PackFlaw::Other),
+        EnvelopeFlaw::Pack(PackFlaw::WrongHash),
     ];
     let all = flaws.into_iter().flat_map(|why| {
         let record = Warning::InvalidRecord { row: 12_345, why: why.clone() };
