@@ -112,7 +112,7 @@ fn sources() -> BTreeMap<String, Source> {
         let name = path.strip_prefix(&folder).unwrap().to_str().unwrap().replace('\\', "/");
         (name, Source::parse(&fs::read_to_string(path).unwrap()))
     });
-    named.filter(|(name, _)| !name.ends_with("tests.rs")).collect()
+    named.filter(|(name, _)| !name.ends_with("tests.rs") && !name.contains("/tests/")).collect()
 }
 
 /// Messages of a language.

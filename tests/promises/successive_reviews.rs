@@ -113,5 +113,5 @@ fn a_review_can_be_opened_like_an_earlier_one_and_keeps_the_targets() {
     assert_eq!(assignments(), in_spring);
     let targets = ana.json(&["target", "list"]);
     assert_eq!(targets["review"], opened["review"]);
-    assert_eq!(targets["targets"][0]["aim"], json!({ "option": "level4" }), "{targets}");
+    assert_eq!(targets["targets"][0]["target"], json!({ "option": "level4" }), "{targets}");
 }

@@ -29,7 +29,7 @@ use super::{
     session::{CliSession, ReviewContext},
     words,
 };
-use crate::system::local_time;
+use crate::{system::local_time, text::i18n::tr};
 
 /// Basis of an answer, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -340,7 +340,7 @@ fn former_basis(old: &Answer, new: &Answer) -> Option<String> {
         AnswerBasis::Claimed => return None,
     };
     let is_lost = old.basis_for(&new.value) == AnswerBasis::Claimed;
-    is_lost.then(|| format!("“{basis}” was the basis of another answer."))
+    is_lost.then(|| format!("{}.", tr!("answer-basis-dropped", basis = basis)))
 }
 
 /// Returns a note if `answer` is marked as tested, but lacks the kind of evidence that the question asks for, such as

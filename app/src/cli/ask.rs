@@ -24,7 +24,7 @@ use crate::{
         page::PageRequest,
         request::{self, MissingRespondent, RequestContext},
     },
-    text::i18n,
+    text::{i18n, i18n::tr},
 };
 
 /// Ask guests by mail or sheet, and remind members who still have to answer
@@ -98,7 +98,7 @@ impl AskCommand {
             out.line(format!("{}  {subject}{note}", path.display()))?;
         }
         out.line(match (files.is_empty(), &self.sheets) {
-            (true, _) => "Nobody has open questions",
+            (true, _) => tr!("ask-nobody"),
             (false, None) => "Open the drafts with your mail program and send them. Take the replies in with `muster answers import`",
             (false, Some(_)) => "Take the sheets back with `muster answers import FOLDER`",
         })?;

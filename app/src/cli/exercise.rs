@@ -30,7 +30,7 @@ use crate::{
     report::exercise::{RecordFormat, attached_record, compose_record, write_record},
     review::exercise::{self, Exercise, TriedAnswer, scenario_text},
     system::local_time,
-    text::i18n,
+    text::{i18n, i18n::tr},
 };
 
 #[derive(Debug, Subcommand)]
@@ -271,7 +271,7 @@ impl ExerciseSession<'_> {
         let mut tried = self.tried_answers(exercise);
         tried.retain(|it| it.level.is_some());
         if !exercise.has_decisions() {
-            out.note("No decision was noted, so no answer was tested.")?;
+            out.note(format!("{}.", tr!("exercise-confirm-undecided")))?;
         } else if !tried.is_empty() && self.context.review.state == ReviewState::Open {
             out.line("It tried these answers:")?;
             for it in &tried {

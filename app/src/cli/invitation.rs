@@ -41,7 +41,7 @@ use crate::{
     text::{
         advice::{self, english_refusal},
         i18n::tr,
-        news,
+        labels, news,
     },
 };
 
@@ -443,8 +443,8 @@ fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Fail
         let headline = format!("This device was removed from “{name}” and can't go on as it is");
         (headline, "To come back as a new device")
     } else {
-        let headline = "You are a member of this workspace on this device already";
-        (headline.to_owned(), "If you were removed and invited back, come back as a new device")
+        let headline = labels::capitalize(tr!("explain-refusal-member-already"));
+        (headline, "If you were removed and invited back, come back as a new device")
     };
     let remedy = format!(
         "{purpose}: save your answers with `muster answers export answers.csv`, run `muster workspace remove \"{name}\" \

@@ -28,7 +28,7 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{explain::describe_alarm, i18n::tr},
+    text::{explain::describe_alarm, i18n::tr, labels},
 };
 
 #[derive(Debug, Subcommand)]
@@ -410,8 +410,8 @@ fn describe_next_review(workspace: &Workspace, last: ReviewId, next: NextReview)
     let assessment = workspace.reviews.get(&last).map(|it| it.assessment);
     let assessment = assessment.and_then(|it| workspace.assessments.get(&it));
     match assessment.filter(|_| workspace.latest_assessments().len() > 1) {
-        Some(of) => format!("{}: {}", of.title, next.due_text()),
-        None => next.due_text(),
+        Some(of) => format!("{}: {}", of.title, labels::describe_next_review(next)),
+        None => labels::describe_next_review(next),
     }
 }
 

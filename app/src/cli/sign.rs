@@ -20,7 +20,7 @@ use crate::{
     system::local_time,
     text::{
         i18n::tr,
-        recording,
+        labels, recording,
         sign_off::{self, SignOffRow},
         xray,
     },
@@ -164,7 +164,7 @@ fn check_revealed(context: &ReviewContext) -> Result<(), Failure> {
         return Ok(());
     }
     Err(Failure::failed(
-        "The review is not revealed yet: nobody else could check what you sign",
+        labels::capitalize(tr!("explain-refusal-not-revealed")),
         "Reveal it first with `muster review reveal`",
     ))
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
+    compare::succession::NextReview,
     control::op::{Role, Secrecy},
     edit::Decision,
     framework::{Framework, Node, Scale, settings::AvailableTarget},
@@ -546,6 +547,19 @@ pub fn rhythm(every: CalendarSpan) -> String {
 /// Formats a day in the current language.
 pub fn format_day(date: Date) -> String {
     i18n::format_day(&date.to_string())
+}
+
+/// Describes when the next review is due.
+pub(crate) fn describe_next_review(next: NextReview) -> String {
+    let day = format_day(next.due);
+    let months = |days: i64| (days + 15) / 30;
+    match next.days {
+        ..=-60 => tr!("overview-again-months-ago", n = months(-next.days), day = day),
+        -59..=-1 => tr!("overview-again-days-ago", n = -next.days, day = day),
+        0 => tr!("overview-again-today").to_owned(),
+        1..=59 => tr!("overview-again-days", n = next.days, day = day),
+        60.. => tr!("overview-again-months", n = months(next.days), day = day),
+    }
 }
 
 #[cfg(test)]

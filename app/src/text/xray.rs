@@ -121,9 +121,7 @@ pub(crate) fn remedy_command(check: XrayCheck, state: ReviewState, first: Option
         }
         XrayRemedy::PlanAction => format!("muster action add \"Test it\" --gap {question}"),
         XrayRemedy::UpdateActions => "muster action list --overdue".to_owned(),
-        XrayRemedy::NextReview => {
-            "This review can't change that any more: look after it in the next one.".to_owned()
-        }
+        XrayRemedy::NextReview => tr!("results-xray-next-review").to_owned(),
     }
 }
 

@@ -40,23 +40,6 @@ pub struct NextReview {
     pub days: i64,
 }
 
-impl NextReview {
-    /// Returns the due date as an English sentence.
-    pub fn due_text(&self) -> String {
-        let span = |days: i64| match days {
-            1 => "1 day".to_owned(),
-            2..=59 => format!("{days} days"),
-            _ => format!("{} months", (days + 15) / 30),
-        };
-        let due = self.due;
-        match self.days {
-            0 => "The next review is due today".to_owned(),
-            days if days > 0 => format!("The next review is due in {}, on {due}", span(days)),
-            days => format!("The next review was due {} ago, on {due}", span(-days)),
-        }
-    }
-}
-
 impl Workspace {
     /// Returns `review` and all earlier reviews of its series, oldest first.
     pub fn review_series<'a>(&'a self, review: &'a Review) -> Vec<&'a Review> {

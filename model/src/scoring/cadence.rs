@@ -2,10 +2,7 @@
 //! renewed.
 
 use super::{DueItem, ScoringInputs, flat_framework::FlatFramework};
-use crate::{
-    answer::{Answer, AnswerValue},
-    time::CalendarSpan,
-};
+use crate::answer::{Answer, AnswerValue};
 
 /// Returns the items that are due, in the order of the framework.
 ///
@@ -26,24 +23,6 @@ pub(super) fn due_items(flat: &FlatFramework<'_>, inputs: &ScoringInputs) -> Vec
     due.sort_by_key(|(node_index, it)| (*node_index, it.every_days));
     due.dedup();
     due.into_iter().map(|(_, it)| it).collect()
-}
-
-impl DueItem {
-    /// Describes what is due and since when: “Access review: every 90 days, last on 2026-05-01, 12 days overdue”.
-    pub fn due_text(&self) -> String {
-        let days = |n: i64| if n == 1 { "1 day".to_owned() } else { format!("{n} days") };
-        let interval_text = CalendarSpan::from_days(self.every_days).to_string();
-        let (what, interval) = match self.what.as_str() {
-            "" => ("Evidence", format!("lasts {interval_text}")),
-            what => (what, format!("every {}", interval_text.trim_start_matches("1 "))),
-        };
-        match (self.last, self.overdue) {
-            (Some(last), Some(overdue)) => {
-                format!("{what}: {interval}, last on {last}, {} overdue", days(overdue))
-            }
-            _ => format!("{what}: {interval}; no date recorded"),
-        }
-    }
 }
 
 /// Returns the item of one question if it is due, with the node index of the question. `what` describes the activity,

@@ -83,13 +83,14 @@ fn frameworks_and_results_follow_the_language_of_the_window() {
         ] {
             go_to(&mut window, screen);
             for framework in [&english, &german] {
-                let shown =
-                    window.query_all_by_label_contains(framework.localized(text)).count() > 0;
+                let found: Vec<_> =
+                    window.query_all_by_label_contains(framework.localized(text)).collect();
+                let shown = !found.is_empty();
                 let expected = Arc::ptr_eq(framework, shown_framework);
                 assert_eq!(
                     shown,
                     expected,
-                    "{language:?} {screen:?}: {}",
+                    "{language:?} {screen:?}: {} in {found:?}",
                     framework.localized(text)
                 );
             }

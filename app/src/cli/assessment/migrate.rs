@@ -38,6 +38,7 @@ use crate::{
     },
     text::{
         i18n::tr,
+        labels,
         migration::{changed_rule_names, skip_reason},
     },
 };
@@ -188,7 +189,7 @@ fn check_title(workspace: &Workspace, assessment: &Assessment, title: &str) -> R
         return Err(Failure::usage("A review needs a title", "Give one with --open"));
     }
     if workspace.has_review(assessment.id, title) {
-        let headline = format!("This assessment already has a review called “{}”", title.trim());
+        let headline = labels::capitalize(&tr!("explain-taken-review", name = title.trim()));
         return Err(Failure::failed(headline, "Nothing was changed; choose another title"));
     }
     Ok(())

@@ -19,6 +19,7 @@ use super::{files, find_framework, framework_json, print_problems, same_version_
 use crate::{
     cli::{failure::Failure, find, out::CliOutput, session::CliSession, words},
     library,
+    text::i18n::tr,
 };
 
 /// Maximum number of characters that a preview prints of a cell.
@@ -251,7 +252,7 @@ fn add_wording(
     // A shipped framework is preferred to an imported one with the same id, which may have texts of an earlier import.
     let framework = shipped_framework(id).map_or_else(|| find_framework(Some(session), id), Ok)?;
     import::attach_wording(&framework, found).map_err(|err| {
-        let remedy = "Check that the source is of the same framework and version";
+        let remedy = tr!("frameworks-worded-wrong").trim_end_matches('.');
         Failure::failed(crate::text::labels::capitalize(&err.to_string()), remedy)
     })
 }

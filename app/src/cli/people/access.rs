@@ -30,7 +30,7 @@ use super::super::{
 use crate::{
     review::participation::sealed_answers_warning,
     system::local_time,
-    text::{advice, labels},
+    text::{advice, i18n::tr, labels},
 };
 
 /// Maximum length of the text with a recovery code, in bytes.
@@ -347,7 +347,7 @@ pub(super) async fn reinvite_member(
     let text = ticket.to_string();
     if let Some(path) = file {
         files::write_file(path, ticket.file_text().as_bytes(), overwrite)?;
-        out.note(format!("The ticket is in {}", path.display()))?;
+        out.note(tr!("invite-saved", path = path.display().to_string()))?;
     } else {
         out.line(&text)?;
     }

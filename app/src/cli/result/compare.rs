@@ -96,7 +96,7 @@ fn latest_review(
     let fitting = workspace.reviews.values().filter(|it| fits(it));
     fitting.max_by_key(|it| (it.ordinal, it.id)).cloned().ok_or_else(|| {
         let remedy = "`muster review list` lists all; name two: `muster compare BEFORE AFTER`";
-        Failure::failed("There is no earlier review to compare with", remedy)
+        Failure::failed(tr!("reports-no-trend").trim_end_matches('.'), remedy)
     })
 }
 

@@ -16,6 +16,7 @@ use crate::{
         words,
     },
     review::participation,
+    text::i18n::tr,
 };
 
 /// Maximum number of questions that are printed for each pair of compared groups (roles or teams).
@@ -123,7 +124,7 @@ fn print_disagreement(
     out.line(format!("{name}{splits}"))?;
     match group_outcome(context, row) {
         Some(GroupOutcome::Settled(value)) => out.line(format!("    settled: {value}"))?,
-        Some(GroupOutcome::LeftOpen) => out.line("    left open: no answer yet")?,
+        Some(GroupOutcome::LeftOpen) => out.line(format!("    {}", tr!("reports-left-open")))?,
         None => {}
     }
     let mut figures = vec![format!("n {}", row.n)];

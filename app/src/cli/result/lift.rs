@@ -17,7 +17,7 @@ use crate::{
         session::{CliSession, ReviewContext},
         words,
     },
-    text::{explain::describe_no_lift, i18n::tr},
+    text::{explain::describe_no_lift, i18n::tr, labels},
 };
 
 /// See which answers would lead to the next tier
@@ -49,7 +49,7 @@ impl LiftCommand {
         let lift = match scoring::find_lift(framework, inputs) {
             Ok(lift) => lift,
             Err(NoLift::AtTop) => {
-                out.line("The highest tier is reached.")?;
+                out.line(format!("{}.", labels::capitalize(tr!("explain-at-top"))))?;
                 return out.json(json!({ "lift": null, "why": describe_no_lift(&NoLift::AtTop) }));
             }
             Err(err @ (NoLift::NoLadder | NoLift::OutOfReach { .. })) => {
@@ -61,10 +61,7 @@ impl LiftCommand {
                         "`muster result --explain` shows every rule with its numbers"
                     }
                 };
-                return Err(Failure::failed(
-                    crate::text::labels::capitalize(&describe_no_lift(&err)),
-                    remedy,
-                ));
+                return Err(Failure::failed(labels::capitalize(&describe_no_lift(&err)), remedy));
             }
         };
         let coverage = scoring::score_review(framework, inputs).coverage;

@@ -221,7 +221,7 @@ fn draw_answer_field(
 /// Names the saved number while the field holds a number that is refused. The beginning of that number may have been
 /// saved during a pause in typing.
 fn draw_kept_number(ui: &mut Ui, cx: &PageContext<'_>, question: &CurrentQuestion<'_>) {
-    let problem = cx.drafts.answer.incomplete.get(&question.card.id);
+    let problem = cx.drafts.answer.unsaveable.get(&question.card.id);
     let saved = question.card.answer.as_ref().map(|it| &it.value);
     if let Some(FieldProblem::NotANumber | FieldProblem::NotAPercent) = problem
         && let Some(AnswerValue::Number(number)) = saved

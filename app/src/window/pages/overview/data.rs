@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    compare::succession::NextReview,
     control::op::{RenameTarget, Role, Secrecy},
     framework::{Framework, Node},
     ids::{MemberId, NodeId, ReviewId},
@@ -195,23 +194,10 @@ impl OverviewPage {
             lost: lost_changes(workspace),
             next_review: review
                 .and_then(|it| workspace.next_review(it, today))
-                .map(describe_next_review),
+                .map(labels::describe_next_review),
             can_correct: review
                 .is_some_and(|it| may_rename(workspace, RenameTarget::Review(it.id))),
         }
-    }
-}
-
-/// Returns a sentence about the due date of the next review: in days, or in months if it is far off.
-fn describe_next_review(next: NextReview) -> String {
-    let day = labels::format_day(next.due);
-    let months = |days: i64| (days + 15) / 30;
-    match next.days {
-        ..=-60 => tr!("overview-again-months-ago", n = months(-next.days), day = day),
-        -59..=-1 => tr!("overview-again-days-ago", n = -next.days, day = day),
-        0 => tr!("overview-again-today").to_owned(),
-        1..=59 => tr!("overview-again-days", n = next.days, day = day),
-        60.. => tr!("overview-again-months", n = months(next.days), day = day),
     }
 }
 
