@@ -185,7 +185,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, review: &Review, framework: &Ar
     let draft = &mut cx.drafts.results.lift;
     update(ui, draft, framework, inputs);
     let is_running = draft.running.is_some();
-    let latest = draft.latest.as_ref().filter(|it| it.0.framework == framework.hash());
+    // While a new lift is computed, the previous one stays, unless it has another framework or language.
+    let latest = draft.latest.as_ref().filter(|(key, _)| {
+        key.framework == framework.hash() && key.locale == i18n::current_locale()
+    });
     let lift = latest.map(|it| it.1.clone());
     section(
         ui,
