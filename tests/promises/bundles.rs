@@ -106,7 +106,7 @@ fn an_unsuitable_file_is_refused_and_changes_nothing() {
         writeln!(output, "{} {headline}", result.code).unwrap();
     }
     expect![[r"
-        1 muster: The file was cut off or altered.
+        1 muster: The file was truncated or altered.
         1 muster: This is not a Muster bundle.
         1 muster: There is no such workspace on this device.
         1 muster: There is no such workspace on this device.

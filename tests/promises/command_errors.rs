@@ -251,7 +251,7 @@ fn a_used_or_revoked_ticket_is_refused() {
         &ben,
         &[&join(&used)],
         &expect![[r"
-        1 muster: You are a member of this workspace on this device already.
+        1 muster: You are already a member of this workspace on this device.
     "]],
     );
     assert_eq!(cleo.json(&["workspace", "list"])["workspaces"], json!([]));

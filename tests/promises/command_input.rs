@@ -102,7 +102,7 @@ fn invalid_input_is_refused_with_an_explanation() {
         (&["invite", "--uses", "0"], "works once or more often"),
         (&["review", "due", "3/4/2027"], "write a day like 2027-01-15"),
         (&["--bind", "127.0.0.1", "sync"], "No other device is in this workspace yet"),
-        (&["verify", pdf.to_str().unwrap()], "Only a report in the format JSON"),
+        (&["verify", pdf.to_str().unwrap()], "Only JSON reports can be checked"),
     ];
     for (args, explanation) in cases {
         check_refused(&ana, args, explanation);

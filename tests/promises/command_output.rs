@@ -195,7 +195,7 @@ fn refusals_name_the_limit_and_a_remedy() {
     let output = run(&["answer", "S2", "3", "--note", &long]);
     assert!(output.code == 1 && output.err.contains("longer than 32 KiB"), "{output:?}");
     let output = run(&["members", "rename", "me", "me"]);
-    assert!(output.code == 1 && output.err.contains("means yourself"), "{output:?}");
+    assert!(output.code == 1 && output.err.contains("refers to you"), "{output:?}");
     let renamed = ana.ok(&["members", "rename", "me", "Ana\u{200d}\u{202e}!"]);
     assert!(renamed.contains("to Ana!\n"), "invisible characters are removed: {renamed:?}");
 

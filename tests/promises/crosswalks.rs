@@ -58,7 +58,7 @@ fn a_review_is_shown_in_csf_and_iso_categories_with_a_source_for_every_relation(
             "{output}"
         );
         assert!(output.contains("answers on 1 of them"), "only one question is answered: {output}");
-        assert!(output.contains("Nothing touches"), "{output}");
+        assert!(output.contains("Not covered"), "{output}");
     }
 }
 

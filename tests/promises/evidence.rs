@@ -68,7 +68,10 @@ fn a_file_reaches_only_members_who_can_read_the_answer() {
     team.cleo.sync_with(&team.ana);
     assert_eq!(fetch_file(&team.cleo, &id), bytes);
     let listing = team.cleo.ok(&["--offline", "evidence", "list"]);
-    assert!(listing.contains("minutes.pdf (file ") && listing.contains("it is here"), "{listing}");
+    assert!(
+        listing.contains("minutes.pdf (file ") && listing.contains("stored on this device"),
+        "{listing}"
+    );
 }
 
 #[test]
@@ -119,7 +122,10 @@ fn damaged_and_missing_files_are_reported_and_fetched_again() {
     let output = team.ana.run(&["--offline", "verify"]);
     assert!(output.code == 1 && output.out.contains("“log.txt” is not on"), "{output:?}");
     let listing = team.ana.ok(&["--offline", "evidence", "list"]);
-    assert!(listing.contains("not here yet; it comes when a device that has it"), "{listing}");
+    assert!(
+        listing.contains("not here yet; it will arrive when a device that has it"),
+        "{listing}"
+    );
     team.ana.sync_with(&team.ben);
     assert_eq!(fetch_file(&team.ana, &id), bytes);
     team.ana.ok(&["--offline", "verify"]);
@@ -189,7 +195,7 @@ fn evidence_can_be_added_listed_and_removed_and_invalid_commands_change_nothing(
     ben.ok(&[&["--offline", "answer", QUESTION, "2"][..], &tested].concat());
     let output = ben.run(&["--offline", "answer", QUESTION, "4"]);
     assert!(
-        output.err.contains("“tested 2026-03-01” was the basis of another answer"),
+        output.err.contains("“tested 2026-03-01” was the basis of your previous answer"),
         "{output:?}"
     );
     let answer = ben.json(&["answer", QUESTION])["values"][0]["answer"].clone();
@@ -253,7 +259,7 @@ fn a_protected_key_file_opens_only_with_its_passphrase() {
 
     let locked = ana.run(&["workspace", "show"]);
     assert_eq!(locked.code, 1);
-    assert!(locked.err.contains("under a passphrase"), "{}", locked.err);
+    assert!(locked.err.contains("protected by a passphrase"), "{}", locked.err);
     let refused = ana.run(&["--passphrase-file", wrong.to_str().unwrap(), "workspace", "show"]);
     assert!(refused.err.contains("does not open the key file"), "{}", refused.err);
     assert_eq!(fs::read(&key).unwrap(), protected, "nothing changed");

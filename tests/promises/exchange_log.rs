@@ -23,7 +23,7 @@ fn both_devices_log_a_synchronisation_with_its_route_and_counts() {
     assert_eq!(output["outcome"], json!("equal"));
     assert!(output["sent"].as_u64().is_some_and(|it| it > 0), "{output}");
     let text = ben.ok(&["--offline", "log", "--with", "Ana"]);
-    assert!(text.contains("both have the same"), "{text}");
+    assert!(text.contains("both are up to date"), "{text}");
     let all = ben.json(&["--offline", "log", "--with", "Cleo"]);
     let is_cleo = |it: &Value| it["with"] == json!("Cleo");
     assert!(all["exchanges"].as_array().is_some_and(|it| it.iter().all(is_cleo)), "{all}");
@@ -89,7 +89,7 @@ fn a_removed_member_gets_an_explanation_and_advice() {
     let to = ["--bind", "127.0.0.1", "sync", "--for", "20s", "--to", &online.address];
     let output = ben.run(&to);
     assert_eq!(output.code, 1, "{output:?}");
-    assert!(output.err.contains("Ana's device says that this device was removed"), "{output:?}");
+    assert!(output.err.contains("Ana's device reports that this device was removed"), "{output:?}");
     assert!(output.err.contains("stays readable"), "{output:?}");
     // Earlier exchanges may be listed with the same time.
     let log = ben.json(&["--offline", "log"]);
@@ -99,11 +99,11 @@ fn a_removed_member_gets_an_explanation_and_advice() {
     // The refusal is printed each time, also without an address.
     let without_address = ben.run(&["--bind", "127.0.0.1", "sync"]);
     assert!(
-        without_address.err.contains("Ana's device says that this device was removed"),
+        without_address.err.contains("Ana's device reports that this device was removed"),
         "{without_address:?}"
     );
     let again = ben.run(&to);
-    assert!(again.err.contains("Ana's device says that this device was removed"), "{again:?}");
+    assert!(again.err.contains("Ana's device reports that this device was removed"), "{again:?}");
     // Existing data is kept, and each further command repeats the warning.
     for args in [
         &["verify"][..],

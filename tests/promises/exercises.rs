@@ -128,7 +128,7 @@ fn a_tested_answer_counts_for_the_highest_tier_only_with_an_attached_record() {
     );
     assert_eq!(tier(&ana), "strategic");
     let result = ana.ok(&["result", "--explain"]);
-    assert!(result.contains("P7 is tested by own statement only, without a record"), "{result}");
+    assert!(result.contains("P7 is marked as tested, but has no record"), "{result}");
 
     let minutes = ana.dir.join("minutes.txt");
     fs::write(&minutes, "We played a ransom case.").unwrap();
@@ -143,7 +143,7 @@ fn confirming_a_corrected_answer_again_replaces_the_attached_record() {
     let ana = answered_review(&temp_dir, None);
     ana.ok(&["exercise", "start", "supplier", "--participants", "Ana"]);
     let ended = ana.run(&["exercise", "end"]);
-    assert!(ended.err.contains("No decision was noted"), "{ended:?}");
+    assert!(ended.err.contains("No decision was recorded"), "{ended:?}");
     let untested = ana.run(&["exercise", "confirm", "P7"]);
     assert!(untested.err.contains("muster exercise start"), "{untested:?}");
     assert_eq!(tier(&ana), "strategic");

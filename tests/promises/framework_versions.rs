@@ -88,7 +88,7 @@ fn an_assessment_moves_to_a_newer_version_without_losing_answers() {
     "]]
     .assert_eq(head);
     assert!(preview.contains("L4 (Ana): several questions became one"), "{preview}");
-    assert!(preview.contains("M3 (Ben): the question is gone"), "{preview}");
+    assert!(preview.contains("M3 (Ben): the question was removed"), "{preview}");
     let assessments = |device: &Device| {
         device.json(&["assessment", "list"])["assessments"].as_array().map(Vec::len)
     };
@@ -165,7 +165,7 @@ fn questions_of_a_renamed_framework_are_matched_by_their_text() {
     let migrate = ["assessment", "migrate", "--to", "questionnaire-2027"];
     let preview = ana.ok(&[&migrate[..], &["--dry-run"]].concat());
     assert!(preview.contains("Matched: 2 by identical words"), "{preview}");
-    assert!(preview.contains("A3 (Ana): the question is gone"), "{preview}");
+    assert!(preview.contains("A3 (Ana): the question was removed"), "{preview}");
     ana.ok(&[&migrate[..], &["--open", "2027"]].concat());
     for (question, level) in [("A2", "met"), ("A3", "partly")] {
         ana.ok(&["answer", question, "--confirm"]);

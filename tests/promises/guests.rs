@@ -83,13 +83,13 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`.
         muster: Nobody here is called “Jana”.
         Add them first: `muster members add "Jana"`.
-        muster: A strict review has no guests: whoever records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
         Nothing was changed.
-        muster: A strict review has no guests: whoever records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
         Nothing was changed.
-        muster: A strict review has no guests: whoever records their answers would know them before the reveal.
+        muster: A strict review has no guests: the facilitator who records their answers would know them before the reveal.
         Nothing was changed.
-        muster: A guest only answers: other roles need Muster on a device of their own.
+        muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
         muster: The guest Jana Novak would be removed from “Harbour”.
         What Jana Novak answered stays and counts. The network is switched off for this workspace. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first. To go on, use --yes.

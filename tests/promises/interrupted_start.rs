@@ -95,7 +95,7 @@ fn missing_records_are_reported_until_they_arrive() {
     keep_records(ben, |number| number != gap);
     let output = ben.run(&["verify"]);
     assert_eq!(output.code, 1, "{output:?}");
-    assert!(output.out.contains("wait for earlier ones"), "{output:?}");
+    assert!(output.out.contains("waiting for earlier ones"), "{output:?}");
     assert_eq!(ben.run(&["doctor"]).code, 1);
     ben.sync_with(ana);
     assert_eq!(ben.json(&["verify"])["ok"], json!(true));

@@ -118,7 +118,7 @@ fn a_person_whose_invitation_was_revoked_meanwhile_is_named_with_a_remedy() {
     join(ben, &dan, &dans_ticket, "Dan");
     for [from, to] in [[ana, ben], [ben, ana]] {
         let message = send_bundle(from, to);
-        assert!(message.contains("Dan, let in by Ben, is not a member"), "{message}");
+        assert!(message.contains("Dan, admitted by Ben, is not a member"), "{message}");
         assert!(message.contains("members renew-invite"), "{message}");
         let history = to.ok(&["history"]);
         let names_dan = history.contains("Dan joined") && !history.contains("omebody");
@@ -173,9 +173,9 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     fay.ok(&["bundle", "export", &changes]);
     let imported = ana.run(&["bundle", "import", &changes]);
     let notes = [
-        "Eva (let in by Fay) joined with an invitation that was revoked",
+        "Eva (admitted by Fay) joined with an invitation that was revoked",
         "2 people joined with one invitation",
-        "Dan (let in by Ana), Cem (let in by Fay)",
+        "Dan (admitted by Ana), Cem (admitted by Fay)",
     ];
     let listed = ana.ok(&["members", "list"]);
     for note in notes {
@@ -184,7 +184,7 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
     }
     assert!(ana.ok(&["history", "--question", "staffing.capacity"]).contains("two vacancies"));
     let history = ana.ok(&["history"]);
-    assert!(history.contains("Eva joined, let in by Fay\n"), "{history}");
+    assert!(history.contains("Eva joined, admitted by Fay\n"), "{history}");
     send_bundle(ana, &eva);
     assert!(
         !eva.ok(&["members", "list"]).contains("joined with"),
@@ -272,7 +272,7 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
         ben.ok(&["bundle", "import", answer]);
     }
     let output = ben.run(&["join", &ticket, "--me", "Ben", "--out", &other]);
-    assert!(output.err.contains("You are a member of this workspace"), "{output:?}");
+    assert!(output.err.contains("You are already a member of this workspace"), "{output:?}");
 }
 
 #[test]

@@ -90,7 +90,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         .unwrap();
     let replies = replies.to_str().unwrap();
     let output = ana.ok(&["answers", "import", replies, "--dry-run"]);
-    assert!(output.contains("1 answer by Jana Novak, 1 line not understood"), "{output}");
+    assert!(output.contains("1 answer from Jana Novak, 1 line not understood"), "{output}");
     assert!(output.contains("S2: 2 or 3"), "{output}");
     assert!(output.contains(": level 3, Defined, “two vacancies”"), "{output}");
     assert!(ana.ok(&["answer", "S1", "--for", "Jana"]).contains("no answer"));
@@ -269,7 +269,7 @@ fn a_reply_replaces_only_older_answers_with_their_notes() {
     fs::write(&mail, mail_of_today(1, "S1 2\r\nS2 2")).unwrap();
     let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
     assert!(
-        output.contains("(the recorded answer stays: level 4, Managed, “by phone”)"),
+        output.contains("(the recorded answer is kept: level 4, Managed, “by phone”)"),
         "{output}"
     );
     assert!(output.contains("1 answer taken over"), "{output}");
@@ -386,7 +386,7 @@ fn a_guest_can_repeat_all_last_answers_with_one_sentence() {
     fs::write(&mail, text.replace("Answers", &format!("Re: Security [{code}]"))).unwrap();
     let import = || ana.ok(&["answers", "import", mail.to_str().unwrap()]);
     let output = import();
-    assert!(output.contains("2 answers by Jana Novak, 2 as last time"), "{output}");
+    assert!(output.contains("2 answers from Jana Novak, 2 as last time"), "{output}");
     assert!(import().contains("nothing to change"));
     let answer = ana.ok(&["answer", "S1", "--for", "Jana"]);
     assert!(answer.contains("mail, recorded by Ana Sommer"), "{answer}");
@@ -402,7 +402,7 @@ fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() 
     fs::write(&mail, mail_of_today(1, "S1 3\r\n\r\nIt was a pleasure.")).unwrap();
     let import = ["answers", "import", mail.to_str().unwrap()];
     let preview = ana.ok(&[&import[..], &["--dry-run"]].concat());
-    assert!(preview.contains("1 answer by Ben Adler, for “2026 H2”"), "{preview}");
+    assert!(preview.contains("1 answer from Ben Adler, for “2026 H2”"), "{preview}");
     assert!(preview.contains("1 line without an answer"), "{preview}");
     ana.ok(&["review", "open", "Plants"]);
     let output = ana.run(&import);
@@ -416,7 +416,7 @@ fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() 
     fs::write(&mail, mail_of_today(2, "S2 2").replace("Answers", &format!("Re: [{code}]")))
         .unwrap();
     let output = ana.ok(&import);
-    assert!(output.contains("1 answer by Ben Adler, for “2026 H2”"), "{output}");
+    assert!(output.contains("1 answer from Ben Adler, for “2026 H2”"), "{output}");
     assert!(output.contains("1 answer taken over"), "{output}");
 }
 

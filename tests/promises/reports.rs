@@ -337,7 +337,7 @@ fn every_text_a_person_can_enter_is_in_the_full_report() {
         let based = format!("Based on the answers of {FOUNDER} and {SECOND}");
         assert!(text.contains(&based), "{text}");
         assert!(text.contains(&format!("{SECOND}, 2")), "{text}");
-        for heading in ["Assessment begun", "Scope", "Coverage", "Submitted", "Invitations"] {
+        for heading in ["Assessment created", "Scope", "Coverage", "Submitted", "Invitations"] {
             assert!(text.contains(heading), "{} lacks {heading}", format.name());
         }
     }

@@ -139,14 +139,14 @@ fn empty_and_overlong_texts_are_refused() {
     }
     expect_test::expect![[r"
         muster: An action needs a title.
-        muster: The title of an action is one line of at most 200 characters.
+        muster: The title of an action must be one line of at most 200 characters.
         muster: A review needs a name of 1 to 200 printable characters.
         muster: A review needs a name of 1 to 200 printable characters.
         muster: An assessment needs a name of 1 to 200 printable characters.
-        muster: A comment has some words, and at most 10000 characters.
-        muster: A comment has some words, and at most 10000 characters.
-        muster: The reason of an agreed answer has at most 10000 characters.
-        muster: The name of a team has at most 200 characters.
+        muster: A comment can't be empty, and can have at most 10000 characters.
+        muster: A comment can't be empty, and can have at most 10000 characters.
+        muster: The reason for an agreed answer can have at most 10000 characters.
+        muster: The name of a team can have at most 200 characters.
     "]]
     .assert_eq(&output);
     assert!(ana.ok(&["action", "list"]).contains("Budget"));

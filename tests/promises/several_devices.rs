@@ -60,7 +60,7 @@ fn corrections_on_two_devices_both_count_and_a_conflict_is_reported() {
     assert_eq!(phone.json_undecided(&["conflicts"])["conflicts"].as_array().map(Vec::len), Some(1));
     assert!(ana.ok(&["conflicts"]).contains("Ben gave different answers to the same question"));
     let xray = ana.ok(&["xray", "--early"]);
-    assert!(xray.contains("Written in two places at once, and nobody chose (1): Ben"), "{xray}");
+    assert!(xray.contains("Unresolved conflicts (1): Ben"), "{xray}");
     let asked = ana.run(&["--offline", "review", "reveal"]);
     assert!(asked.code == 3 && asked.err.contains("Two answers to the same question: Ben"));
     let before = counted_values(ana);

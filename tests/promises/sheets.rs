@@ -28,7 +28,7 @@ fn a_sheet_changes_only_the_answers_it_contains_and_keeps_attached_files() {
 
     fs::write(file("two.csv"), format!("question,level\n{QUESTION},4\n")).unwrap();
     let imported = ana.run(&["answers", "import", &file("two.csv"), "--yes"]);
-    let sentence = "“tested 2026-03-01” was the basis of another answer.";
+    let sentence = "“tested 2026-03-01” was the basis of your previous answer.";
     assert!(imported.err.contains(sentence), "{imported:?}");
     let after = answer(&ana);
     assert_eq!(after["said"], json!({ "option": "level4" }));
@@ -82,7 +82,7 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
         for name in ["monday.csv", "monday.xlsx"] {
             let output = ana.ok(&["answers", "import", &file(name)]);
             assert!(output.contains("0 new, 0 changed") && output.contains("3 older"), "{output}");
-            assert!(output.contains("the recorded answer stays: level 5"), "{output}");
+            assert!(output.contains("the recorded answer is kept: level 5"), "{output}");
             assert_eq!(levels(), newer, "{name}");
         }
 

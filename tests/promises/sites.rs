@@ -97,7 +97,7 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
         assert_eq!(output.code, 1, "{output:?}");
         output.err
     };
-    for (known, why) in [(&outdated, "is older than"), (&latest, "is here already")] {
+    for (known, why) in [(&outdated, "is older than"), (&latest, "was already added")] {
         let output = headquarters.ok(&["sites", "import", known.to_str().unwrap()]);
         assert!(output.contains("Antwerp: ") && output.contains(why), "{output}");
     }

@@ -195,7 +195,7 @@ fn reports_name_targets_that_were_changed_after_the_closing() {
     for text in texts() {
         let sentence = text.lines().find(|it| it.contains(changed)).unwrap();
         assert!(
-            sentence.contains("level 1, Ad hoc (at the closing: level 4, Managed; changed on "),
+            sentence.contains("level 1, Ad hoc (at closing: level 4, Managed; changed on "),
             "{sentence}"
         );
     }

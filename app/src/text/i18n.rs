@@ -148,8 +148,8 @@ mod tests {
     #[test]
     fn numbers_choose_the_plural_form_and_arguments_are_inserted_as_they_are() {
         let message = |n| tr!("home-lost-changes", n = n);
-        assert_eq!(message(1), "1 change of yours exists only here and would be lost for good.");
-        assert_eq!(message(0), "0 changes of yours exist only here and would be lost for good.");
+        assert_eq!(message(1), "1 change of yours exists only here and would be lost permanently.");
+        assert_eq!(message(0), "0 changes of yours exist only here and would be lost permanently.");
         let german = with_locale(Locale::German, || tr!("home-open", name = "Nordhafen"));
         assert_eq!(german, "Nordhafen öffnen");
     }

@@ -403,7 +403,7 @@ mod tests {
         let why_not = |command: WindowCommand| command.why_not(&state, &node_state);
         assert_eq!(why_not(WindowCommand::Go(Screen::Answer)), Some("Open a workspace first"));
         assert_eq!(why_not(WindowCommand::SyncNow), Some("Open a workspace first"));
-        assert_eq!(why_not(WindowCommand::Undo), Some("Nothing of yours to take back yet"));
+        assert_eq!(why_not(WindowCommand::Undo), Some("Nothing to undo"));
         assert_eq!(why_not(WindowCommand::Palette), None);
     }
 }

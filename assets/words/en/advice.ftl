@@ -1,147 +1,148 @@
 # Advice: what happened, and what to do now. The command line says the same, in English.
 
 advice-report-other-or-print = Choose another format; HTML can be printed to PDF by any browser
-advice-report-other = Choose another format, and report this
-advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a part of the report, or write all of it
+advice-report-other = Choose another format, and report this problem
+advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
 advice-report-template =
-    Mend it, or write the report with --without-template; `muster report --write-template FOLDER` writes one that
-    works
-advice-report-nothing-written = Nothing was written; choose another format, and report this
-advice-report-check-json = Only a report in the format JSON can be checked. Ask for that one
+    Fix the template, or export the report with --without-template; `muster report --write-template FOLDER` creates a
+    working one
+advice-report-nothing-written = Nothing was written; choose another format, and report this problem
+advice-report-check-json = Only JSON reports can be checked. Ask for the JSON version
 advice-report-check-update = Update Muster, then check it again
-advice-report-check-ask-again = Ask whoever wrote it for the file again, and read the fingerprint to each other
+advice-report-check-ask-again = Ask the author to send the file again, and compare the fingerprint with them
 
-advice-no-workspace-remedy = See what is here with `muster workspace list`, or join it with a ticket
+advice-no-workspace-remedy = List this device's workspaces with `muster workspace list`, or join one with a ticket
 advice-unopened = This workspace can't be opened: { $why }
 advice-unopened-remedy = Another program may be using it: try again in a moment
 advice-nothing-changed = Nothing was changed
 advice-unreachable-remedy = Ask the person who invited you to keep Muster open with the network on, then try again
 advice-ticket-refused-remedy = Ask for a new ticket
-advice-request-refused-remedy = If they are to join, make a new ticket for them
+advice-request-refused-remedy = To let them join, create a new ticket for them
 advice-network-off-remedy = Switch it on with `muster network lan`, or for one exchange with `muster sync --once`
-advice-other-version = The device that made the ticket runs another version of Muster, which this one can't talk to
-advice-other-version-remedy = Use the same version on both; the newer one opens what the older one wrote
+advice-other-version = The device that created the ticket runs an incompatible version of Muster
+advice-other-version-remedy = Use the same version on both devices; newer versions can open older data
 advice-no-relay-remedy =
-    Say which: `muster network relay https://relay.example.org`, and `--token -` if it asks for one
-advice-network-broken-remedy = Your work is saved here; it goes out when the network is back
-advice-network-busy-remedy = Leave it running: it sends your changes by itself. To sync from here, close it first
+    Set one with `muster network relay https://relay.example.org`; add `--token -` if it requires a token
+advice-network-broken-remedy = Your work is saved on this device and will sync when the network is back
+advice-network-busy-remedy = Leave it running: it syncs your changes automatically. To sync from here, close it first
 advice-data-dir-remedy = Check that it exists and belongs to you, or choose another with --data-dir
-advice-read-only-remedy = What is saved stays readable; see `muster doctor`
-advice-no-randomness-remedy = Without it no key is safe. Restart the computer; if it stays, do not use it for Muster
+advice-read-only-remedy = Saved data is still readable; see `muster doctor`
+advice-no-randomness-remedy = Secure keys depend on it. Restart the computer; if the problem persists, do not use it for Muster
 advice-stopped-remedy = Start it again
 
-advice-bundle-foreign = Choose a bundle that somebody packed with Muster
+advice-bundle-foreign = Choose a bundle that was created with Muster
 advice-newer-muster = Use a newer version of Muster
-advice-bundle-damaged = Copy the file again, or have it made again
-advice-bundle-too-large = Have it made for what is lacking: see `muster bundle need`
-advice-bundle-not-for-us = If this device joined only recently, have the bundle made again. If it was a member before, it may have been revoked: ask an owner
-advice-bundle-no-admission = Take in the bundle that answers your request file first
-advice-bundle-needs-passphrase = Say `--passphrase -` and give the words on standard input
-advice-check-words = Check the words, also their case and spaces
-advice-longer-words = Use at least ten characters; four or more words are good
+advice-bundle-damaged = Copy the file again, or ask for a new one
+advice-bundle-too-large = Ask for a bundle with only the missing changes: see `muster bundle need`
+advice-bundle-not-for-us = If this device joined only recently, ask for a new bundle. If it was a member before, it may have been revoked: ask an owner
+advice-bundle-no-admission = First import the bundle sent in reply to your request file
+advice-bundle-needs-passphrase = Use `--passphrase -` and enter the passphrase on standard input
+advice-check-words = Check the passphrase, including case and spaces
+advice-longer-words = Use at least ten characters; four or more words work well
 advice-bundle-other-workspace = Choose the workspace with --workspace
 advice-report-this = Please report this
 
-advice-file-not-here = It comes when a device that has it is connected; or have it brought in a bundle
-advice-file-too-large = Attach a link to it, or the pages that matter
+advice-file-not-here = It will arrive when a device that has it connects, or you can ask for it in a bundle
+advice-file-too-large = Attach a link to it, or only the relevant pages
 advice-file-over-quota = Attach links, or smaller files
-advice-file-damaged = It is fetched again from the next device that has it
-advice-file-wrong-key = Ask who attached it to attach it again
+advice-file-damaged = It will be downloaded again from the next device that has it
+advice-file-wrong-key = Ask the person who attached it to attach it again
 advice-file-full = Free some space, then try again; every answer is saved
-advice-file-io-remedy = Check the disk; every answer that was reported as saved is on it
+advice-file-io-remedy = Check the disk; every answer shown as saved was written to it
 
 advice-io-full = Free some space, then try again
-advice-io-path = Check the path and whether you may use it
-advice-store-full = The last change is not saved: the disk is full
-advice-store-full-remedy = Free some space, then do it again; everything before it is saved
-advice-store-not-writable = The data directory can be read, but not written
+advice-io-path = Check the path and your access permissions
+advice-store-full = The last change was not saved: the disk is full
+advice-store-full-remedy = Free some space, then repeat the change; all earlier changes are saved
+advice-store-not-writable = The data directory is read-only
 advice-store-not-writable-remedy = Check who owns it and whether its disk is mounted read-only, or use --data-dir
 advice-store-damaged = The log of this workspace is damaged: { $what }
-advice-store-damaged-remedy = What is readable is kept. Sync with somebody: what is missing comes back
+advice-store-damaged-remedy = Readable data is kept. Sync with another member to restore the rest
 advice-store-format = This workspace was written by another version of Muster (format { $found })
-advice-store-format-remedy = Use that version; this one changes nothing in it
-advice-store-foreign = There is a file in the data directory that is not Muster's
-advice-store-foreign-remedy = Move it away, or choose another directory with --data-dir
-advice-store-busy = Another process is writing to this workspace and does not finish
+advice-store-format-remedy = Use that version; this version leaves the workspace unchanged
+advice-store-foreign = The data directory contains a file that doesn't belong to Muster
+advice-store-foreign-remedy = Move the file, or choose another directory with --data-dir
+advice-store-busy = Another process is still writing to this workspace
 advice-store-busy-remedy = Try again in a moment
-advice-store-out-of-turn = The last change is not saved: the log was asked to { $what }
-advice-store-out-of-turn-remedy = Start Muster again; everything before it is saved. Please report this
+advice-store-out-of-turn = The last change was not saved: the log was asked to { $what }
+advice-store-out-of-turn-remedy = Restart Muster; all earlier changes are saved. Please report this
 advice-store-io = The disk failed: { $why }
-advice-store-io-remedy = Check the disk; what was reported as saved is on it
+advice-store-io-remedy = Check the disk; everything shown as saved was written to it
 
-advice-key-missing = The key file of this workspace is gone
-advice-key-restore = Restore it from a copy, or have yourself invited again as a further device
+advice-key-missing = The key file of this workspace is missing
+advice-key-restore = Restore it from a backup, or ask for an invitation as an additional device
 advice-key-damaged = The key file of this workspace is damaged
 advice-key-newer-remedy = Use that version, or a newer one
-advice-key-locked = The key file of this workspace is under a passphrase
+advice-key-locked = The key file of this workspace is protected by a passphrase
 advice-key-locked-remedy =
-    Say `--unlock -` and give the words on standard input, or name a file that holds them in MUSTER_PASSPHRASE_FILE
-advice-key-wrong-remedy = Check the words, also their case and spaces; nothing was changed
-advice-key-not-protected-remedy = It is as it was. Please report this
+    Use `--unlock -` and enter the passphrase on standard input, or set MUSTER_PASSPHRASE_FILE to a file that contains
+    it
+advice-key-wrong-remedy = Check the passphrase, including case and spaces; nothing was changed
+advice-key-not-protected-remedy = The file is unchanged. Please report this
 advice-key-taken-remedy = Choose another data directory with --data-dir
-advice-key-io-remedy = Check who owns the data directory and whether its disk is fine
+advice-key-io-remedy = Check who owns the data directory, and check the disk for errors
 
 advice-ticket-whole = Copy the whole ticket: one word that begins with muster1
 advice-ticket-web = Open the address in a browser and copy the ticket from there
 advice-ticket-damaged = Copy the whole ticket again, or ask for the ticket as a file
 advice-address-whole = Copy the whole line that `muster address` prints on the other device
-advice-address-correct = Correct it, or copy what `muster address` prints there
-advice-relay-ask = Ask whoever runs the relay for its address
-advice-relay-token = Copy the token alone, without spaces
+advice-address-correct = Correct it, or copy what `muster address` prints on the other device
+advice-relay-ask = Ask the relay's administrator for its address
+advice-relay-token = Copy only the token, without spaces
 
-advice-sync-unfinished = The time was over before everything was exchanged
-advice-sync-unfinished-remedy = Sync again; what arrived stays
-advice-sync-interrupted = The connection broke before everything was exchanged: { $devices }
-advice-sync-interrupted-remedy = Make sure that Muster runs there, then sync again; what arrived stays
-advice-disconnect-left = { $who } went away
-advice-disconnect-left-remedy = Nothing: they connect again by themselves
-advice-disconnect-stranger = { $who } does not know this device as a member's
-advice-disconnect-stranger-remedy = If you were let in a moment ago, wait until that has reached them; else ask an owner
-advice-disconnect-removed = { $who } says that this device was removed from the workspace
-advice-disconnect-removed-remedy = What is here stays readable. If that was a mistake, an owner can invite you back with `muster members reinvite`; `muster join` then says what to do here
-advice-disconnect-other-version = { $who } runs another version of Muster, and the two don’t understand each other
-advice-disconnect-other-version-remedy = Update the older one; until then a bundle may do
-advice-disconnect-flood = { $who } was sent more by this device than was agreed
-advice-disconnect-forged = { $who } was sent changes that no member signed
-advice-disconnect-forged-remedy = Run `muster verify` here: it says whether this log is whole
-advice-disconnect-silent = { $who } heard nothing from this device for too long
-advice-disconnect-silent-remedy = Nothing, if this machine slept; else look at the network between the two
-advice-disconnect-quota = { $who } keeps no more of what this device writes: it has written more than one device may
-advice-disconnect-quota-remedy = Go on with a further device of yours, and tell an owner
-advice-disconnect-full = { $who } is connected with too many others now
-advice-disconnect-full-remedy = Nothing: it is tried again, and others pass the changes on
-advice-disconnect-garbled = { $who } did not understand what this device said
-advice-disconnect-garbled-remedy = Use the same version of Muster on both; if it is the same, please report this
+advice-sync-unfinished = The sync timed out before it was complete
+advice-sync-unfinished-remedy = Sync again; changes already received are kept
+advice-sync-interrupted = The connection was lost before the sync was complete: { $devices }
+advice-sync-interrupted-remedy = Make sure Muster is running there, then sync again; changes already received are kept
+advice-disconnect-left = { $who } went offline
+advice-disconnect-left-remedy = No action needed: the devices reconnect automatically
+advice-disconnect-stranger = { $who } does not recognise this device as a member's
+advice-disconnect-stranger-remedy = If you have just joined, wait until their device has synced; otherwise ask an owner
+advice-disconnect-removed = { $who } reports that this device was removed from the workspace
+advice-disconnect-removed-remedy = Data on this device stays readable. If the removal was a mistake, an owner can invite you back with `muster members reinvite`; `muster join` then shows the next steps
+advice-disconnect-other-version = { $who } runs an incompatible version of Muster
+advice-disconnect-other-version-remedy = Update the older version; until then, try a bundle
+advice-disconnect-flood = { $who } received more data from this device than the protocol allows
+advice-disconnect-forged = { $who } received changes that no member signed
+advice-disconnect-forged-remedy = Run `muster verify` on this device to check that its log is intact
+advice-disconnect-silent = { $who } timed out waiting for this device
+advice-disconnect-silent-remedy = No action needed if this computer was asleep; otherwise check the network connection
+advice-disconnect-quota = { $who } no longer accepts changes from this device, which has exceeded its quota
+advice-disconnect-quota-remedy = Continue on another of your devices, and tell an owner
+advice-disconnect-full = { $who } has too many connections right now
+advice-disconnect-full-remedy = No action needed: Muster will retry, and other devices pass the changes on
+advice-disconnect-garbled = { $who } could not understand a message from this device
+advice-disconnect-garbled-remedy = Use the same version of Muster on both devices; if you already do, please report this
 advice-disconnect-disk = { $who } can't store anything now
-advice-disconnect-disk-remedy = Tell them: their disk is full or fails
-advice-disconnect-slow = { $who } found this device too slow
-advice-disconnect-slow-remedy = Nothing: it is tried again; what has come is kept
-advice-disconnect-not-now = { $who } has no time for requests to join now
+advice-disconnect-disk-remedy = Tell them that their disk is full or failing
+advice-disconnect-slow = { $who } disconnected because this device was too slow
+advice-disconnect-slow-remedy = No action needed: Muster will retry, and changes already received are kept
+advice-disconnect-not-now = { $who } is too busy to handle join requests
 advice-disconnect-not-now-remedy = Try again in a few minutes
 
 advice-window-command-line = Start Muster on a desktop, or use the command line: `muster guide` shows the first steps
 advice-window-close-others = Close other programs, then try again
-advice-demo-failed = The device of { $who } failed: { $why }
+advice-demo-failed = { $who }’s device failed: { $why }
 advice-demo-busy = The machine may be very busy: try again
 advice-demo-empty-dir = Choose an empty directory with --dir
 
 advice-refused = { $why }
-advice-demo-unexpected = A device answered something else than was asked: { $what }
-advice-demo-missing = The example builds on { $what }, and it is not there
-advice-demo-unfinished = { $one } and { $other } did not come to an end with their exchange
+advice-demo-unexpected = A device sent an unexpected response: { $what }
+advice-demo-missing = The example requires { $what }, which is missing
+advice-demo-unfinished = { $one } and { $other } did not finish syncing
 advice-demo-place = { $path } can't be used: { $why }
 
 advice-headline-bundle-foreign = This is not a Muster bundle
 advice-headline-bundle-newer = The file was made by a newer version of Muster (format { $found })
-advice-headline-bundle-damaged = The file was cut off or altered
-advice-headline-bundle-too-large = The file holds more than a bundle may
+advice-headline-bundle-damaged = The file was truncated or altered
+advice-headline-bundle-too-large = The file exceeds the size limit for bundles
 advice-headline-bundle-not-for-us = The bundle was not made for this device
-advice-headline-bundle-device-removed = This device was removed from the workspace, so the bundle is not for it
-advice-headline-bundle-no-admission = The bundle does not let this device into its workspace
-advice-headline-bundle-needs-passphrase = The bundle is under a passphrase
+advice-headline-bundle-device-removed = This device was removed from the workspace and can't open the bundle
+advice-headline-bundle-no-admission = The bundle does not admit this device to its workspace
+advice-headline-bundle-needs-passphrase = The bundle is protected by a passphrase
 advice-headline-bundle-wrong-passphrase = The passphrase does not open the bundle
 advice-headline-bundle-weak-passphrase =
-    The passphrase is too short: a bundle under a passphrase can be tried by anybody who finds it
+    The passphrase is too short: anyone who finds the bundle can try to guess it
 advice-headline-bundle-other-workspace = The file belongs to another workspace
 advice-headline-bundle-not-sealed = The bundle could not be sealed: { $why }
 
@@ -155,50 +156,50 @@ advice-headline-ticket-newer = The ticket was made by a newer version of Muster
 advice-headline-address-shape = An address looks like ENDPOINT@IP:PORT, as `muster address` prints it
 advice-headline-address-endpoint = The part before the @ is not a device's key of 64 hexadecimal digits
 advice-headline-address-socket = “{ $text }” is not an IP address and port, like 192.168.1.20:7300 or [fe80::1]:7300
-advice-headline-relay-scheme = The address of a relay looks like https://relay.example.org
-advice-headline-relay-host = The address of the relay names no host, or no port that there is
-advice-headline-relay-path = The address of a relay ends after the host and its port
-advice-headline-relay-too-long = The address of the relay is too long
-advice-headline-relay-token = A token is one word of 1 to 200 letters, digits and signs
-advice-headline-recovery-no-code = This is not a recovery code: it has 28 letters and digits in groups of four
+advice-headline-relay-scheme = A relay address looks like https://relay.example.org
+advice-headline-relay-host = The relay address has no host, or an invalid port
+advice-headline-relay-path = A relay address must end after the host and port
+advice-headline-relay-too-long = The relay address is too long
+advice-headline-relay-token = A token is one word of 1 to 200 letters, digits and symbols
+advice-headline-recovery-no-code = This is not a recovery code: a code has 28 letters and digits in groups of four
 advice-headline-recovery-mistyped = The recovery code is mistyped
 
 advice-headline-plan-no-title = An action needs a title
-advice-headline-plan-bad-title = The title of an action is one line of at most { $n } characters
-advice-headline-plan-long-text = A description or finding has at most { $n } characters
-advice-headline-plan-bad-name = The owner of an action is a member, or a name of at most { $n } characters
-advice-headline-plan-comment = A comment has some words, and at most { $n } characters
+advice-headline-plan-bad-title = The title of an action must be one line of at most { $n } characters
+advice-headline-plan-long-text = A description or finding can have at most { $n } characters
+advice-headline-plan-bad-name = The owner of an action must be a member, or a name of at most { $n } characters
+advice-headline-plan-comment = A comment can't be empty, and can have at most { $n } characters
 advice-headline-plan-no-action = There is no such action
 advice-headline-plan-no-place = The framework has no “{ $id }”
 
-advice-headline-report-not-built = This program was built without reports as { $form }
+advice-headline-report-not-built = This build of Muster does not support { $form } reports
 advice-headline-report-no-sections = { $form }: its content can’t be limited to these sections
 advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }
-advice-headline-report-incomplete = Read again, the report holds { $found } instead of { $wanted }
-advice-headline-report-actions = Read again, the file holds { $found } actions instead of { $wanted }
-advice-headline-report-unreadable = Read again, the report can't be understood: { $why }
+advice-headline-report-incomplete = Verification failed: the report contains { $found } instead of { $wanted }
+advice-headline-report-actions = Verification failed: the file contains { $found } actions instead of { $wanted }
+advice-headline-report-unreadable = Verification failed: the report can't be read: { $why }
 
 advice-headline-disconnect-leaving = this device went offline
-advice-headline-disconnect-stranger = the other device is not known here as a member’s
+advice-headline-disconnect-stranger = the other device is not recognised as a member’s
 advice-headline-disconnect-removed = the other device was removed from the workspace
-advice-headline-disconnect-other-version = the other device runs another version of Muster, which this device does not understand
-advice-headline-disconnect-silent = nothing came from the other device for too long
-advice-headline-disconnect-quota = the other device wrote more than one device may
-advice-headline-disconnect-full = too many devices are connected here
-advice-headline-disconnect-garbled = the other device does not keep to the protocol
+advice-headline-disconnect-other-version = the other device runs an incompatible version of Muster
+advice-headline-disconnect-silent = the other device stopped responding
+advice-headline-disconnect-quota = the other device exceeded its quota
+advice-headline-disconnect-full = this device has too many connections
+advice-headline-disconnect-garbled = the other device violated the protocol
 advice-headline-disconnect-disk = this device can't store anything now
 advice-headline-disconnect-replaced = another connection is in use
-advice-headline-disconnect-slow = the other device does not keep up
-advice-headline-disconnect-not-now = a request to join was not answered in time
+advice-headline-disconnect-slow = the other device is too slow
+advice-headline-disconnect-not-now = a join request timed out
 advice-headline-disconnect-crowd = too many devices asked to join at the same time
 
-advice-final-export-folder = { $path } can't be made: { $why }
+advice-final-export-folder = { $path } can't be created: { $why }
 advice-final-export-write = { $path } can't be written: { $why }
-advice-final-export-folder-remedy = Choose an empty folder that can be written; nothing was destroyed
-advice-final-export-no-framework = The framework of this assessment has not arrived yet, so nothing can be written out
-advice-final-export-sync-remedy = Exchange with a device that has it; nothing was destroyed
+advice-final-export-folder-remedy = Choose an empty, writable folder; nothing was destroyed
+advice-final-export-no-framework = The framework of this assessment has not arrived yet, so nothing can be exported
+advice-final-export-sync-remedy = Sync with a device that has it; nothing was destroyed
 advice-final-export-not-signed = The report could not be signed
-advice-final-export-missing = Evidence that is not on this device was not written out: { $names }
+advice-final-export-missing = Evidence that is not on this device was not exported: { $names }
 advice-final-export-missing-remedy =
-    Nothing was destroyed. Exchange with a device that has it, then begin again with another folder
+    Nothing was destroyed. Sync with a device that has it, then try again with another folder

@@ -1,7 +1,7 @@
 # Agree: one question at a time, what is recorded, what is said about it.
 
 agree-no-review = There is no review yet, so there is nothing to agree on.
-agree-on-their-way = The questions are still on their way from the others.
+agree-on-their-way = The questions haven't synced to this device yet.
 agree-title = Agree
 agree-names = Names
 agree-full-screen = Meeting view
@@ -16,65 +16,65 @@ agree-unanimous =
        *[other] Everyone gave the same answer to { $n } questions.
     }
 agree-record-all = Record them as agreed
-agree-record-title = Record what nobody disputes
+agree-record-title = Record unanimous answers
 agree-record-about =
     { $n ->
-        [one] Each of { $n } question is recorded as agreed, with the level that everybody chose. It is one step, and Undo takes it back.
-       *[other] Each of { $n } questions is recorded as agreed, with the level that everybody chose. It is one step, and Undo takes it back.
+        [one] { $n } question will be recorded as agreed, at the level everyone chose. You can undo this in one step.
+       *[other] { $n } questions will be recorded as agreed, at the level everyone chose. You can undo this in one step.
     }
-agree-record-ask = Record what nobody disputes?
+agree-record-ask = Record unanimous answers?
 agree-record-now = Record as agreed
 agree-not-yet = Cancel
-agree-nobody = Nobody has answered yet, or the answers are still on their way.
+agree-nobody = There are no answers yet, or they haven't synced to this device.
 agree-answer = Answer questions
-agree-all-settled = Every question has an outcome. Look at all of them, or go on to the result.
+agree-all-settled = Every question has an outcome. Show all questions, or continue to the result.
 agree-show-all = Show all questions
-agree-none-waits = No question waits. Look at all of them with “All”.
+agree-none-waits = No questions are left. Choose “All” to see every question.
 
 agree-shut = Nothing can be recorded here
 agree-what = What did you agree on?
-agree-anew = Record it anew
-agree-how = How did it come about?
-agree-reason-hint = What settled it; the report prints it
+agree-anew = Record again
+agree-how = How was it decided?
+agree-reason-hint = The deciding argument; shown in the report
 agree-reason = Reason
 agree-record = Record
-agree-take-back = Take the agreed answer back
+agree-take-back = Withdraw the agreed answer
 agree-not-applicable = Not applicable
-agree-dissent = Who disagrees? Their dissent is kept and printed
-agree-names-on = Switch names on (H) to say whose dissent it is.
+agree-dissent = Who disagrees? Dissent is recorded and reported
+agree-names-on = Switch names on (H) to record who disagrees.
 agree-disagrees = { $name } disagrees
 agree-in-words = In the words of { $name }
 agree-own-words = In their own words
-agree-no-other = No other question waits
+agree-no-other = No other questions are left
 agree-skip = Skip for now
 agree-previous = Previous question
 agree-next = Next question
 agree-comments = Comments
-agree-no-comments = Nobody has commented on this question yet.
+agree-no-comments = There are no comments on this question yet.
 agree-comment = Your comment
-agree-comment-hint = Everybody in this review can read it
-agree-comment-empty = Write something first
-agree-comment-add = Add the comment
+agree-comment-hint = Everyone in this review can read it
+agree-comment-empty = Enter a comment first
+agree-comment-add = Add comment
 
 agree-last-time = Agreed last time, { $told }
-agree-rival-first = Recorded at the same time as another outcome. This one counts until one is recorded anew.
+agree-rival-first = Recorded at the same time as another outcome. This one counts until a new one is recorded.
 agree-rival = Recorded at the same time. It does not count now.
-agree-dissent-of = Dissent of { $who }
+agree-dissent-of = Dissent from { $who }
 agree-recorded-by = Recorded by { $who }
-agree-moved = Answered otherwise since: { $who }
-agree-dissent-why = Dissent of { $who }: { $why }
+agree-moved = Answer changed since: { $who }
+agree-dissent-why = Dissent from { $who }: { $why }
 
 agree-state-open = not agreed yet
-agree-state-begun = { $state }, begun and not recorded
+agree-state-begun = { $state }, started but not recorded
 agree-state-moved =
     { $n ->
         [one] agreed; { $n } answer changed since
        *[other] agreed; { $n } answers changed since
     }
-agree-state-rivals = { $n } outcomes recorded at once
-agree-not-mine = A facilitator or an owner records what the group agreed on; everybody reads it here
-agree-closed = This review is closed; what was agreed stays readable
-agree-reveal-first = Reveal first: what is agreed now would tell the others what was said
+agree-state-rivals = { $n } conflicting outcomes
+agree-not-mine = Only facilitators and owners can record agreed answers; everyone can read them here
+agree-closed = This review is closed; agreed answers are read-only
+agree-reveal-first = Reveal first: an agreed answer would give away what people answered
 
 agree-no-na = This framework does not allow “not applicable” here
 agree-n-people =
@@ -84,8 +84,8 @@ agree-n-people =
     }
 agree-somebody = Somebody
 
-agree-lacks-both = Choose what was agreed on, and how it came about
-agree-lacks-kind = Choose how it came about
-agree-lacks-na-reason = Say why it does not apply
-agree-lacks-level = Choose the level that was agreed on, or leave it open
-agree-lacks-reason = Say why: a decision for others needs a reason
+agree-lacks-both = Choose the agreed answer and how it was decided
+agree-lacks-kind = Choose how it was decided
+agree-lacks-na-reason = Explain why it does not apply
+agree-lacks-level = Choose the agreed level, or leave the question open
+agree-lacks-reason = Enter a reason: a decision made for others requires one

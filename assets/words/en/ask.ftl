@@ -32,9 +32,9 @@ ask-answer = Answer
 ask-thanks = Thank you. Please leave this code in your reply:
 
 ask-answers = { $n ->
-    [0] No answers by { $name }
-    [one] 1 answer by { $name }
-   *[other] { $n } answers by { $name }
+    [0] No answers from { $name }
+    [one] 1 answer from { $name }
+   *[other] { $n } answers from { $name }
 }
 ask-repeated = { $n } as last time
 ask-unknown = an unknown sender
@@ -50,7 +50,7 @@ ask-differ = { $n ->
     [one] 1 differs from an earlier one
    *[other] { $n } differ from earlier ones
 }
-ask-same = { $n } recorded already
+ask-same = { $n } already recorded
 ask-outdated = { $n } kept as recorded
 ask-from = sent by { $name }
 ask-complete = every question is answered and will be submitted
@@ -58,7 +58,7 @@ ask-for-review = for “{ $review }”
 ask-who = It isn’t clear who answered
 ask-other-workspace = It answers a request from another workspace
 ask-which-review = Several reviews are open, and it doesn’t say which one it answers
-ask-not-a-guest = { $name } has Muster and answers there
+ask-not-a-guest = { $name } answers directly in Muster
 ask-removed = { $name } isn’t a member any more
 ask-strict = A strict review has no guests
 ask-not-open = “{ $review }” isn’t open any more
@@ -67,25 +67,25 @@ ask-reason-level = no such level
 ask-reason-reason = “n/a” needs a reason
 ask-reason-applies = this question always applies
 ask-reason-answer = a comment without an answer
-ask-reason-older = the recorded answer stays: { $answer }
-ask-reason-twice = answered twice, and differently
+ask-reason-older = the recorded answer is kept: { $answer }
+ask-reason-twice = two different answers
 ask-reason-no-last = there is no answer from last time
 ask-reason-quoted = quoted from an older mail
 ask-reason-column = this column wasn’t read
 ask-file-unreadable = { $name } can’t be read: { $why }
 ask-file-large = { $name } is too large
-ask-file-unknown = { $name } is neither a mail, nor a text, nor a sheet
+ask-file-unknown = { $name } isn’t a mail, text file or sheet
 ask-file-outlook = { $name } can’t be read. Save the mail as .eml in Outlook, or copy its text to a .txt file
-ask-file-framework = The framework that { $name } answers isn’t here yet
+ask-file-framework = The framework for { $name } isn’t on this device yet
 ask-file-sheet = { $name }: { $why }
 ask-reminder = { $title }, { $review }: answers are due
 ask-reminder-about = Asked by mail: { $names }
 
 ask-title = Ask by mail
-ask-hint = Write a mail to everybody who still has questions to answer
-ask-about = Muster writes a draft for each, and your mail program sends it. Addresses stay on this device.
+ask-hint = Write a mail to everyone who still has questions to answer
+ask-about = Muster writes a draft for each person, and your mail program sends it. Addresses stay on this device.
 ask-nobody = Nobody has open questions.
-ask-why-not = Only facilitators and owners ask others
+ask-why-not = Only facilitators and owners can request answers
 ask-no-open-review = No review is open
 ask-row-guest = { $n ->
     [one] answers 1 question by reply
@@ -107,7 +107,7 @@ ask-write-sheets = Write Excel sheets…
 ask-write-page = Write web page…
 ask-folder = Folder for the files
 ask-no-guests = No guest has open questions
-ask-sheet-exists = { $name } is in this folder already. Choose another folder
+ask-sheet-exists = { $name } already exists in this folder. Choose another folder
 ask-sheets-written = The sheets are ready
 ask-sheets-written-about = Send each guest their sheet. Later, drop the returned sheets on this window.
 ask-page-written = The web page is ready
@@ -122,7 +122,7 @@ ask-open = Open { $name }
 ask-replies = Replies
 ask-replies-about = Nothing is recorded yet.
 ask-choose-review = Which review do they answer?
-ask-not-taken = Not taken over
+ask-not-taken = Not imported
 ask-replace-newer = { $n ->
     [one] Also replace the recorded answer that may be newer
    *[other] Also replace the { $n } recorded answers that may be newer
@@ -130,8 +130,8 @@ ask-replace-newer = { $n ->
 ask-attach = Attach the original replies as evidence
 ask-nothing-new = There is nothing new
 ask-take = { $n ->
-    [one] Take over 1 answer
-   *[other] Take over { $n } answers
+    [one] Import 1 answer
+   *[other] Import { $n } answers
 }
 
 ask-sheet-name = Questions

@@ -1,10 +1,10 @@
 # assign
 
 assign-title = Assign dimensions
-assign-subtitle = Who answers what. Several people per dimension show where they disagree.
-assign-no-framework = The framework is still on its way from the others.
-assign-invite = Invite somebody
-assign-look = You can look, not change
+assign-subtitle = Choose who answers what. Assign several people to a dimension to see where they disagree.
+assign-no-framework = The framework hasn't synced to this device yet.
+assign-invite = Invite people
+assign-look = This page is read-only
 assign-person = Person
 assign-respondents = Respondents
 assign-questions = { $n ->
@@ -17,7 +17,7 @@ assign-none-for = None for { $name }
 assign-all-for = All for { $name }
 
 assign-nobody = Nobody is assigned yet.
-assign-nobody-for = Nobody answers { $titles }.
-assign-one = { $titles }: one respondent, no disagreement can show.
+assign-nobody-for = Nobody is assigned to { $titles }.
+assign-one = { $titles }: only one respondent, so nothing to compare.
 assign-closed = This review is closed
-assign-why-not = Facilitators and owners assign dimensions
+assign-why-not = Only facilitators and owners can assign dimensions

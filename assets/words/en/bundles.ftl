@@ -1,75 +1,75 @@
 # Bundles: writing one, taking one in.
 
-bundles-packed = The bundle is packed
-bundles-packed-members = Only the devices of members can open it; anybody may carry it.
-bundles-packed-words = Whoever has the passphrase can open it. Tell it by another way than the file.
+bundles-packed = The bundle is ready
+bundles-packed-members = Only members' devices can open it, so anyone can deliver it.
+bundles-packed-words = Anyone with the passphrase can open it. Send the passphrase separately.
 bundles-need-ready = The need file is ready
-bundles-need-about = It says what is here already and names nobody. Whoever gets it packs only the rest.
-bundles-take-title = Take in a bundle
+bundles-need-about = It lists what this device already has and contains no names. The recipient bundles only the rest.
+bundles-take-title = Import a bundle
 bundles-nothing-changed = Nothing was changed.
 bundles-bundle = Bundle
-bundles-cant = This bundle can't be taken in
+bundles-cant = This bundle can't be imported
 bundles-close = Close
-bundles-other-need = This need file is of another workspace
+bundles-other-need = This need file belongs to another workspace
 bundles-write = Write a bundle
-bundles-write-about = A file with changes of this workspace, for devices that no network reaches.
+bundles-write-about = A file with this workspace's changes, for devices without a network connection.
 bundles-pack = Pack
 bundles-cancel = Cancel
-bundles-what = What goes into it
+bundles-what = Contents
 bundles-all = Everything
-bundles-all-about = for somebody of whom you know nothing
-bundles-lacking-about = smaller; the receiver writes a need file first
-bundles-lacking = Only what a need file lacks
+bundles-all-about = if you don't know what the recipient has
+bundles-lacking-about = smaller; the recipient writes a need file first
+bundles-lacking = Only missing changes
 bundles-open-need = Open need file
 bundles-open-need-title = Open a need file
 bundles-who-opens = Who can open it
-bundles-members-about = every device that is a member now, and nobody else
+bundles-members-about = only the devices of current members
 bundles-members = Members' devices
 bundles-words-about = for a device that is not known here yet
-bundles-words = Whoever has a passphrase
+bundles-words = Anyone with the passphrase
 bundles-passphrase = Passphrase
-bundles-passphrase-hint = Four or more words are good
-bundles-passphrase-again = Passphrase again
-bundles-packing = The file is being packed
-bundles-saved = { $file } is saved
+bundles-passphrase-hint = Four or more words work well
+bundles-passphrase-again = Repeat passphrase
+bundles-packing = Packing the file
+bundles-saved = { $file } was saved
 bundles-save-title = Save the file
 bundles-not-packed = The file was not packed
-bundles-another-place = Choose another place
-bundles-being-saved = It is being saved
+bundles-another-place = Choose another location
+bundles-being-saved = Saving the file
 bundles-save = Save file
 bundles-not-here = The workspace of this bundle is not on this device
-bundles-not-here-remedy = Join it first, with a ticket; then take the bundle in
-bundles-cover = { $file } · for { $name } · made { $when }
-bundles-locked-title = Passphrase of the bundle
-bundles-locked = This bundle is under a passphrase
+bundles-not-here-remedy = Join it with a ticket first, then import the bundle
+bundles-cover = { $file } · for { $name } · created { $when }
+bundles-locked-title = Bundle passphrase
+bundles-locked = This bundle is protected by a passphrase
 bundles-passphrase-missing = Enter the passphrase first
-bundles-look = Look into it
-bundles-looking = The bundle is being looked into; nothing is changed yet
-bundles-turned-away = Turned away: { $sentence }
-bundles-rest-fine = Everything else is not affected.
-bundles-brings = What the bundle brings
-bundles-unchanged = Nothing is changed yet. Taking it in merges: it replaces nothing.
-bundles-all-here = Everything in it is here already
-bundles-take = Take it in
+bundles-look = Preview
+bundles-looking = Reading the bundle; nothing has been changed yet
+bundles-turned-away = Rejected: { $sentence }
+bundles-rest-fine = Nothing else is affected.
+bundles-brings = Bundle contents
+bundles-unchanged = Nothing has been changed yet. Importing never overwrites anything.
+bundles-all-here = This device already has everything in it
+bundles-take = Import
 bundles-leave = Cancel
-bundles-taking = The bundle is being taken in
-bundles-taken = The bundle is taken in
-bundles-taken-into = Into { $name }; saved here.
+bundles-taking = Importing the bundle
+bundles-taken = The bundle was imported
+bundles-taken-into = Saved to { $name } on this device.
 bundles-open = Open { $name }
 bundles-holds =
     { $n ->
-        [one] It holds { $n } change, { $size } KB
-       *[other] It holds { $n } changes, { $size } KB
+        [one] It contains { $n } change, { $size } KB
+       *[other] It contains { $n } changes, { $size } KB
     }
 bundles-names =
     { $n ->
-        [one] It names { $n } change, { $size } KB
-       *[other] It names { $n } changes, { $size } KB
+        [one] It lists { $n } change, { $size } KB
+       *[other] It lists { $n } changes, { $size } KB
     }
 
 bundles-lacks-need = Open the need file first
 bundles-short-words = The passphrase needs at least ten characters
-bundles-words-differ = The two passphrases differ
+bundles-words-differ = The passphrases don't match
 bundles-nothing-new = Nothing new
 bundles-n-answers =
     { $n ->
@@ -110,6 +110,6 @@ bundles-in-file =
     }
 bundles-unread =
     { $n ->
-        [one] { $n } of them can't be read on this device, or waits for earlier changes
-       *[other] { $n } of them can't be read on this device, or wait for earlier changes
+        [one] { $n } of them can't be read on this device, or is waiting for earlier changes
+       *[other] { $n } of them can't be read on this device, or are waiting for earlier changes
     }

@@ -1,6 +1,6 @@
 # Charts, as they are drawn and described.
 
-charts-nothing-said = nothing said
+charts-nothing-said = no answers
 
 charts-effort = Effort
 charts-impact = Impact

@@ -1,25 +1,25 @@
 # Compare: the map of who said what, one question beside it, roles and teams.
 
 compare-no-review = There is no review yet, so there is nothing to compare.
-compare-on-their-way = The questions are still on their way from the others.
+compare-on-their-way = The questions haven't synced to this device yet.
 compare-title = Compare
 compare-names = Names
-compare-talk = To talk about: { $talk }
-compare-talked = Talked about: { $n }
+compare-talk = To discuss: { $talk }
+compare-talked = Discussed: { $n }
 compare-all = All: { $all }
 compare-between = Between roles
 compare-which = Which questions
-compare-everybody = Everybody
-compare-whose = Whose voices are shown
+compare-everybody = Everyone
+compare-whose = Whose answers are shown
 compare-sealed = Sealed until the reveal
 compare-submitted = Submitted: { $n }
 compare-not-submitted = Not submitted yet: { $n }
 compare-to-answers = Go to my answers
 compare-reveal = Reveal
-compare-reveal-hint = Asks first, and says who is missing
-compare-nobody = Nobody has answered yet, or the answers are still on their way.
+compare-reveal-hint = Asks for confirmation and lists who is missing
+compare-nobody = There are no answers yet, or they haven't synced to this device.
 compare-answer = Answer questions
-compare-no-talk = Nobody disagrees, and everybody who answered gave a level. Look at all questions to see who answered.
+compare-no-talk = There are no disagreements, and every respondent chose a level. Show all questions to see who answered.
 compare-show-all = Show all questions
 compare-median = Median
 compare-range = Range
@@ -30,22 +30,22 @@ compare-somebody = Somebody
 compare-row-splits = { $question }: n { $n }, median { $median }, splits a tier
 compare-late = { $who } · { $known } · changed too late to count
 
-compare-no-pairs = No two roles spoke to the same question, so there is nothing between them.
+compare-no-pairs = No two roles answered the same question, so there is nothing to compare.
 compare-pair = { $one } and { $other }
 compare-question = Question
 compare-gap = Gap
 compare-more-smaller = { $n } more with a smaller gap
 
 compare-why-strict =
-    Everybody answers alone, so that nobody follows the first voice. In a strict round no device holds the key to the
-    answers of others, a facilitator's neither.
+    Everyone answers independently, so early answers can't sway the rest. In a strict review no device has the keys to
+    other people's answers, not even a facilitator's.
 compare-why-keys =
-    Everybody answers alone, so that nobody follows the first voice. Some keys have not arrived at this device.
+    Everyone answers independently, so early answers can't sway the rest. Some keys have not reached this device yet.
 compare-why-blind =
-    Everybody answers alone, so that nobody follows the first voice. The keys to the answers of others are not on this
-    device.
-compare-quorum = A question counts from { $quorum } voices on.
-compare-early = You read early as a facilitator. The others see this with the reveal.
+    Everyone answers independently, so early answers can't sway the rest. The keys to other people's answers are not on
+    this device.
+compare-quorum = A question needs at least { $quorum } answers to count.
+compare-early = As a facilitator, you are reading answers early. The others will see this at the reveal.
 compare-some-sealed = Some answers can't be read on this device yet; their columns stay empty.
 compare-same = same
 compare-cell-sealed = { $name }: sealed
@@ -53,11 +53,11 @@ compare-cell-none = { $name }: no answer
 compare-n-at = { $n } at { $level }
 compare-names-at = { $names } at { $level }
 compare-nobody-level = Nobody chose a level
-compare-one-answer = One answer: no disagreement can show
+compare-one-answer = Only one answer: nothing to compare
 compare-n-median = n = { $n }, median { $median }
-compare-all-same = Everybody says the same
+compare-all-same = Everyone gave the same answer
 compare-from-to = From { $low } to { $high }
-compare-splits-tier = The lowest and the highest answer alone would lead to different tiers
+compare-splits-tier = The lowest and highest answers would lead to different tiers
 compare-unsure =
     { $n ->
         [one] { $n } person doesn’t know
@@ -80,14 +80,14 @@ compare-n-people =
         [one] { $name }: { $n } person
        *[other] { $name }: { $n } people
     }
-compare-one-alone = One person alone would have a name
+compare-one-alone = A single person would be identifiable
 compare-team = Team { $name }
 compare-facts =
     { $questions ->
         [one] { $one } n = { $n }, { $other } n = { $m }, over { $questions } question
        *[other] { $one } n = { $n }, { $other } n = { $m }, over { $questions } questions
     }
-compare-not-told = Not told while names are off: one person alone would have a name.
+compare-not-told = Hidden while names are off: a single person would be identifiable.
 compare-average-same = On average, both give the same rating.
 compare-average-better = On average, { $who } rates { $percent } % higher.
 compare-agree = Agree on this

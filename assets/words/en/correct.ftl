@@ -19,27 +19,27 @@ correct-cancel = Cancel
 correct-remove = Remove review…
 correct-remove-title = Remove “{ $title }”?
 correct-remove-answers = It has answers: { $who }.
-correct-remove-means = The review and everything said in it disappear on all devices. Targets and actions stay. You can undo this with Ctrl+Z.
+correct-remove-means = The review and all its content disappear from all devices. Targets and actions stay. You can undo this with Ctrl+Z.
 correct-remove-now = Remove
 correct-remove-signed = A signed review can’t be removed.
 correct-remove-owner = Only an owner can remove a review that has been revealed or closed.
 correct-answers-of = { $name } ({ $n })
 correct-answers-sealed = { $name } (sealed)
-correct-clear = Take back all my answers
+correct-clear = Withdraw all my answers
 correct-clear-title = { $n ->
-    [one] Take back your answer in this review?
-   *[other] Take back your { $n } answers in this review?
+    [one] Withdraw your answer in this review?
+   *[other] Withdraw your { $n } answers in this review?
 }
-correct-clear-guest = Take back all answers of { $name }
+correct-clear-guest = Withdraw all of { $name }’s answers
 correct-clear-title-guest = { $n ->
-    [one] Take back the answer of { $name } in this review?
-   *[other] Take back the { $n } answers of { $name } in this review?
+    [one] Withdraw { $name }’s answer in this review?
+   *[other] Withdraw { $name }’s { $n } answers in this review?
 }
 correct-clear-means = { $n ->
     [one] It no longer counts. The history keeps it, and you can undo this with Ctrl+Z.
    *[other] They no longer count. The history keeps them, and you can undo this with Ctrl+Z.
 }
-correct-clear-now = Take back
-correct-whom = Correct the name of { $name }
+correct-clear-now = Withdraw
+correct-whom = Correct { $name }’s name
 correct-device-name = Rename { $device }
 correct-workspace-name = Rename { $name }

@@ -1,9 +1,9 @@
 # The end of an assessment: its content destroyed on every device.
 destroyed-title = Retention
 destroyed-what-it-does =
-    Every review of these is closed. What was answered, agreed, commented and planned in one can be destroyed on every
-    device; who did what and when, and who signed which result, stays.
-destroyed-owners-only = Only an owner destroys what people said
+    All reviews of these assessments are closed. You can destroy an assessment's answers, agreed answers, comments and
+    plan on every device. The record of who did what and when, and who signed which result, is kept.
+destroyed-owners-only = Only an owner can destroy content
 destroyed-button = Destroy the content of “{ $title }”
 destroyed-by =
     { $n ->
@@ -16,18 +16,18 @@ destroyed-dialog = Destroy content
 destroyed-dialog-title = Destroy the content of “{ $title }”?
 destroyed-dialog-text =
     Answers, agreed answers, comments, targets, actions and evidence of all its reviews are wiped from every device that
-    hears of it. This can't be taken back. Copies made elsewhere, backups among them, are out of reach.
-destroyed-dialog-type = Type its title to go on
+    receives the order. This can't be undone. Backups and other copies are not affected.
+destroyed-dialog-type = Type its title to confirm
 destroyed-type-first = Type the title first
-destroyed-do = Destroy for good
+destroyed-do = Destroy forever
 destroyed-keep = Cancel
-destroyed-first = First everything is written into a folder: a report of each review to read, the same signed for machines, and the evidence that is here.
+destroyed-first = Everything is first exported to a folder: a readable report of each review, a signed machine-readable copy, and the evidence on this device.
 destroyed-folder = Folder
 destroyed-folder-hint = /home/ana/security-2026
 destroyed-choose = Choose a folder
-destroyed-choosing = A folder is being chosen
-destroyed-without = Write nothing first
-destroyed-where-first = Say where it is written first, or that nothing is
-destroyed-underway = It is being written
-destroyed-writing = Being written: { $file }
-destroyed-written = Written into { $folder }
+destroyed-choosing = The folder dialog is open
+destroyed-without = Skip the export
+destroyed-where-first = Choose a folder first, or skip the export
+destroyed-underway = Export in progress
+destroyed-writing = Exporting: { $file }
+destroyed-written = Exported to { $folder }

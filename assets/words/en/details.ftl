@@ -8,6 +8,6 @@ details-nothing = Nothing yet.
 details-happened = What happened
 details-no-effect = { $when } · no effect: { $why }
 details-before = { $n ->
-    [one] and { $n } event before
-   *[other] and { $n } events before
+    [one] and { $n } earlier event
+   *[other] and { $n } earlier events
 }

@@ -1,13 +1,13 @@
 # dropped
 
-dropped-no-use = { $name } is of no use here
-dropped-only-first = Only the first file was taken; { $n } more were not
-dropped-one-by-one = Drop them one by one
-dropped-takes-answer = A bundle to take in, or a file as evidence for the answer in hand
-dropped-takes-join = A bundle to take in, or a ticket to join with
-dropped-takes-welcome = A bundle to take in, or a ticket (.ticket) to join with
-dropped-takes-home = A bundle to take in, a ticket (.ticket), or a framework to import
-dropped-takes-frameworks = A bundle to take in, or a framework to import
-dropped-takes-bundle = A bundle, a request to join or replies of guests can be dropped here; evidence belongs on Answer
-dropped-let-go = Let go to hand it over
-dropped-takes-sites = Cards of sites (.card), or a folder with them
+dropped-no-use = { $name } can't be used here
+dropped-only-first = Only the first file was used; { $n } more ignored
+dropped-one-by-one = Drop them one at a time
+dropped-takes-answer = A bundle to import, or a file as evidence for the current answer
+dropped-takes-join = A bundle to import, or a ticket to join with
+dropped-takes-welcome = A bundle to import, or a ticket (.ticket) to join with
+dropped-takes-home = A bundle, a ticket (.ticket), or a framework to import
+dropped-takes-frameworks = A bundle or a framework to import
+dropped-takes-bundle = Drop a bundle, a join request or guest replies here; drop evidence on the Answer page
+dropped-let-go = Drop the file here
+dropped-takes-sites = Site cards (.card), or a folder of them

@@ -2,10 +2,10 @@
 
 exercise-title = Exercises
 exercise-subtitle =
-    Talk through a serious event with the people who would have to handle it. Allow an hour. A tested answer is worth
+    Talk through a serious incident with the people who would have to handle it. Allow an hour. A tested answer is worth
     more than a claimed one.
-exercise-no-review = There is no review yet that an exercise could belong to.
-exercise-no-begin = You can’t begin an exercise here
+exercise-no-review = There is no review to add an exercise to yet.
+exercise-no-begin = You can’t start an exercise here
 exercise-not-mine =
     Facilitators and owners lead exercises. You can add decisions, and mark your own answers as tested
 exercise-played = Exercises so far
@@ -16,18 +16,18 @@ exercise-play = Play
 exercise-choose = Play “{ $scenario }”
 exercise-name = Exercise: { $scenario } ({ $day })
 exercise-participants = Participants
-exercise-participants-hint = Names and functions of everyone who takes part
-exercise-lacks-participants = Name the participants first
+exercise-participants-hint = Names and roles of everyone who takes part
+exercise-lacks-participants = Enter the participants first
 exercise-begin = Start the exercise
 exercise-cancel = Cancel
 exercise-all = All exercises
 exercise-step = Step { $n } of { $of }
-exercise-reaction = A good reaction
+exercise-reaction = A good response
 exercise-decisions = Decisions
 exercise-decision = { $at }: { $text }
 exercise-decision-by = { $at }, { $name }: { $text }
 exercise-decide = What does the group decide?
-exercise-decide-hint = Each decision gets the time at which you add it
+exercise-decide-hint = Each decision is timestamped when you add it
 exercise-decide-add = Add decision
 exercise-decide-empty = Type the decision first
 exercise-findings = Findings
@@ -37,9 +37,9 @@ exercise-finding-action = { $action } ({ $finding })
 exercise-no-findings = No findings were recorded.
 exercise-back = Back
 exercise-next = Next step
-exercise-to-end = To the end
+exercise-to-end = Wrap up
 exercise-end = End of the exercise
-exercise-tried = Answers that the exercise tried
+exercise-tried = Answers covered by the exercise
 exercise-tried-about =
     Tick the answers that the exercise confirmed. They count as tested on { $day }, with the record of the exercise as
     evidence.
@@ -48,12 +48,12 @@ exercise-tried-unanswered = { $question } (not answered yet)
 exercise-tried-recorded = { $question } ({ $level }, tested)
 exercise-tried-change = Change the answer to { $question }
 exercise-tried-late =
-    Answers in this review no longer change. In the next review, you can mark them as tested by this exercise.
+    Answers in this review can no longer be changed. In the next review, you can mark them as tested by this exercise.
 exercise-finish = Finish the exercise
 exercise-confirm = Mark as tested
 exercise-confirm-none = Tick an answer first
-exercise-confirm-unfinished = The exercise is still in progress; a facilitator or owner finishes it
-exercise-confirm-undecided = No decision was noted, so no answer was tested
+exercise-confirm-unfinished = The exercise is still in progress; a facilitator or owner must finish it
+exercise-confirm-undecided = No decision was recorded, so no answer was tested
 exercise-finished = The exercise is finished
 exercise-finished-about = Its decisions and findings stay in the plan.
 exercise-finished-tier = The tier is now { $tier }. Decisions and findings stay in the plan.
@@ -63,7 +63,7 @@ exercise-record-save = Save the record
 exercise-record-saved = Saved as { $path }
 exercise-record-failed = The record can’t be written
 exercise-record-subtitle = Record of a tabletop exercise
-exercise-record-date = Began
+exercise-record-date = Started
 exercise-record-scenario = Scenario
 exercise-record-lead = Recorded by
-exercise-record-no-decision = No decision was noted.
+exercise-record-no-decision = No decision was recorded.

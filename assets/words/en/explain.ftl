@@ -22,15 +22,15 @@ explain-median = median of { $of }
 explain-most-frequent = most frequent of { $of }
 explain-share-met = share met of { $of }
 explain-number-met = number met of { $of }
-explain-points-left = points left of { $of }
-explain-levels-stacked = levels stacked of { $of }
+explain-points-left = remaining points of { $of }
+explain-levels-stacked = stacked levels of { $of }
 explain-from = from { $n }
 explain-times = times { $n }
-explain-blank-worst = what is missing counts as the worst
-explain-blank-once-begun = once anything is answered, what is missing counts as the worst
-explain-blank-skip = what is missing is left out
-explain-blank-skip-up-to = what is missing is left out, up to a share of { $share }
-explain-blank-value = what is missing counts as a fixed value
+explain-blank-worst = missing answers count as the worst
+explain-blank-once-begun = after the first answer, missing answers count as the worst
+explain-blank-skip = missing answers are excluded
+explain-blank-skip-up-to = missing answers are excluded, up to a share of { $share }
+explain-blank-value = missing answers count as a fixed value
 explain-blank-block = no value while anything is missing
 
 explain-at-least = { $title } at least { $min }
@@ -52,9 +52,9 @@ explain-tagged = tagged { $tag }
 explain-not-tagged = not tagged { $tag }
 explain-among-named = among { $n } named
 explain-unmet-limit = nothing worth more than { $most } points is open
-explain-unmet-limit-but = nothing worth more than { $most } points is open but for { $but }
+explain-unmet-limit-but = nothing worth more than { $most } points is open except { $but }
 explain-unmet-limit-never = nothing worth more than { $most } points is open and none of { $never }
-explain-unmet-limit-but-never = nothing worth more than { $most } points is open but for { $but } and none of { $never }
+explain-unmet-limit-but-never = nothing worth more than { $most } points is open except { $but } and none of { $never }
 explain-excused-from = { $question } from “{ $level }” up
 explain-evidence = { $kind } from the last { $days } days
 explain-evidence-several = { $n } × { $kind } from the last { $days } days
@@ -82,20 +82,20 @@ explain-not-answered = not answered: { $names }
 explain-not-answered-of = { $of } not answered: { $names }
 explain-unmet-required = open: { $names }
 explain-unmet-required-of = { $of } open: { $names }
-explain-not-counted = nobody has counted: { $name }
+explain-not-counted = no number entered: { $name }
 explain-no-rung = { $rung } has no value here
-explain-found = { $n } found, the latest of { $day }
-explain-ahead = { $day } lies after { $of }
-explain-aged = the latest is of { $day }, { $n } days old
+explain-found = { $n } found, the latest dated { $day }
+explain-ahead = { $day } is after { $of }
+explain-aged = the latest is dated { $day }, { $n } days old
 explain-not-recorded = there is none
 explain-no-dated-record = the evidence for { $question } has no { $kind } with a date
-explain-tested-without-record = { $question } is tested by own statement only, without a record
+explain-tested-without-record = { $question } is marked as tested, but has no record
 explain-no-value = no value
 explain-no-value-here = no value here
 explain-unjudged = “{ $rung }” can't be judged: { $why }
 explain-nothing-to-compute = there is nothing to compute
 explain-no-range = the scale has no range
-explain-too-long = the number has grown too long to be exact
+explain-too-long = the number has too many digits to be exact
 explain-nothing-yet = nothing is answered yet
 explain-not-applicable = { $n ->
     [one] { $names } does not apply
@@ -117,7 +117,7 @@ explain-agreed-not-applicable = agreed not to apply
 explain-agreed-unknown = agreed that nobody knows
 explain-nobody-knows = nobody knows
 explain-nobody-answered = not answered
-explain-too-few-voices = { $heard } of { $needed } voices needed
+explain-too-few-voices = { $heard } of { $needed } required answers
 explain-respondents-not-applicable = { $n } of { $of } say it does not apply
 explain-one-answer = one answer
 explain-one-team = one team
@@ -125,54 +125,54 @@ explain-one-role = one role
 explain-of-answers = { $n }
 explain-of-teams = { $n } teams
 explain-of-roles = { $n } roles
-explain-all-weights-zero = the voices carry no weight
+explain-all-weights-zero = the answers carry no weight
 explain-open-question = open question
 explain-outside-baseline = outside the baseline
 explain-not-asked = not asked, because of the answer to another question
 explain-not-yet-asked = not asked until another question is answered
-explain-unproven = claimed as met, but what it needs as proof is missing
-explain-devices-differ = one person’s devices disagree, the latest counts until that is settled
-explain-about-oneself = { $n } about oneself left out
+explain-unproven = claimed as met, but the required evidence is missing
+explain-devices-differ = one person’s devices disagree; the latest answer counts until this is resolved
+explain-about-oneself = { $n } excluded as self-assessment
 explain-spread = the answers are { $spread } apart
 
-explain-somebody = Somebody unknown
+explain-somebody = An unknown member
 explain-review-unknown = an unknown review
 explain-a-role-observer = an observer
 explain-a-role-respondent = a respondent
 explain-a-role-facilitator = a facilitator
 explain-a-role-owner = an owner
 explain-whose-somebody = somebody
-explain-whose-device = a further device of { $name }
+explain-whose-device = another device of { $name }
 explain-and-more = { $names } and { $n } more
-explain-founded = { $who } founded the workspace “{ $name }”
+explain-founded = { $who } created the workspace “{ $name }”
 explain-invited = { $who } invited { $role }
 explain-invited-many = { $who } invited up to { $n } { $role }s
-explain-prepared-own = { $who } prepared a further device of their own
-explain-prepared = { $who } prepared a further device for { $of }
-explain-took-back = { $who } took the invitation of { $whose } back
-explain-let-stand = { $who } let the invitation of { $whose } stand
-explain-was-asked = { $name } asked { $who } to be admitted
-explain-joined = { $name } joined, let in by { $who }
-explain-came-with-device = { $name } came with a further device
+explain-prepared-own = { $who } prepared another device of their own
+explain-prepared = { $who } prepared another device for { $of }
+explain-took-back = { $who } revoked the invitation for { $whose }
+explain-let-stand = { $who } renewed the invitation for { $whose }
+explain-was-asked = { $name } sent { $who } a join request
+explain-joined = { $name } joined, admitted by { $who }
+explain-came-with-device = { $name } added another device
 explain-records-for = { $who } records the answers of the guest { $name } from now on
 explain-refused = { $who } refused { $name }
 explain-refused-device = { $who } refused a device
-explain-recovered = The recovery code brought { $name } back as an owner
+explain-recovered = The recovery code restored { $name } as an owner
 explain-recovery-used = The recovery code was used
 explain-replaced-recovery-code = { $who } replaced the recovery code
 explain-confirmed-changes = { $who } confirmed that earlier changes by { $names } had arrived
-explain-set-key = { $who } set the key of the workspace
-explain-changed-key = { $who } changed the key of the workspace
+explain-set-key = { $who } set the workspace key
+explain-changed-key = { $who } changed the workspace key
 explain-made-role = { $who } made { $name } { $role }
 explain-left = { $who } left
 explain-removed = { $who } removed { $name }
 explain-revoked-own = { $who } revoked their own device “{ $device }”
 explain-revoked = { $who } revoked the device “{ $device }” of { $of }
 explain-revoked-unknown = { $who } revoked an unknown device
-explain-out-of-team = { $who } took { $name } out of their team
-explain-into-team = { $who } put { $name } into the team “{ $team }”
+explain-out-of-team = { $who } removed { $name } from their team
+explain-into-team = { $who } added { $name } to the team “{ $team }”
 explain-newer = { $who } did something that needs a newer version of Muster
-explain-began = { $who } began the assessment “{ $title }”
+explain-began = { $who } started the assessment “{ $title }”
 explain-opened = { $who } opened the review “{ $title }”
 explain-got-ready = { $who } got ready to answer { $review }
 explain-passed-key = { $who } passed on the key to { $whose }’s answers in { $review }
@@ -180,7 +180,7 @@ explain-submitted = { $who } submitted their answers to { $review }
 explain-revealed = { $who } revealed { $review }
 explain-opened-answers = { $who } opened their answers to { $review }
 explain-closed = { $who } closed { $review }
-explain-signed = { $who } signed { $review } off
+explain-signed = { $who } signed off { $review }
 explain-destroyed = { $who } destroyed the content of “{ $title }”
 explain-destroyed-unknown = { $who } destroyed the content of an unknown assessment
 explain-renamed-workspace = { $who } renamed the workspace “{ $from }” to “{ $to }”
@@ -200,58 +200,58 @@ explain-review-restored = { $who } restored the review “{ $title }”
 explain-unknown-review-restored = { $who } restored an unknown review
 explain-assigned-nothing = { $who } assigned nothing to { $member } in { $review }
 explain-assigned = { $who } assigned { $add } to { $member } in { $review }
-explain-assigned-less = { $who } took { $remove } from { $member } in { $review }
+explain-assigned-less = { $who } unassigned { $remove } from { $member } in { $review }
 explain-assigned-instead = { $who } assigned { $add } to { $member } instead of { $remove } in { $review }
-explain-asked-nobody = { $who } asked nobody to sign { $review } off
-explain-asked-to-sign = { $who } asked { $add } to sign { $review } off
-explain-no-longer-asks = { $who } no longer asks { $remove } to sign { $review } off
-explain-asked-instead = { $who } asked { $add } instead of { $remove } to sign { $review } off
+explain-asked-nobody = { $who } asked nobody to sign off { $review }
+explain-asked-to-sign = { $who } asked { $add } to sign off { $review }
+explain-no-longer-asks = { $who } no longer asks { $remove } to sign off { $review }
+explain-asked-instead = { $who } asked { $add } instead of { $remove } to sign off { $review }
 
-explain-rejected-already-founded = a workspace begins only once
-explain-rejected-founded-by-other = the beginning of the workspace names another device than the one that signed it
-explain-rejected-other-workspace = it does not follow from the beginning of this workspace
+explain-rejected-already-founded = a workspace can be created only once
+explain-rejected-founded-by-other = the workspace’s first entry names a device other than the one that signed it
+explain-rejected-other-workspace = it is not part of this workspace’s history
 explain-rejected-not-member = its author is not a member
 explain-rejected-not-owner = only an owner may do this
 explain-rejected-not-facilitator = only a facilitator or an owner may do this
-explain-rejected-not-their-invite = this invitation is not theirs to decide on
+explain-rejected-not-their-invite = its author may not decide on this invitation
 explain-rejected-no-such-member = the person it names is not a member
-explain-rejected-invite-exists = there is such an invitation already
+explain-rejected-invite-exists = the invitation already exists
 explain-rejected-no-uses = an invitation needs at least one use
 explain-rejected-no-such-invite = there is no such invitation
 explain-rejected-invite-unseen = its author had not seen the invitation
 explain-rejected-invite-revoked = the invitation was revoked
 explain-rejected-ticket-expired = ticket expired
 explain-rejected-ticket-used = ticket already used
-explain-rejected-already-admitted = the device is a member’s already
-explain-rejected-no-proof = the joiner did not prove to hold the ticket and the device, under this name
+explain-rejected-already-admitted = the device already belongs to a member
+explain-rejected-no-proof = the joiner did not prove that they hold the ticket and the device under this name
 explain-rejected-foreign-recorder = a guest’s device is admitted only by the device that holds its keys
 explain-rejected-refused = the device was refused
-explain-rejected-too-many-waiting = too many devices wait with this ticket
+explain-rejected-too-many-waiting = too many devices are waiting with this ticket
 explain-rejected-not-waiting = that device is not waiting
 explain-rejected-no-such-assessment = there is no such assessment
-explain-rejected-destroyed = what was in the assessment is destroyed
+explain-rejected-destroyed = the assessment’s content was destroyed
 explain-rejected-still-open = one of its reviews is not closed
 explain-rejected-no-such-review = there is no such review
 explain-rejected-closed = the review is closed
-explain-rejected-already-revealed = the review is revealed already
+explain-rejected-already-revealed = the review is already revealed
 explain-rejected-not-revealed = the review is not revealed yet
-explain-rejected-observer = an observer does not answer
-explain-rejected-foreign-key = the key was not announced by whose lane it is
-explain-rejected-sealed-review = a key is handed out openly only in an open review or after the reveal
+explain-rejected-observer = observers can’t answer
+explain-rejected-foreign-key = the key was not announced by the lane’s owner
+explain-rejected-sealed-review = a key can be published only in an open review or after the reveal
 explain-rejected-no-lane = its author has no lane in the review
-explain-rejected-duplicate-id = an id of this workspace exists twice
+explain-rejected-duplicate-id = an id is used twice in this workspace
 explain-rejected-author-removed = its author had been removed
 explain-rejected-device-revoked = its device had been revoked
 explain-rejected-member-removed = the person it names had been removed
-explain-rejected-already-removed = the person it names is removed already
-explain-rejected-already-revoked = the device is revoked already
+explain-rejected-already-removed = the person it names was already removed
+explain-rejected-already-revoked = the device is already revoked
 explain-rejected-no-such-device = there is no such device
-explain-rejected-overruled = somebody more senior gave them another role at the same time
-explain-rejected-circular = it depends on what it takes away
+explain-rejected-overruled = a more senior member gave them another role at the same time
+explain-rejected-circular = it depends on a permission that it revokes
 explain-rejected-not-asked = its author was not asked to sign
 explain-rejected-not-their-device = only the owner of a device can rename it
 explain-rejected-review-removed = the review was removed
-explain-rejected-signed-off = a review that somebody signed can’t be removed
+explain-rejected-signed-off = a signed review can’t be removed
 explain-rejected-newer = it was made by a newer version of Muster
 
 # Why something that was asked for is not done.
@@ -259,47 +259,52 @@ explain-refusal-no-review = there is no such review in this workspace
 explain-refusal-no-review-in-assessment = there is no such review in this assessment
 explain-refusal-no-assessment = there is no such assessment in this workspace
 explain-refusal-review-closed = the review is closed
-explain-refusal-closed-to-settings = the review is closed: what narrows or counts belongs to the next one
+explain-refusal-closed-to-settings = the review is closed: set baselines and counted numbers in the next one
 explain-refusal-not-revealed = the review is not revealed yet: nobody else could check what you sign
-explain-refusal-observer = an observer does not answer
-explain-refusal-strict-has-no-guests = a strict review has no guests: whoever records their answers would know them before the reveal
-explain-refusal-not-a-guest = { $name } answers with Muster: only answers of guests are recorded by others
-explain-refusal-guest-role = a guest only answers: other roles need Muster on a device of their own
-explain-refusal-not-admitted = this device was not admitted to the workspace yet
-explain-refusal-member-removed = you were removed from this workspace: what is here stays readable, and nothing can be added
-explain-refusal-device-revoked = this device was taken out of the workspace: what is here stays readable, and nothing can be added
-explain-refusal-only-facilitators-agree = only a facilitator or an owner records what the group agreed on
+explain-refusal-observer = observers can’t answer
+explain-refusal-strict-has-no-guests =
+    a strict review has no guests: the facilitator who records their answers would know them before the reveal
+explain-refusal-not-a-guest = { $name } answers with Muster: only guests’ answers can be recorded by others
+explain-refusal-guest-role = guests can only answer: other roles need Muster on their own device
+explain-refusal-not-admitted = this device has not been admitted to the workspace yet
+explain-refusal-member-removed =
+    you were removed from this workspace: existing data stays readable, but nothing can be added
+explain-refusal-device-revoked =
+    this device was removed from the workspace: existing data stays readable, but nothing can be added
+explain-refusal-only-facilitators-agree = only a facilitator or an owner can record agreed answers
 explain-refusal-only-facilitators-plan =
-    only facilitators and owners of the workspace change the plan; the owner of an action can set its status
-explain-refusal-action-owner-unknown = the owner of an action is no member of this workspace
-explain-refusal-assigned-stranger = an assignment names somebody who is not a member
+    only facilitators and owners of the workspace can change the plan; the owner of an action can set its status
+explain-refusal-action-owner-unknown = the owner of an action is not a member of this workspace
+explain-refusal-assigned-stranger = an assignment names a person who is not a member
 explain-refusal-assigned-unknown = the framework has no “{ $node }” to assign
 explain-refusal-no-question = the framework has no question “{ $question }”
 explain-refusal-nothing-to-submit = there is nothing to submit yet: answer a question first
 explain-refusal-pack-not-here = the framework pack has not arrived yet: sync first
 explain-refusal-bad-pack = the framework pack has { $problems } problems: { $first }
-explain-refusal-other-framework = an assessment goes on by another version of its framework only
+explain-refusal-other-framework = an assessment can only move to another version of its framework
 explain-refusal-nothing-to-sign = the framework has not arrived yet: there is no result to sign
-explain-refusal-result-moved = the result changed while you looked: its fingerprint is { $fingerprint } now
-explain-refusal-no-key = the key to write with is not on this device
+explain-refusal-result-moved = the result changed while you were viewing it: its fingerprint is now { $fingerprint }
+explain-refusal-no-key = the key needed for writing is not on this device
 explain-refusal-last-owner = no owner would be left, and only the recovery code would help: make another member an owner first
 explain-refusal-other-code = this is not the recovery code of this workspace
 explain-refusal-code-replaced = this recovery code was replaced by a new one
-explain-refusal-other-device = this device is not a member’s: give the address of one that is
+explain-refusal-other-device = this device does not belong to a member: use the address of one that does
 explain-refusal-not-waiting = that device is not waiting
-explain-refusal-file-unnamed = no answer that can be read here names this file
+explain-refusal-file-unnamed = no answer readable on this device refers to this file
 explain-refusal-no-answer-to-prove = evidence belongs to an answer: answer the question first
-explain-refusal-here-already = this workspace is on this device already
-explain-refusal-only-facilitators-set = only a facilitator or an owner sets targets, baselines and counted numbers
-explain-refusal-sealed-to-sign = answers that count can’t be read on this device: it can’t tell what it would sign
-explain-refusal-no-usable-key = the device that asks has no usable key to receive keys with
-explain-refusal-join-incomplete = you were admitted, but the other device went away before everything arrived; the rest comes with the next exchange
-explain-refusal-member-already = you are a member of this workspace on this device already
-explain-refusal-device-was-removed = this device was in that workspace and is out: remove the workspace from it first, then come in as a new device
-explain-refusal-own-name = “{ $name }” means yourself in commands: use a name
+explain-refusal-here-already = this workspace is already on this device
+explain-refusal-only-facilitators-set = only a facilitator or an owner can set targets, baselines and counted numbers
+explain-refusal-sealed-to-sign = answers that count can’t be read on this device, so it can’t verify the result to sign
+explain-refusal-no-usable-key = the requesting device has no usable key for receiving keys
+explain-refusal-join-incomplete =
+    you were admitted, but the other device disconnected before everything arrived; the rest follows with the next sync
+explain-refusal-member-already = you are already a member of this workspace on this device
+explain-refusal-device-was-removed =
+    this device is no longer in that workspace: remove the workspace from it first, then join as a new device
+explain-refusal-own-name = “{ $name }” refers to you in commands: use a name
 explain-refusal-bad-name = { $what } needs a name of 1 to { $most } printable characters
-explain-refusal-too-long = { $what } has at most { $most } characters
-explain-limited-reason = the reason of an agreed answer
+explain-refusal-too-long = { $what } can have at most { $most } characters
+explain-limited-reason = the reason for an agreed answer
 explain-limited-dissent = a dissent
 explain-limited-sign-off-note = the note under a signature
 explain-limited-invitation-note = the note on an invitation
@@ -322,8 +327,8 @@ explain-answer-no-na = question “{ $question }” can’t be “not applicable
 explain-answer-no-reason = question “{ $question }”: “not applicable” needs a reason
 explain-answer-no-number = question “{ $question }” takes { $what }
 explain-answer-too-long = question “{ $question }”: the { $what } is longer than { $most } KiB, about ten pages
-explain-answer-too-much-evidence = question “{ $question }”: an answer has at most { $most } pieces of evidence
-explain-answer-in-future = question “{ $question }”: { $day } is in the future, so nothing can be proven by it yet
+explain-answer-too-much-evidence = question “{ $question }”: an answer can have at most { $most } pieces of evidence
+explain-answer-in-future = question “{ $question }”: { $day } is in the future, so it can’t serve as evidence yet
 explain-takes-text = free text
 explain-takes-share = a share from 0 to 100
 explain-takes-number = a number
@@ -332,8 +337,8 @@ explain-part-evidence = evidence
 explain-part-text = text
 explain-part-reason = reason
 explain-setting-no-node = the framework has no dimension or question “{ $place }”
-explain-setting-no-target-level = “{ $place }” has no level “{ $level }” to aim at: use one of { $known }
-explain-setting-no-levels = “{ $place }” has no levels to aim at
+explain-setting-no-target-level = “{ $place }” has no target level “{ $level }”: use one of { $known }
+explain-setting-no-levels = “{ $place }” has no target levels
 explain-setting-no-baseline = the framework has no baseline “{ $name }”: { $known }
 explain-setting-no-fact = the framework counts no “{ $name }”: { $known }
 explain-setting-too-long = the number for “{ $name }” has more than { $most } characters
@@ -342,68 +347,72 @@ explain-setting-has = it has { $names }
 explain-setting-has-none = it has none
 explain-invalid-edit-empty = there is nothing to write
 explain-invalid-edit-twice = “{ $question }” is answered twice
-explain-invalid-edit-set-twice = the same is set twice
+explain-invalid-edit-set-twice = the same value is set twice
 explain-invalid-edit-too-large = this is too much for one change
 
 # What is wrong or strange in a workspace, with the names known then.
 explain-warning-no-effect = { $what }: no effect, { $why }
-explain-let-in-by = { $name } (let in by { $by })
+explain-let-in-by = { $name } (admitted by { $by })
 explain-joined-revoked = { $who } joined with an invitation that was revoked at the same time; remove them if they don’t belong here
 explain-joined-together = { $n } people joined with one invitation, which was revoked or used up elsewhere at the same time: { $names }; remove those who don’t belong here
-explain-warning-history-waits = { $n } entries of the history wait for others that are not here yet
+explain-warning-history-waits = { $n } history entries are waiting for others that have not arrived yet
 explain-warning-own-changes-expired = { $n ->
-    [one] { $n } of your own changes in { $place } does not count any more, not having been known when your device was revoked or your role changed
-   *[other] { $n } of your own changes in { $place } do not count any more, not having been known when your device was revoked or your role changed
+    [one] { $n } of your own changes in { $place } no longer counts, because it had not synced when your device was revoked or your role changed
+   *[other] { $n } of your own changes in { $place } no longer count, because they had not synced when your device was revoked or your role changed
 }
 explain-warning-own-changes-expired-at = { $n ->
-    [one] { $n } of your own changes in { $place } does not count any more, not having been known when your device was revoked or your role changed: { $at }
-   *[other] { $n } of your own changes in { $place } do not count any more, not having been known when your device was revoked or your role changed: { $at }
+    [one] { $n } of your own changes in { $place } no longer counts, because it had not synced when your device was revoked or your role changed: { $at }
+   *[other] { $n } of your own changes in { $place } no longer count, because they had not synced when your device was revoked or your role changed: { $at }
 }
 explain-warning-changes-expired = { $n ->
-    [one] { $n } of the changes by { $by } in { $place } does not count, not having been known when they were removed, their device was revoked or their role changed
-   *[other] { $n } of the changes by { $by } in { $place } do not count, not having been known when they were removed, their device was revoked or their role changed
+    [one] { $n } of the changes by { $by } in { $place } does not count, because it had not synced when its author was removed, their device was revoked or their role changed
+   *[other] { $n } of the changes by { $by } in { $place } do not count, because they had not synced when their author was removed, their device was revoked or their role changed
 }
 explain-warning-expired-changes-accepted = { $n ->
-    [one] { $n } of the changes by { $by } in { $place } came too late and counts all the same, because others built on it: please have a look
-   *[other] { $n } of the changes by { $by } in { $place } came too late and count all the same, because others built on it: please have a look
+    [one] { $n } of the changes by { $by } in { $place } arrived too late but still counts, because others built on it: please check
+   *[other] { $n } of the changes by { $by } in { $place } arrived too late but still count, because others built on them: please check
 }
 explain-warning-refused = a change by { $by } was refused: { $why }
 explain-warning-review-alarm = { $who } in “{ $review }”: { $what }
-explain-warning-signature-broken = the signature of { $by } under “{ $review }” does not hold: { $what } came out otherwise when computed again
+explain-warning-signature-broken =
+    the signature of { $by } on “{ $review }” is not valid: recomputing { $what } gave a different result
 explain-warning-more = … and { $n } more
-explain-problem-signature-broken = the signature of { $by } under “{ $review }”: { $what } differs from what was signed
+explain-problem-signature-broken = the signature of { $by } on “{ $review }”: { $what } differs from what was signed
 explain-warning-invalid-record = record { $row } of the log: { $why }
 explain-warning-invalid-envelope = envelope { $envelope } of device { $device } was set aside: { $why }
-explain-warning-unusable-key = the key { $key } that device { $device } sent to this device does not open
+explain-warning-unusable-key = the key { $key } that device { $device } sent to this device can’t be decrypted
 explain-warning-forked-log = device { $device } wrote on two branches at once (a restored backup or a copied machine); both are kept
-explain-warning-envelopes-wait = { $n } envelopes wait for earlier ones of their author
-explain-warning-missing-content = { $n } entries came without their content, though nobody destroyed it who may; they are asked for again
+explain-warning-envelopes-wait = { $n } envelopes are waiting for earlier ones from their author
+explain-warning-missing-content =
+    { $n } entries arrived without their content, although no authorised member destroyed it; they are being requested
+    again
 explain-warning-somebody = somebody
-explain-warning-by-somebody-unknown = somebody unknown
+explain-warning-by-somebody-unknown = an unknown member
 explain-warning-review-unknown = an unknown review
 
-explain-device-exit-left = you left this workspace; what you had stays readable here
-explain-device-exit-removed = { $by } removed you from this workspace; what you had stays readable here, and nothing new comes
-explain-device-exit-revoked = this device was revoked; what it had stays readable here, and nothing new comes
+explain-device-exit-left = you left this workspace; existing data stays readable here
+explain-device-exit-removed =
+    { $by } removed you from this workspace; existing data stays readable here, but no longer syncs
+explain-device-exit-revoked = this device was revoked; existing data stays readable here, but no longer syncs
 
-explain-alarm-altered = the reveal names other answers than were submitted; those submitted count
+explain-alarm-altered = the reveal lists answers that differ from those submitted; the submitted ones count
 explain-alarm-left-out = the reveal leaves out answers that were submitted; they count
-explain-alarm-concurrent = submitted unknown to the reveal; what the reveal knew counts
+explain-alarm-concurrent = the submission had not arrived at the reveal; the revealed answers count
 explain-alarm-not-received = not all answers that count can be read here yet; their device has to sync, or be revoked if it is lost
 explain-alarm-unreadable = earlier answers can’t be opened, because the device with their key was lost or removed; only those given again count
 
 explain-signed-answers = the answers of { $whose }
-explain-signed-inputs = what counted beside the answers
+explain-signed-inputs = the inputs other than answers
 explain-signed-result = the figures
 explain-signed-tier = the tier
 
-explain-change-refused-foreign-lane = these are somebody else’s answers
-explain-change-refused-observer = an observer does not answer
-explain-change-refused-only-comments = only facilitators and owners do more than comment and report on actions
+explain-change-refused-foreign-lane = these are another member’s answers
+explain-change-refused-observer = observers can’t answer
+explain-change-refused-only-comments = only facilitators and owners can do more than comment and report on actions
 explain-edit-refused-missing = an earlier edit is not here yet
 explain-edit-refused-unreadable = it can’t be read
 explain-edit-refused-misplaced = it writes something that doesn’t belong there
-explain-edit-refused-misnumbered = its number doesn’t continue those of the edits before it
+explain-edit-refused-misnumbered = its number doesn’t follow that of the previous edit
 explain-edit-refused-too-many = its device has written too many edits there
 explain-edit-refused-inapplicable = it can’t be applied
 
@@ -412,14 +421,14 @@ explain-flaw-newer-format = the envelope was made by a newer version of Muster (
 explain-flaw-signature = the envelope is not signed by its author for this workspace
 explain-flaw-not-sealed = the envelope can’t be opened with its key
 explain-flaw-too-large = { $n } bytes don’t fit into one envelope
-explain-flaw-over-quota = device { $device } has written more than one device may; nothing more of it is kept
+explain-flaw-over-quota = device { $device } has exceeded its storage quota; further data from it is not stored
 explain-flaw-operation = it was made by a newer version of Muster, or is damaged
 explain-flaw-damaged-keys = the sealed key is damaged
-explain-flaw-newer-keys = these keys were handed out by a newer version of Muster (format { $format })
+explain-flaw-newer-keys = these keys were distributed by a newer version of Muster (format { $format })
 explain-flaw-pack-unreadable = it holds no part of a framework pack this version can read
 explain-flaw-pack-too-large = it holds a part of a framework pack that is too large
 explain-flaw-pack-bad = it holds a framework pack with { $problems } problems: { $first }
-explain-flaw-pack-other = it holds another framework pack than it says
+explain-flaw-pack-other = it holds a different framework pack from the one it declares
 
 # What came too late to count in a review.
 explain-late-agreed = { $place }, agreed answer by { $name }: { $what }
@@ -438,7 +447,10 @@ explain-late-event = { $what }: no effect, { $why }
 explain-closed-changed = The closed review “{ $review }” changed: { $from } → { $to }
 explain-closed-changed-within = The closed review “{ $review }” changed, but not its tier
 explain-closed-changed-signed = These signatures are for the earlier result: { $names }
-explain-admission-revoked = { $name }, let in by { $by }, is not a member: the invitation was revoked. An owner or facilitator can renew it and accept the request again
-explain-admission-used = { $name }, let in by { $by }, is not a member: somebody else had used the invitation. They need a new one
+explain-admission-revoked =
+    { $name }, admitted by { $by }, is not a member: the invitation was revoked. An owner or facilitator can renew it
+    and accept the request again
+explain-admission-used =
+    { $name }, admitted by { $by }, is not a member: the invitation had already been used. They need a new one
 explain-joined-late = { $name } joined after the review was closed, and has nothing to answer. Assign their dimensions in the next review
 explain-joined-late-own = The review that you were invited for is closed. You have nothing to answer until you are assigned in the next one

@@ -1,13 +1,13 @@
 # history
 
 history-title = History
-history-subtitle = Two reviews side by side: what changed, and why. Below, the timeline of the workspace.
-history-two-needed = Two reviews with results are needed to compare. The next one is compared with this one here.
+history-subtitle = Compare two reviews to see what changed and why. The workspace timeline is below.
+history-two-needed = A comparison needs two reviews with results. It appears here after the next review.
 history-two-different = Choose two different reviews.
 history-before = Before
-history-before-name = The review before
+history-before-name = Earlier review
 history-after = After
-history-after-name = The review after
+history-after-name = Later review
 history-choose = Choose a review
 history-tier-before = Tier before
 history-tier-after = Tier after
@@ -32,10 +32,10 @@ history-same = { $n ->
 }
 history-tier-higher = The tier is higher than before.
 history-tier-lower = The tier is lower than before.
-history-tier-neither = The tier is not determined in either.
+history-tier-neither = The tier is not determined in either review.
 history-tier-same = The tier is the same.
-history-tier-now = The tier is determined now and was not before.
-history-tier-gone = The tier was determined before and is not now.
+history-tier-now = The tier is now determined; previously it was not.
+history-tier-gone = The tier is no longer determined.
 history-way-improved = Improved
 history-way-worse = Worse
 history-way-same = Same
@@ -45,21 +45,22 @@ history-way-no-longer = No longer applies
 history-way-removed = Removed
 
 history-past = As it was
-history-past-about = The result of a moment, computed from what was written until then. Times are what authors claimed.
-history-past-hidden = Nobody's answers are shown before the reveal, so there is no result to look back on yet.
-history-past-computing = Computing it again
+history-past-about =
+    The result at a point in time, computed from the entries made until then. Times are as reported by the authors.
+history-past-hidden = Answers are hidden until the reveal, so there is no earlier result to show yet.
+history-past-computing = Recomputing
 history-past-opened = Opened
 history-past-revealed = Revealed
 history-past-signed = Signed
 history-past-opened-name = Show it as it was when opened
 history-past-revealed-name = Show it as it was when revealed
 history-past-signed-name = Show it as it was when signed
-history-past-lost = What was signed can't be reconstructed here
-history-past-lost-remedy = Sync with a device that has everything. Results says what is missing.
-history-past-day = A day, or a day and time
-history-past-day-missing = Write a day, or a day and time (2026-11-21 14:30)
+history-past-lost = The signed result can't be reconstructed here
+history-past-lost-remedy = Sync with an up-to-date device. Results shows what is missing.
+history-past-day = Date, or date and time
+history-past-day-missing = Enter a date, or a date and time (2026-11-21 14:30)
 history-past-show = Show
-history-past-show-name = Show the result of this moment
+history-past-show-name = Show the result at this time
 history-past-at = { $review } at { $moment }
 history-past-read-only = read-only
 history-past-not-open = It was not open yet.

@@ -5,55 +5,54 @@ new-review-subtitle = Choose who answers what, by when, and who sees it.
 new-review-cant = You can't open a review here
 new-review-is-open = { $title } is open
 new-review-step = Step { $word }
-new-review-step-before = Complete the steps before it first
+new-review-step-before = Complete the previous steps first
 new-review-same = Same as last time
-new-review-same-about = Takes framework, scope, people and kind of round; title and day are yours to say.
+new-review-same-about = Reuses the framework, scope, people and round type. You set the title and due date.
 new-review-suggested = Use the suggested settings
 new-review-suggested-about = Everyone here answers every question. You can still change all of it before the review opens.
 new-review-framework = Framework
-new-review-all-frameworks = Look at all frameworks
-new-review-all-frameworks-hint = Their questions, tiers and licences; or import one
+new-review-all-frameworks = Browse all frameworks
+new-review-all-frameworks-hint = View questions, tiers and licences, or import a framework
 new-review-no-framework = There is no framework here.
 new-review-what = What is assessed
-new-review-new-long = Something new: begins a series of reviews of its own
-new-review-new = Something new
-new-review-new-about = Begins a series of reviews of its own
+new-review-new-long = New assessment: starts a separate series of reviews
+new-review-new = New assessment
+new-review-new-about = Starts a separate series of reviews
 new-review-name = Name
 new-review-name-hint = Security programme
 new-review-scope-hint = Whole organisation, one site, one system
 new-review-scope = Scope (optional)
-new-review-scope-about = The scope stands above every question, so that all have the same thing in mind.
+new-review-scope-about = The scope appears above every question, so all respondents assess the same thing.
 new-review-this-review = This review
 new-review-review-title = Title
 new-review-same-people = Same people as last time
 new-review-people-as = Assigned as in “{ $title }”. Change what is different this time.
 new-review-who-answers = Who answers what
-new-review-alone = You are alone here. Whoever joins later is assigned then.
+new-review-alone = You are the only member. You can assign others when they join.
 new-review-who-sees = Who sees what before the reveal
-new-review-due = Due day (optional)
+new-review-due = Due date (optional)
 new-review-not-opened = The review was not opened: { $why }
-new-review-being-opened = The review is being opened
+new-review-being-opened = Opening the review
 new-review-back = Back
 new-review-next = Next
-new-review-incomplete = A step before is not complete any more
+new-review-incomplete = A previous step is incomplete
 new-review-open = Open review
 
-new-review-becomes = What becomes of questions and answers
-new-review-not-same = Questions that are not the same
-new-review-staying = Answers that stay in the review before: { $n }
+new-review-becomes = How questions and answers carry over
+new-review-not-same = Questions that changed
+new-review-staying = Answers that stay in the previous review: { $n }
 new-review-fewer = Show fewer
 new-review-more = Show { $rest } more
 new-review-offered-again =
-    Reviews before stay as they are. What everybody said last is offered to them again, and counts once they confirm
-    it.
+    Earlier reviews are unchanged. Respondents are offered their last answers, which count once confirmed.
 
 new-review-step-scope = Scope
 new-review-step-people = People
 new-review-step-check = Check
-new-review-not-mine = Facilitators and owners open reviews
+new-review-not-mine = Only facilitators and owners can open reviews
 new-review-used-before = used here before
 new-review-imported = imported on this device
-new-review-as-it-comes = as it comes with this Muster
+new-review-as-it-comes = included with Muster
 new-review-n-dimensions =
     { $n ->
         [one] { $n } dimension
@@ -75,32 +74,32 @@ new-review-n-reviews =
         [one] { $n } review so far
        *[other] { $n } reviews so far
     }
-new-review-by-version = by version { $version } so far, goes on by this one
-new-review-by-edition = by “{ $title }” so far, goes on by this one
+new-review-by-version = used version { $version } so far, continues with this one
+new-review-by-edition = used “{ $title }” so far, continues with this one
 
 new-review-lacks-framework = Choose a framework
-new-review-lacks-name = Name what is assessed
-new-review-lacks-what = Say what is assessed
+new-review-lacks-name = Enter an assessment name
+new-review-lacks-what = Choose what is assessed
 new-review-lacks-title = Give the review a title
-new-review-title-taken = There is a review of this title already
+new-review-title-taken = A review with this title already exists
 new-review-name-taken = Another assessment already has this name
 new-review-lacks-secrecy = Choose who sees what before the reveal
-new-review-due-over = The due day is over
-new-review-due-wrong = The due date is not a day. Correct it, or leave it empty
+new-review-due-over = The due date is in the past
+new-review-due-wrong = The due date is not valid. Correct it, or leave it empty
 new-review-parts =
     { $n ->
-        [one] { $n } single part is assigned as last time, beside whole dimensions.
-       *[other] { $n } single parts are assigned as last time, beside whole dimensions.
+        [one] { $n } individual part is assigned as last time, in addition to whole dimensions.
+       *[other] { $n } individual parts are assigned as last time, in addition to whole dimensions.
     }
 new-review-assign-later = You can assign people later, under Assign.
-new-review-not-closed = { $title } is not closed yet; both go on side by side.
-new-review-alone-blind = You are alone here: a blind round hides nothing from anybody yet.
+new-review-not-closed = { $title } is not closed yet; both reviews will run in parallel.
+new-review-alone-blind = You are the only member, so a blind round hides nothing yet.
 new-review-sum-assessed = Assessed
 new-review-sum-moves = Moves
 new-review-sum-review = Review
 new-review-sum-round = Round
 new-review-sum-due = Due
-new-review-sum-no-day = no day set
+new-review-sum-no-day = no date set
 new-review-sum-answering = Answering
 
 new-review-versions = Version { $from } to { $to }
@@ -124,13 +123,13 @@ new-review-answers-stay =
        *[other] { $n } answers stay where they are
     }
 new-review-to-confirm = { $again } of { $n } answers to confirm
-new-review-to-look-again = { $again } of { $n } answers to look at again
+new-review-to-look-again = { $again } of { $n } answers to recheck
 new-review-became = “{ $was }” became “{ $is }”
 new-review-agreed-answer = the agreed answer
-new-review-none-before = Nothing was reviewed by the version before.
+new-review-none-before = No review used the previous version.
 new-review-sealed-uncounted =
-    Answers that are sealed here are not counted. The devices of those who gave them offer them all the same.
-new-review-rules-changed = Also changed: { $rules }. Equal answers may lead to another result.
+    Answers that are sealed on this device are not counted here. Their authors are still offered them.
+new-review-rules-changed = Also changed: { $rules }. The same answers may give a different result.
 new-review-became-between = ”, “
 new-review-fate-same = same
 new-review-fate-reworded = reworded
@@ -147,16 +146,16 @@ new-review-fate-first-regrouped = Regrouped
 new-review-fate-first-new = New
 new-review-fate-first-removed = Removed
 new-review-aside-unknown = the question is not known
-new-review-aside-unsaid = nothing was said
-new-review-aside-gone = the question is gone
+new-review-aside-unsaid = no answer was given
+new-review-aside-gone = the question was removed
 new-review-aside-differing = several questions became one and were answered differently
 new-review-aside-no-option = the new question has no such option
 new-review-part-scales = scales
 new-review-part-weights = weights or levels of questions
-new-review-part-respondents = how several respondents become one value
+new-review-part-respondents = how respondents' answers are combined
 new-review-part-measures = measures
 new-review-part-ladders = ladders
-new-review-part-cadence = what has to be done again
+new-review-part-cadence = recurring activities
 new-review-part-baselines = baselines
 new-review-start = Start here
 new-review-questions = Questions

@@ -1,6 +1,6 @@
 # overview
 
-overview-reveal-hint = Opens all answers to everybody
+overview-reveal-hint = Shows all answers to all members
 overview-reveal = Reveal
 overview-end-hint = From then on, new answers are kept but not counted
 overview-end = End answering
@@ -10,14 +10,14 @@ overview-reviews = Reviews
 overview-show-review = Show review { $title }
 overview-answer-again = Answer again
 overview-answer-again-what = Answer again: { $what }
-overview-waits = Waits for you
+overview-waits = Waiting for you
 overview-asks = { $name } asks to join
-overview-two-values = Two values: { $question }
+overview-two-values = Conflict: { $question }
 overview-dimensions = Dimensions
 overview-counted-all = Counted: scored questions with at least one answer
 overview-counted-mine = Counted: my answers, including open questions
 overview-invite = Invite
-overview-invite-name = Invite somebody
+overview-invite-name = Invite people
 overview-people = People
 overview-submitted = Submitted
 overview-answered-by = { $name }, answered
@@ -30,43 +30,42 @@ overview-unassigned-counts = { $n ->
 overview-reveal-title = Reveal all answers?
 overview-reveal-now = Reveal now
 overview-end-title = End answering?
-overview-end-now = End it now
+overview-end-now = End now
 overview-close-title = Close this review?
 overview-close-now = Close now
-overview-reveal-means = Everybody sees everybody's answers from then on. This can't be taken back.
-overview-end-means =
-    Answers given from then on are kept, but do not count. The result can be signed. This cannot be taken back.
-overview-close-means = Nothing can be answered or agreed in it any more. This can't be taken back.
+overview-reveal-means = All members will see each other's answers. This can't be undone.
+overview-end-means = Later answers are kept, but do not count. The result can then be signed. This can't be undone.
+overview-close-means = No more answers or agreements can be recorded. This can't be undone.
 overview-close-sealed =
-    It was not revealed: the answers stay sealed until somebody reveals it. Reveal it first, so that everybody sees
-    one result.
+    This review has not been revealed, so its answers stay sealed. Reveal it first, so that all members see the same
+    result.
 overview-not-yet = Cancel
 overview-have-submitted = { $n ->
     [one] { $n } person submitted.
    *[other] { $n } people submitted.
 }
-overview-enough = This framework counts a question from { $n } voices on. That is enough.
-overview-not-enough = This framework counts a question from { $n } voices on. That is not enough yet.
+overview-enough = This framework needs { $n } answers per question. That is enough.
+overview-not-enough = This framework needs { $n } answers per question. That is not enough yet.
 overview-nobody-missing = Nobody is missing.
 overview-missing = Not submitted: { $names }
-overview-missing-close = What they have not sent by now does not count.
+overview-missing-close = Answers they have not sent yet won't count.
 overview-missing-strict = Their answers don’t count unless they submit first: nobody else can read them.
-overview-missing-blind =
-    What they have answered so far counts, as far as it has arrived here. Later changes are kept and not counted.
+overview-missing-blind = Their answers count if they have reached this device. Later changes are kept but not counted.
 overview-absent = Answers that only another device can open: { $names }
 overview-absent-means = Sync that device first. Otherwise, the result lacks these answers until it syncs.
 overview-lost-answers = Answers that were lost with a device: { $names }
-overview-lost-answers-means = They can answer again on another device until the reveal. Otherwise, these answers are missing for good.
+overview-lost-answers-means =
+    They can answer again on another device until the reveal. Otherwise, these answers are lost permanently.
 overview-undecided = Two answers to the same question: { $names }
 overview-undecided-means =
-    They wrote them on two devices, and can choose one under Conflicts until the reveal. After it, the answer that
-    counts now stays.
+    They answered on two devices and can choose one answer under Conflicts until the reveal. After that, the answer that
+    currently counts is final.
 
 overview-alarm-mine = Alarm about your own entry: { $alarm }
 overview-alarm-other = Alarm about the entry of { $name }: { $alarm }
 overview-alarm-remedy =
-    Nobody can forge a signature, so what was submitted counts on every device. Tell the others, and ask whoever
-    revealed how it came about.
+    Signatures can't be forged, so the submitted answers count on every device. Tell the other members, and ask the
+    facilitator who revealed the review what happened.
 overview-note-mine = Your own entry: { $note }
 overview-late-mine = { $n ->
     [one] Changed too late to count: { $n } answer by you
@@ -78,16 +77,16 @@ overview-late = { $n ->
    *[other] Changed too late to count: { $n } answers by { $name }
 }
 overview-mine-checked = Verified: the answers you submitted are the ones counted.
-overview-mine-taken = You did not submit: the reveal took your answers as they had arrived.
+overview-mine-taken = You did not submit: your answers count as received at the reveal.
 overview-mine-closed = You did not submit: your answers count as they were when the review was closed.
 overview-mine-no-part = You did not submit, so your answers do not count.
 overview-lost = { $n ->
-    [one] { $n } change of yours in “{ $title }” does not count any more
-   *[other] { $n } changes of yours in “{ $title }” do not count any more
+    [one] { $n } change of yours in “{ $title }” no longer counts
+   *[other] { $n } changes of yours in “{ $title }” no longer count
 }
-overview-lost-means = They had not arrived where your device was revoked, or your role changed, when that happened.
-overview-lost-about = It was about { $names }.
-overview-lost-about-more = It was about { $names } and { $n } more.
+overview-lost-means = They had not synced when your device was revoked or your role changed.
+overview-lost-about = This affects { $names }.
+overview-lost-about-more = This affects { $names } and { $n } more.
 
 overview-not-mine = Only facilitators and owners can reveal or close a review
 overview-state-open = in progress
@@ -109,8 +108,8 @@ overview-again-days-ago = { $n ->
    *[other] The next review was due { $n } days ago, on { $day }
 }
 overview-again-months-ago = The next review was due { $n } months ago, on { $day }
-overview-out = This device is out of the workspace
-overview-let-in = An owner has to let you in
+overview-out = This device is no longer in the workspace
+overview-let-in = An owner must admit you
 overview-let-in-words = Compare these words with them: { $words }
 overview-requests = { $n ->
     [one] { $n } person asks to join
@@ -119,43 +118,43 @@ overview-requests = { $n ->
 overview-requests-words = Compare the six words with them before you accept.
 overview-decide = Decide
 overview-closed = This review is closed
-overview-closed-means = Its result stays.
-overview-result = Look at the result
-overview-revealed-same = Nobody disagrees on anything that can be read here.
+overview-closed-means = Its result is final.
+overview-result = View result
+overview-revealed-same = The answers readable on this device show no disagreement.
 overview-revealed = The answers are revealed
 overview-ended = Answering has ended
 overview-settled-means = Dissent is kept, and printed in the report.
 overview-settled = Every disagreement has an outcome
 overview-disagree = { $n ->
-    [one] { $n } question to talk about
-   *[other] { $n } questions to talk about
+    [one] { $n } question to discuss
+   *[other] { $n } questions to discuss
 }
-overview-talk = Talk about them one by one, and record what the group makes of it.
+overview-talk = Discuss them one by one and record the group's decision.
 overview-agree = Start agreeing
 overview-still = { $n ->
     [one] { $n } question still to agree on
    *[other] { $n } questions still to agree on
 }
 overview-have = { $n ->
-    [one] { $n } has an outcome already.
-   *[other] { $n } have an outcome already.
+    [one] { $n } already has an outcome.
+   *[other] { $n } already have an outcome.
 }
-overview-agree-on = Go on agreeing
-overview-facilitator-leads = A facilitator leads the talk and records what comes of it.
+overview-agree-on = Continue agreeing
+overview-facilitator-leads = A facilitator leads the discussion and records the outcome.
 overview-compare = Compare answers
-overview-on-their-way = The questions are still on their way
-overview-on-their-way-means = They come from the other devices.
-overview-no-review-choose = Choose a framework, name what it is about, say who answers.
+overview-on-their-way = The questions are still syncing
+overview-on-their-way-means = They will arrive from other devices.
+overview-no-review-choose = Choose a framework, a scope and the respondents.
 overview-no-review = No review yet
 overview-open-review = Open a review
-overview-no-review-wait = A facilitator opens it; your questions appear here then.
+overview-no-review-wait = Your questions appear here when a facilitator opens a review.
 overview-observer = People are answering
 overview-observer-means = You see the result once it is revealed.
 overview-conflicts = { $n ->
-    [one] { $n } answer has two values
-   *[other] { $n } answers have two values
+    [one] { $n } answer has a conflict
+   *[other] { $n } answers have conflicts
 }
-overview-conflicts-means = Two of your devices wrote at the same time. Choose which one counts.
+overview-conflicts-means = You answered on two devices at the same time. Choose which answer counts.
 overview-choose = Choose
 overview-open = { $n ->
     [one] { $n } open question for you
@@ -163,30 +162,30 @@ overview-open = { $n ->
 }
 overview-keyboard = Press a number to answer, Enter for the next question.
 overview-answer = Start answering
-overview-answer-on = Go on answering
-overview-submit-means = Submitting says that these are your answers; you can still change them.
+overview-answer-on = Continue answering
+overview-submit-means = Submitting confirms your answers. You can still change them.
 overview-all-answered = All your questions are answered
 overview-submit = Submit
-overview-all-in-wait = Everybody submitted; a facilitator reveals.
-overview-all-in-wait-open = Everybody submitted; a facilitator ends answering.
+overview-all-in-wait = Everyone has submitted. Next, a facilitator reveals the answers.
+overview-all-in-wait-open = Everyone has submitted. Next, a facilitator ends answering.
 overview-waiting-for = { $n ->
-    [one] { $n } person has to submit.
-   *[other] { $n } people have to submit.
+    [one] { $n } person has yet to submit.
+   *[other] { $n } people have yet to submit.
 }
 overview-part-done = Your part is done
-overview-assign-means = Say who answers which dimension.
+overview-assign-means = Choose who answers each dimension.
 overview-assign = Nothing is assigned yet
 overview-assign-button = Assign dimensions
-overview-alone-means = One person alone can't disagree.
-overview-alone = You are alone here
-overview-all-in-means = Then everybody sees everything, and you compare.
-overview-all-in-open = Then the answers stay as they are, and you talk about what differs.
-overview-all-in = Everybody submitted
+overview-alone-means = Invite others to compare answers.
+overview-alone = You are the only member
+overview-all-in-means = After the reveal, all members can see and compare the answers.
+overview-all-in-open = Once answering ends, the answers are final and you discuss the differences.
+overview-all-in = Everyone has submitted
 overview-others-missing = Not submitted yet: { $names }.
 overview-others = The others are answering
-overview-by-anybody = Answered by anybody
+overview-by-anybody = Answered by anyone
 overview-mine = My answers
 overview-all-dimensions = All dimensions
 overview-parts = { $n } parts
 
-overview-open-ends = After closing, this stays as it is.
+overview-open-ends = This can't be changed after closing.

@@ -1,59 +1,59 @@
 # report
 
-report-no-framework = The framework is still on its way from the others.
+report-no-framework = The framework hasn't synced to this device yet.
 report-title = Report
-report-subtitle = A file to hand out: what is in it is up to you.
+report-subtitle = Choose what to include and save it as a file to share.
 report-being-written = A report is being written
 report-save = Save report
-report-writing = The report is being written. You can go on working.
+report-writing = The report is being written. You can keep working.
 report-whole = Checked and complete: { $counts }.
 report-saved = Saved as { $path }
-report-doubtful = These words were kept and may point to people: { $words }.
+report-doubtful = These words were kept and may identify people: { $words }.
 report-not-saved = The report was not saved
-report-form = Form
-report-form-name = Form of the file
+report-form = Format
+report-form-name = File format
 report-extent-full = Whole report
 report-extent-summary = One page for the board
-report-extent = How much
+report-extent = Length
 report-people = People
 report-people-name = How people are shown
-report-parts = What is in it
-report-parts-all = Everything; this form has no sections to choose.
+report-parts = Contents
+report-parts-all = Everything; this format has no sections to choose.
 report-parts-slides =
     Tier and reason, dimensions now and before, disagreements, the three widest gaps, and the plan with owners and
     dates.
 report-parts-summary = Tier and reason, dimensions, the three widest gaps, three steps, and the trend.
-report-parts-looking = Looking at what there is
-report-parts-empty = Nothing to tell yet: { $names }.
+report-parts-looking = Checking the contents
+report-parts-empty = Nothing to report yet: { $names }.
 report-logo = Logo
 report-logo-choose = Choose a logo
-report-logo-out = Leave it out
-report-logo-about = A PNG or JPEG for the first page; none is fine.
+report-logo-out = Remove
+report-logo-about = An optional PNG or JPEG for the first page.
 
 report-choose-section = Choose at least one section
 report-means-pdf = Pages to print, sign and hand out. Tagged for screen readers.
-report-means-html = One page for any browser, with everything in it. Nothing is loaded from elsewhere.
-report-means-docx = A document to go on editing, with lines to sign on.
+report-means-html = A self-contained page for any browser. It loads no external content.
+report-means-docx = An editable document with signature lines.
 report-means-pptx = Slides for the board, with a chart that PowerPoint can edit. The notes name the sources of all figures.
 report-means-xlsx =
     A workbook with a sheet each for summary, answers, gaps, steps and people. The answers can be imported again.
 report-means-csv = One sheet with every answer. It can be imported again.
-report-means-json = Every field anybody entered, for other programs.
-report-means-markdown = Plain text with marks, for a wiki.
+report-means-json = All entered data, for other programs.
+report-means-markdown = Plain text with markup, for a wiki.
 report-naming-names = By name
 report-naming-roles = By role
-report-naming-none = Not at all
-report-naming-names-means = Answers, dissent and comments stand beside names.
+report-naming-none = Anonymous
+report-naming-names-means = Answers, dissent and comments are shown with names.
 report-naming-roles-means =
-    Names become roles, in what people wrote too. Where one person has a role, that still tells who it is.
+    Roles replace names, including in free text. A role held by one person still identifies them.
 report-naming-none-means =
-    Names are taken out, in what people wrote too. Read their words once: a story can tell who somebody is.
-report-note-blind = This round is blind and not revealed yet
-report-note-blind-means = The report holds your own answers only, and no result.
+    Names are removed, including from free text. Check the text: details can still identify a person.
+report-note-blind = This review is blind and not revealed yet
+report-note-blind-means = The report contains only your own answers, and no result.
 report-note-changed = The result changed since it was signed off
-report-note-changed-means = Every page says that it is a draft. Have it signed again for a final report.
+report-note-changed-means = Every page is marked as a draft. Have it signed again for a final report.
 report-note-unsigned = The review is not signed off yet
-report-note-unsigned-means = Every page says that it is a draft. Have it signed first for a final report.
+report-note-unsigned-means = Every page is marked as a draft. Have it signed first for a final report.
 report-section-summary = Summary
 report-section-result = Result
 report-section-gaps = Gaps and next steps
@@ -66,7 +66,7 @@ report-section-comments = Comments
 report-section-benchmarks = Peer figures
 report-section-people = People
 report-section-devices = Devices and invitations
-report-section-method = How the figures came about
+report-section-method = How figures are calculated
 report-section-sign-off = Sign-off
 report-count-parts = { $n ->
     [one] { $n } part
@@ -99,8 +99,8 @@ report-count-paragraphs = { $n ->
 }
 
 report-language = Language of the report
-report-language-about = What Muster and the framework say in it. What people wrote stays as it is.
-report-language-same = This form is for other programs: it is the same in every language.
+report-language-about = Applies to texts from Muster and the framework. User text isn't translated.
+report-language-same = This format is for other programs and is the same in every language.
 report-template = Template
 report-template-choose = Choose a presentation
-report-template-about = The slides use its masters and layouts; none is fine.
+report-template-about = Optional. The slides use its masters and layouts.

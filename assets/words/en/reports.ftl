@@ -3,13 +3,13 @@
 reports-about = About
 reports-action = Action
 reports-action-before = (before: { $values })
-reports-action-newer-content = A newer version of the program wrote something here that this one can't show.
+reports-action-newer-content = This action has content from a newer version of Muster that can't be shown.
 reports-action-comment = { $name } said: { $text }
 reports-action-comment-at = { $name }, { $at }: { $text }
 reports-action-due = due { $day }
 reports-action-overdue = { $status }, overdue
 reports-action-conflict =
-    { $field }: set differently at the same time, { $values }. The first counts until it is set again.
+    { $field }: conflicting values, { $values }. The first counts until it is set again.
 reports-action-value-by = { $value } by { $name }
 reports-actions =
     { $n ->
@@ -21,9 +21,9 @@ reports-actions-late =
         [one] { $n } overdue on { $day }.
        *[other] { $n } overdue on { $day }.
     }
-reports-admits = admits on presentation
+reports-admits = admits automatically
 reports-agreed-reason = Reason: { $text }
-reports-all-hold = Every condition of the highest tier holds.
+reports-all-hold = Every condition of the highest tier is met.
 reports-answer = Answer
 reports-answered = Answered
 reports-applicable = Applicable
@@ -39,7 +39,7 @@ reports-based-on-people =
 reports-baselines = Baselines
 reports-basis = Basis
 reports-before = Before
-reports-assessment-created = Assessment begun
+reports-assessment-created = Assessment created
 reports-unanswered =
     { $n ->
         [one] { $n } question without an answer:
@@ -47,7 +47,7 @@ reports-unanswered =
     }
 reports-by = By
 reports-by-on = { $name } on { $day }
-reports-came-from = Came from
+reports-came-from = Origin
 reports-changed = Changed since
 reports-changed-since = Changed since it was signed
 reports-comment = Comment
@@ -118,7 +118,7 @@ reports-answer-code = code of the answers: { $code }
 reports-guest = { $role }, guest
 reports-submitted = Submitted
 reports-highest = Highest
-reports-holds = Holds
+reports-holds = Met
 reports-how = How it was decided
 reports-impact = Impact
 reports-in-review = In review
@@ -129,7 +129,7 @@ reports-invited-for = { $role }, for { $places }
 reports-is-sealed = sealed
 reports-late = Too late to count: { $what }
 reports-late-decisions = Decided too late
-reports-late-back = Taken back too late: it still counts
+reports-late-back = Withdrawn too late: it still counts
 reports-leads-to = Leads to
 reports-left-out =
     { $n ->
@@ -152,9 +152,9 @@ reports-matrix = Effort and impact
 reports-median = Median
 reports-method =
     Every figure is computed exactly, as a fraction, from the answers that count: the agreed answer where there
-    is one, else what the framework's rule makes of the single answers. Nothing is rounded before a tier is
-    decided; figures are rounded for reading only. Unanswered, “don't know” and “not applicable” are three
-    different things. Whoever has the same fingerprint has the same answers and the same tier.
+    is one, otherwise the individual answers combined by the framework's rule. Nothing is rounded before a tier is
+    decided; figures are rounded for display only. Unanswered, “don't know” and “not applicable” are three
+    different things. The same fingerprint means the same answers and the same tier.
 reports-more-steps =
     { $n ->
         [one] and { $n } more answer on the way to { $tier }
@@ -170,15 +170,15 @@ reports-n-of = { $n } of { $of }
 reports-na = not applicable
 reports-name = name
 reports-anonymous =
-    This report names nobody. Names were taken out of what people wrote too; read their words once before
-    handing it out, for a story can tell who somebody is.
+    This report is anonymous. Names were also removed from free text. Check that text before sharing the report: details
+    can still identify a person.
 reports-no = no
 reports-no-actions = No actions are planned yet.
 reports-no-agreed = The group has not recorded an agreed answer yet.
 reports-no-answer = no answer that counts
 reports-no-benchmarks = There are no benchmark figures to compare with.
 reports-no-comments = There are no comments.
-reports-no-condition = No condition: where everybody begins
+reports-no-condition = No conditions: this is the starting tier
 reports-no-devices = This report leaves out devices and invitations, because it names no people.
 reports-no-gaps = There are no gaps: every answered question has reached its highest level.
 reports-targets-reached = There are no gaps: every question with a target has reached it.
@@ -189,12 +189,12 @@ reports-gaps-later =
     }
 reports-gaps-unknown = Gaps show once questions are answered with levels, or have targets.
 reports-no-longer = No longer in the framework
-reports-no-result = There is no result yet: nothing was answered that counts.
+reports-no-result = There is no result yet: there are no answers that count.
 reports-no-such-condition = no such condition
 reports-no-tier = no tier determined
 reports-no-trend = There is no earlier review to compare with.
 reports-no-value = no value
-reports-nobody-disagrees = Nobody disagrees: every question that more than one person answered was answered alike.
+reports-nobody-disagrees = No disagreements: wherever several people answered a question, their answers match.
 reports-not-answered = not answered
 reports-not-determined = Not determined
 reports-not-yet = Not { $tier } yet: { $why }.
@@ -207,7 +207,7 @@ reports-or = or
 reports-origin-disagreement = A disagreement
 reports-origin-finding = A finding: { $text }
 reports-origin-gap = A gap
-reports-over-reviews = Over the reviews
+reports-over-reviews = Across reviews
 reports-owner = Owner
 reports-owner-decides = an owner decides
 reports-people = People
@@ -222,20 +222,20 @@ reports-recorded = Recorded by { $name }
 reports-recorded-at = Recorded by { $name }, { $at }
 reports-remark = How it counts
 reports-remark-late = too late to count: { $what }
-reports-remark-conflict = another device at the same time: { $what }
-reports-removed = { $name } (removed on { $day } by { $by }; what they said stays)
+reports-remark-conflict = conflicting value from another device: { $what }
+reports-removed = { $name } (removed on { $day } by { $by }; their answers stay)
 reports-review = Review
-reports-conflicting-answer = Another device of the same person said at the same time: { $what }
+reports-conflicting-answer = Conflicting answer from another of this person's devices: { $what }
 reports-role = Role
 reports-roles = In the workspace: { $list }.
-reports-secrecy = Round
+reports-secrecy = Visibility
 reports-rule = Rule
 reports-scope = Scope
 reports-score = Score
 reports-sealed =
     { $n ->
-        [one] The answers of { $n } person couldn't be read where this report was made.
-       *[other] The answers of { $n } people couldn't be read where this report was made.
+        [one] The answers of { $n } person couldn't be read on the device that created this report.
+       *[other] The answers of { $n } people couldn't be read on the device that created this report.
     }
 reports-secrecy-blind = blind: respondents could not see each other's answers before the reveal; facilitators and owners could
 reports-secrecy-blind-named =
@@ -243,8 +243,7 @@ reports-secrecy-blind-named =
 reports-secrecy-open = open: everybody saw every answer
 reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers before the reveal
 reports-result-seen =
-    I have seen this result: { $tier }, evidence judged as of { $day }, fingerprint { $code }. A later edit shows as
-    another fingerprint.
+    I have seen this result: { $tier }, evidence judged as of { $day }, fingerprint { $code }. A later edit changes the fingerprint.
 reports-set-by = { $value } (set by { $name })
 reports-set-too = { $one }; at the same time { $other }
 reports-settled = settled: see the agreed answers
@@ -269,13 +268,13 @@ reports-splits = the answers lead to different tiers
 reports-splits-tier = Splits a tier
 reports-conflict-other-counts =
     { $n ->
-        [one] { $n } value was recorded at the same time; another one counts until somebody settles it
-       *[other] { $n } values were recorded at the same time; another one counts until somebody settles it
+        [one] { $n } value was recorded at the same time; another one counts until the conflict is resolved
+       *[other] { $n } values were recorded at the same time; another one counts until the conflict is resolved
     }
 reports-conflict-this-counts =
     { $n ->
-        [one] { $n } value was recorded at the same time; this one counts until somebody settles it
-       *[other] { $n } values were recorded at the same time; this one counts until somebody settles it
+        [one] { $n } value was recorded at the same time; this one counts until the conflict is resolved
+       *[other] { $n } values were recorded at the same time; this one counts until the conflict is resolved
     }
 reports-state = State
 reports-state-closed = closed
@@ -287,12 +286,12 @@ reports-step-keep = { $title } (keep { $level }; add evidence and a test)
 reports-step-proven = { $title } ({ $from } → { $to }, shown by evidence and a test)
 reports-to-discuss =
     { $n ->
-        [one] { $n } question is worth talking about, the one to begin with on top: first those where the answers
+        [one] { $n } question is worth discussing, in order of priority: first those where the answers
             alone would lead to different tiers, then the widest spread.
-       *[other] { $n } questions are worth talking about, the one to begin with on top: first those where the answers
+       *[other] { $n } questions are worth discussing, in order of priority: first those where the answers
             alone would lead to different tiers, then the widest spread.
     }
-reports-to-discuss-first = The first { $most } of { $n }; all of them stand among the answers.
+reports-to-discuss-first = The first { $most } of { $n }; all are listed with the answers.
 reports-to-discuss-table = Talk about this first
 reports-target = Target
 reports-targets = Targets
@@ -318,28 +317,24 @@ reports-uses-left =
     }
 reports-value = Value
 reports-answers-hidden =
-    This round is blind and was not revealed yet. Before the reveal a report holds nobody's answers but those of
-    whoever made it, and nothing computed from them.
+    This review is blind and hasn't been revealed yet. Until the reveal, a report contains only its author's answers,
+    and nothing computed from them.
 reports-version = Version
 reports-watermark = DRAFT
-reports-way = The way to { $tier }
+reports-way = The path to { $tier }
 reports-way-smallest =
     { $n ->
-        [one] { $tier } is { $n } answer away (no smaller set leads there). It counts answers, not effort: which of
-            them is worth it is for people to say.
-       *[other] { $tier } is { $n } answers away (no smaller set leads there). It counts answers, not effort: which of
-            them is worth it is for people to say.
+        [one] { $tier } is { $n } answer away (no smaller set leads there). This counts answers, not effort: which changes are worthwhile is a matter of judgement.
+       *[other] { $tier } is { $n } answers away (no smaller set leads there). This counts answers, not effort: which changes are worthwhile is a matter of judgement.
     }
 reports-way-unproven =
     { $n ->
-        [one] { $tier } is { $n } answer away (not proven to be the smallest set). It counts answers, not effort:
-            which of them is worth it is for people to say.
-       *[other] { $tier } is { $n } answers away (not proven to be the smallest set). It counts answers, not effort:
-            which of them is worth it is for people to say.
+        [one] { $tier } is { $n } answer away (not proven to be the smallest set). This counts answers, not effort: which changes are worthwhile is a matter of judgement.
+       *[other] { $tier } is { $n } answers away (not proven to be the smallest set). This counts answers, not effort: which changes are worthwhile is a matter of judgement.
     }
 reports-what = What
-reports-what-lifts = What would lift us
-reports-what-we-do = What we do about it
+reports-what-lifts = How to move up
+reports-what-we-do = What we will do
 reports-when = When
 reports-where = Where
 reports-which = Which
@@ -349,11 +344,11 @@ reports-whole-framework = the whole framework
 reports-why = Why
 reports-why-tier = Why this tier
 reports-gaps = Gaps to the targets
-reports-gaps-of = The first { $most } of { $n }; all of them stand among the answers.
+reports-gaps-of = The first { $most } of { $n }; all are listed with the answers.
 reports-below-top = Furthest from the top level
 reports-written = Written
 reports-yes = yes
-reports-cell-cut = … (cut here: the text has { $n } characters, more than a cell of a workbook holds. The other formats have all of it.)
+reports-cell-cut = … (truncated: the text has { $n } characters, more than a workbook cell can hold. The other formats contain the full text.)
 reports-left-open = left open: no answer yet
 reports-nothing-agreed = no answer yet
 reports-score-before = Score before

@@ -1,6 +1,6 @@
 # rights
 
-rights-out = This device is out of the workspace; what arrived before stays readable
-rights-let-in = An owner has to let you in first
-rights-review-opens = A facilitator or an owner opens one
+rights-out = This device is no longer in the workspace; data it already received stays readable
+rights-let-in = An owner has to admit you first
+rights-review-opens = A facilitator or an owner can open one
 rights-review-open = Open a new review

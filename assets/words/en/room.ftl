@@ -5,13 +5,13 @@ room-about =
     People scan a code with their phone and answer there, without installing anything. You see who has submitted, then
     reveal the answers together.
 room-network =
-    The phones have to be in the same network as this computer. Their answers are encrypted. The page itself is not, so
-    an attacker in this network could replace it.
+    The phones must be on the same network as this computer. Their answers are encrypted. The page itself is not, so
+    an attacker on this network could replace it.
 room-start = Let phones in
 room-starting = Preparing the page
 room-failed = Phones can’t reach this computer
 room-no-review = Phones can answer once a review is open.
-room-why-not-role = Only facilitators and owners let phones in
+room-why-not-role = Only facilitators and owners can let phones in
 room-why-not-strict = A strict review has no guests
 room-why-not-revealed = This review is revealed
 room-why-not-network = The network is switched off
@@ -31,7 +31,7 @@ room-replaced = { $n ->
     [one] A phone replaced 1 answer that { $name } had given in the room
    *[other] A phone replaced { $n } answers that { $name } had given in the room
 }
-room-differs-about = Any phone can give any name. Ask whether it was this person.
+room-differs-about = Any phone can use any name. Check with this person.
 room-show-answers = Show answers
 room-replace = Replace
 room-dismiss = Dismiss

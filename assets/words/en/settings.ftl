@@ -1,16 +1,16 @@
 # Settings: looks, names, networks, folders.
 
 settings-title = Settings
-settings-about = Of this device. None of it is part of a workspace.
+settings-about = These settings apply to this device only, not to a workspace.
 settings-search = Search settings
-settings-search-hint = Look for a setting: dark, network, folder
-settings-none = No setting is called so.
+settings-search-hint = Search for a setting: dark, network, folder
+settings-none = No settings match your search.
 settings-show-all = Show all settings
 
-settings-looks = Looks
+settings-looks = Display
 settings-appearance = Appearance
-settings-appearance-about = Light or dark theme, or as the system says.
-settings-as-system = As the system
+settings-appearance-about = Light or dark theme, or follow the system.
+settings-as-system = System
 settings-light = Light
 settings-dark = Dark
 settings-contrast = Contrast
@@ -18,33 +18,34 @@ settings-contrast-about = High: black and white, with a border around everything
 settings-contrast-normal = Normal
 settings-contrast-high = High
 settings-language = Language
-settings-language-about = Of this window. Reports have a choice of their own; exports and the command line stay English.
+settings-language-about =
+    Applies to this window. Reports have their own setting; exports and the command line stay in English.
 settings-language-system = System language
 settings-language-english = English
 settings-language-german = Deutsch
 settings-text-size = Text size
-settings-text-size-about = Everything grows with it, to twice its size.
+settings-text-size-about = Scales the whole window, up to 200%.
 settings-normal = Normal
 settings-normal-name = Normal text size
 settings-motion = Motion
-settings-motion-about = Reduced: lists jump to what is looked for; nothing glides.
+settings-motion-about = Reduced: lists jump instead of scrolling smoothly.
 settings-motion-full = Full
 settings-motion-reduced = Reduced
 settings-hints = Hints
-settings-hints-about = One line on each page, until it is closed.
+settings-hints-about = A short tip on each page, until you close it.
 settings-hints-again = Show hints again
-settings-hints-all-shown = All hints are shown already
+settings-hints-all-shown = All hints are already shown
 
 settings-names = Names
 settings-me = Your name
-settings-me-hint = As the others know you
+settings-me-hint = As others know you
 settings-device = This device
 settings-device-hint = Laptop
-settings-names-about = Suggested for the next workspace; the others see it there.
+settings-names-about = The default for your next workspace, visible to its members.
 
 settings-network = Network
 settings-network-about = { $mode }: { $means }. { $here }
-settings-network-out = You are not in, or not in any more.
+settings-network-out = You are not currently a member.
 settings-network-here = You are { $me } here ({ $role }), this device is “{ $device }”.
 settings-device-unnamed = unnamed
 settings-change = Change
@@ -52,34 +53,34 @@ settings-network-of = Network of { $workspace }
 
 settings-files = Files
 settings-data-folder = Data folder
-settings-data-folder-about = Your workspaces, with their keys. What is written in them is sealed on the disk.
+settings-data-folder-about = Your workspaces and their keys. Their content is encrypted on disk.
 settings-file = Settings file
-settings-file-about = What is set on this page. Without it Muster starts with its default looks.
+settings-file-about = Stores the settings on this page. Without it, Muster uses the defaults.
 settings-backup = Backup
 settings-backup-about =
-    Close Muster, then copy the data folder: that is all there is. If a copy of it comes back later, nothing is lost
-    and nothing is counted twice. Who else is in a workspace holds a copy as well.
+    Close Muster, then copy the data folder. Restoring a copy later loses nothing and counts nothing twice. The other
+    members of a workspace also hold a copy.
 settings-copy = Copy
 settings-copy-name = Copy: { $what }
 settings-copied = The path
 
-settings-program = This program
-settings-drawing = Drawing
+settings-program = Application
+settings-drawing = Graphics
 settings-drawing-about =
-    By OpenGL, as this system provides it. If the window stays black or is slow, start Muster with
+    Uses the system's OpenGL. If the window stays black or is slow, start Muster with
     LIBGL_ALWAYS_SOFTWARE=1; everything works from the command line too.
 settings-version = Version
-settings-version-about = Muster { $version }. It never looks for another by itself.
+settings-version-about = Muster { $version }. It never checks for updates automatically.
 settings-licences = About and licences
 settings-licences-about = Muster is free software: MIT or Apache-2.0. It contains libraries and fonts with licences of their own.
 settings-licences-show = Show licences
 settings-licences-none = This copy of Muster comes without the list of licences
-settings-licences-none-remedy = It is part of every package; `.ci/licences` in the source code writes it
+settings-licences-none-remedy = Every package includes it; `.ci/licences` in the source code generates it
 settings-reset = Reset
-settings-reset-about = All settings as they were in the beginning. No work and no name is touched.
+settings-reset-about = Restores the default settings. Your work and names aren't affected.
 settings-reset-button = Reset settings
-settings-reset-title = Put all settings back?
+settings-reset-title = Reset all settings?
 settings-reset-means =
-    Looks, language, text size, hints and what was said about public relays. Workspaces, keys and names stay as they are.
-settings-reset-yes = Put them back
+    Resets appearance, language, text size, hints and consent to public relays. Workspaces, keys and names are kept.
+settings-reset-yes = Reset all
 settings-cancel = Cancel

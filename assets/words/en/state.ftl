@@ -3,12 +3,12 @@
 state-saved = Saved here
 state-saving = Saving
 state-read-only = Read-only: { $why }
-state-nobody-else = nobody else here yet
+state-nobody-else = no other members yet
 state-network-off = network off
 state-nobody-connected = nobody connected
 state-go-out-later = { $n ->
-    [one] { $n } change will go out later
-   *[other] { $n } changes will go out later
+    [one] { $n } change will be sent later
+   *[other] { $n } changes will be sent later
 }
 state-seen-today = { $of ->
     [one] { $seen } of { $of } other seen today
@@ -42,23 +42,23 @@ state-mode-relay-means = devices elsewhere too, through a relay that your organi
 state-mode-public = Public relays
 state-mode-public-means = devices elsewhere too, through public relays run by n0 (number 0)
 state-mode-loopback = This machine
-state-mode-loopback-means = programs on this machine only, as it was started
+state-mode-loopback-means = programs on this machine only, as set at startup
 state-relay-learns =
-    Whoever runs the relay learns the internet address of this device, when it is online, with which other devices it
-    exchanges through the relay (as keys, not names), and how much. They can't read or alter anything: it is encrypted
-    between the devices.
+    The relay operator can see this device's IP address, when it is online, which devices it syncs with through the
+    relay (as keys, not names), and how much data it sends. They can't read or alter anything: it is encrypted between
+    the devices.
 state-public-relays =
-    The public relays are run by number 0, who make the network library, in America, Europe and Asia, for everybody and
-    without a promise. To find the nearest, all of them are asked how far away they are.
+    The public relays in America, Europe and Asia are run by number 0, the maker of the network library. They are open
+    to everyone, without guarantees. Muster contacts all of them to find the nearest.
 state-open-relay =
-    The address begins with http: whoever listens on the way can read the token, though not what is exchanged. Beyond a
-    network of your own, use https.
+    The address begins with http: an eavesdropper can read the token, but not the synced data. Outside your own network,
+    use https.
 state-switch-on = Switch it on at the lower right
 state-join-again = Join it again with a ticket
-state-stays-readable = What is saved stays readable
-state-muster-file = Choose a file that Muster wrote
-state-bundle-words = Enter the words it was made under
-state-bundle-need = Have it made for a need file, which leaves out what is here
+state-stays-readable = Saved data stays readable
+state-muster-file = Choose a file created by Muster
+state-bundle-words = Enter the passphrase it was created with
+state-bundle-need = Ask for a bundle based on a need file, which omits what this device has
 state-bundle-elsewhere = Open the workspace it belongs to, then choose it there
 state-undo-my-answer = my answer
 state-undo-my-answers = my { $n } answers
@@ -74,7 +74,7 @@ state-undo-invitation = an invitation
 state-undo-name = the name “{ $name }”
 state-undo-due = the due date
 state-undo-removed-review = the removal of a review
-state-undo-restored-review = the return of a review
+state-undo-restored-review = the restoration of a review
 state-undo-target = a target
 state-undo-baseline = the baseline
 state-undo-fact = a counted number
@@ -90,12 +90,12 @@ state-undo-field-origin = the origin of an action
 state-undo-field-review = the review of an action
 state-undo-field-node = the question of an action
 state-undo-field-owner = the owner of an action
-state-undo-field-due = the due day of an action
+state-undo-field-due = the due date of an action
 state-undo-field-effort = the effort of an action
 state-undo-field-impact = the impact of an action
 state-undo-field-status = the status of an action
 
-state-busy = Too much at once
+state-busy = Muster is busy
 state-busy-remedy = Try again in a moment; nothing was changed
-state-example-not-made = The example was not made
+state-example-not-made = The example was not created
 state-start-again = Start Muster again

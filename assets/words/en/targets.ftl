@@ -1,43 +1,43 @@
 # Targets and gaps: what is aimed at, what is short of it, what narrows and counts.
 
-targets-on-its-way = The framework is still on its way from the others.
+targets-on-its-way = The framework hasn't synced to this device yet.
 targets-title = Targets and gaps
-targets-subtitle = What is aimed at, what is short of it, and what comes next. Later reviews begin with it.
-targets-look-only = You can look, not change
-targets-sealed-about = Not all answers can be read here, so these are not all gaps.
+targets-subtitle = Your targets, the gaps to them, and the next steps. Targets carry over to later reviews.
+targets-look-only = You have read-only access
+targets-sealed-about = Some answers can't be read on this device, so gaps may be missing.
 targets-sealed = Sealed until the reveal
-targets-torn = Set differently at the same time
+targets-torn = Conflicting changes
 targets-targets = Targets
 targets-now = Now { $now }
 targets-hide = Hide its questions
-targets-per-question = Aim per question
-targets-aimed-at = Aimed at { $figure }
+targets-per-question = Target per question
+targets-aimed-at = Target { $figure }
 targets-as-above = As above: { $level }
 targets-none = No target
 targets-target-of = Target of { $place }
-targets-chart = Now and aimed at
-targets-short = Short of their target
-targets-none-short = No question is short of its target.
+targets-chart = Now and target
+targets-short = Below their target
+targets-none-short = No question is below its target.
 targets-show-more = Show { $more } more
 targets-row = { $question }: { $now } to { $target }
-targets-now-aims = { $now } now, aims at { $target }
-targets-make-action-of = Make an action: { $question }
-targets-make-action = Make an action
+targets-now-aims = { $now } now, target { $target }
+targets-make-action-of = Create an action: { $question }
+targets-make-action = Create an action
 targets-next = What comes next
 targets-asked = What is asked
 targets-counted = Counted outside the questions
-targets-counted-about = For this review only: the next one counts again.
+targets-counted-about = For this review only: count again for the next one.
 targets-number-hint = A number like 3 or 2.5
-targets-no-number-remedy = Write a number like 3, 2.5 or 1/3; empty takes it back.
-targets-no-number = This is no number
-targets-noted-already = This is what is noted already
-targets-note-of = Note { $fact }
-targets-note = Note
+targets-no-number-remedy = Enter a number like 3, 2.5 or 1/3, or leave it empty to clear it.
+targets-no-number = This is not a number
+targets-noted-already = This is already saved
+targets-note-of = Save { $fact }
+targets-note = Save
 targets-go-to-question = Go to this question
 targets-and-more = and { $more } more
-targets-now-aims-gap = { $now } now, aims at { $target } · gap { $gap }
+targets-now-aims-gap = { $now } now, target { $target } · gap { $gap }
 
-targets-closed = This review is closed: what narrows or counts belongs to the next one
+targets-closed = This review is closed: set baselines and counted numbers in the next one
 targets-later =
     { $n ->
         [one] { $n } more question that the next tier doesn't need.
@@ -45,12 +45,12 @@ targets-later =
     }
 targets-reached =
     { $n ->
-        [one] { $n } question stands where it is aimed at, or beyond.
-       *[other] { $n } questions stand where they are aimed at, or beyond.
+        [one] { $n } question meets or exceeds its target.
+       *[other] { $n } questions meet or exceed their targets.
     }
 targets-no-value = no value
-targets-chart-words = { $now }, aimed at { $aim }
-targets-not-mine = Facilitators and owners set targets, baselines and counted numbers
+targets-chart-words = { $now }, target { $aim }
+targets-not-mine = Only facilitators and owners can set targets, baselines and counted numbers
 targets-n-questions =
     { $n ->
         [one] { $n } question
@@ -58,19 +58,19 @@ targets-n-questions =
     }
 targets-all-asked =
     { $n ->
-        [one] All { $n } question are asked.
+        [one] { $n } question is asked.
        *[other] All { $n } questions are asked.
     }
 targets-some-asked =
     { $n ->
-        [one] { $asked } of { $n } question are asked. Answers to the others are kept and do not count.
+        [one] { $asked } of { $n } question is asked. Answers to the others are kept and do not count.
        *[other] { $asked } of { $n } questions are asked. Answers to the others are kept and do not count.
     }
 targets-whole = the whole framework
 targets-the-target-of = The target of { $place }
 targets-somebody = somebody
 targets-said-by = { $value } by { $by }
-targets-set-at-once = { $what } was set at the same time: { $values }. The first counts until it is set again.
+targets-set-at-once = { $what } has conflicting values: { $values }. The first counts until it is set again.
 targets-tier = Tier: { $name }
 targets-no-value-yet = No value yet
 targets-is-reached = Reached

@@ -1,7 +1,7 @@
 # The parts every screen is made of.
 
 widgets-values = { $n } values
-widgets-values-choose = { $n } values of one record: choose
+widgets-values-choose = { $n } conflicting values: choose one
 widgets-values-means = Written on two devices at the same time. Choose which one counts; the other stays in the history
 widgets-copy = Copy
 widgets-close-hint = Close this hint

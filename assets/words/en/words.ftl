@@ -24,7 +24,7 @@ words-role-within-owner = owner
 words-role-means-observer = Reads results once they are revealed
 words-role-means-respondent = Answers their own dimensions
 words-role-means-facilitator = Runs reviews: assigns, reveals, closes
-words-role-means-owner = Decides who is in, and everything else
+words-role-means-owner = Manages members and everything else
 
 words-decision-agreed = agreed
 words-decision-majority = majority with dissent
@@ -42,7 +42,7 @@ words-own-elsewhere-ended =
     Answers that you gave on another device can only be read there. They count as soon as it syncs. If it is lost, revoke
     it: the result is then final without them.
 words-own-lost = Answers that you gave on a revoked device can’t be read any more. Answer the open questions again.
-words-secrecy-means-open = Everybody sees every answer at once.
+words-secrecy-means-open = Everyone sees every answer immediately.
 words-secrecy-means-blind =
     Respondents can't see each other's answers before the reveal. Facilitators and owners can.
 words-secrecy-means-strict =
@@ -55,15 +55,15 @@ words-not-applicable = not applicable: { $reason }
 words-dont-know = don't know
 words-kind-exercise-record = exercise record
 words-targets-later = Targets were changed after the review was closed, which its fingerprint does not show: { $changes }.
-words-target-later = { $title }: { $now } (at the closing: { $before }; changed on { $day })
-words-target-cleared = { $title }: none (at the closing: { $before })
+words-target-later = { $title }: { $now } (at closing: { $before }; changed on { $day })
+words-target-cleared = { $title }: none (at closing: { $before })
 words-target-none = none
-words-taken-back = taken back
+words-taken-back = withdrawn
 words-no-answer = no answer
 words-basis-claimed = claimed
 words-basis-documented = documented
 words-basis-tested = tested on { $day }
-words-basis-stated = tested on { $day } by own statement
+words-basis-stated = tested on { $day }, self-reported
 words-recording = { $route }, recorded by { $name } on { $day }
 words-recording-by = { $route }, recorded by { $name }
 words-recorded-guests = Guests, whose answers others recorded: { $names }
@@ -81,16 +81,16 @@ words-status-in-progress = in progress
 words-status-done = done
 words-status-dropped = dropped
 words-status-on = { $status } on { $day }
-words-origin-gap = Gap of { $place }
+words-origin-gap = Gap in { $place }
 words-origin-disagreement = Disagreement about { $place }
 words-origin-finding = Finding: { $text }
 words-origin-exercise-finding = Finding of an exercise
 words-origin-exercise = Tabletop exercise
 
 words-only-english = These details are in English
-words-day-hint = Day
+words-day-hint = Date
 words-day-examples = For example 15.1.2027, 15 Jan 2027 or in 2 weeks
-words-day-wrong = This is not a day. Write it like 2027-01-15
+words-day-wrong = This is not a valid date. Enter it like 2027-01-15
 
 words-span-days = { $n ->
     [one] { $n } day

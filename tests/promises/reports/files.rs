@@ -29,7 +29,7 @@ fn every_format_can_hold_a_text_of_any_length() {
         let report_file = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
         let text = readable_text(&report_file, format);
         let is_handled = match format {
-            ReportFormat::Xlsx => text.contains("cut here: the text has 40008 characters"),
+            ReportFormat::Xlsx => text.contains("truncated: the text has 40008 characters"),
             ReportFormat::Pdf => report_file.counts.pages > Some(10),
             ReportFormat::Html
             | ReportFormat::Json

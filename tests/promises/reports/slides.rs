@@ -128,7 +128,7 @@ fn slides_before_the_reveal_have_no_result() {
     let mut sample = SampleReview::new(Secrecy::Blind);
     let files = presentation(&mut sample, &ReportOptions::default());
     assert!(!files.keys().any(|it| it.starts_with("ppt/charts")));
-    slide_with(&files, "This round is blind");
+    slide_with(&files, "This review is blind");
 }
 
 #[test]

@@ -81,9 +81,9 @@ fn the_page_tells_how_far_apart_the_answers_are() {
 #[test]
 fn nothing_is_recorded_before_level_and_kind_are_chosen() {
     let (mut window, fake_node) = open_page(disagreement());
-    assert!(shows(&window, "Choose what was agreed on, and how it came about"));
+    assert!(shows(&window, "Choose the agreed answer and how it was decided"));
     press_key(&mut window, Key::Num3);
-    assert!(shows(&window, "Choose how it came about"));
+    assert!(shows(&window, "Choose how it was decided"));
     press_shortcut(&mut window, egui::Modifiers::COMMAND, Key::Enter);
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -125,7 +125,7 @@ fn a_decision_for_others_needs_a_reason() {
     window.key_press(Key::Num2);
     window.key_press(DECIDED_FOR_OTHERS);
     window.run();
-    assert!(shows(&window, "Say why: a decision for others needs a reason"));
+    assert!(shows(&window, "Enter a reason: a decision made for others requires one"));
     press_shortcut(&mut window, egui::Modifiers::COMMAND, Key::Enter);
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -144,7 +144,7 @@ fn not_applicable_replaces_left_open_and_needs_another_kind() {
     for key in [LEFT_OPEN, NOT_APPLICABLE] {
         press_key(&mut window, key);
     }
-    assert!(shows(&window, "Choose how it came about"));
+    assert!(shows(&window, "Choose how it was decided"));
     press_shortcut(&mut window, egui::Modifiers::COMMAND, Key::Enter);
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -153,7 +153,7 @@ fn not_applicable_replaces_left_open_and_needs_another_kind() {
 fn undisputed_answers_are_recorded_together_after_a_confirmation() {
     let (mut window, fake_node) = open_page(revealed().answer_all(3).priya_disagrees(4));
     press(&mut window, "Record them as agreed");
-    assert!(shows(&window, "Record what nobody disputes?"));
+    assert!(shows(&window, "Record unanimous answers?"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     press(&mut window, "Record as agreed");
     let requested = fake_node.requested();
@@ -169,11 +169,11 @@ fn an_agreed_answer_is_shown_with_reason_and_dissent() {
     for text in [
         " · majority with dissent",
         "The board has not met since spring.",
-        "Dissent of Priya Raman: We did meet in May",
+        "Dissent from Priya Raman: We did meet in May",
     ] {
         assert!(shows_text(&window, text), "{text}");
     }
-    assert!(shows(&window, "Take the agreed answer back"));
+    assert!(shows(&window, "Withdraw the agreed answer"));
 }
 
 #[test]
@@ -186,14 +186,14 @@ fn answers_that_changed_after_the_agreement_are_named() {
     current.change = EditId::from_bytes([77; 32]); // an edit that the agreement doesn't know
     current.answer = Some(Answer::new(AnswerValue::DontKnow).into());
     let (window, _) = open_page(test_review);
-    let changed = "Answered otherwise since: Jonas Weber";
+    let changed = "Answer changed since: Jonas Weber";
     assert!(shows_text(&window, changed));
 }
 
 #[test]
 fn withdrawing_an_agreed_answer_is_one_change() {
     let (mut window, fake_node) = open_page(with_agreement(disagreement()));
-    press_anywhere(&mut window, "Take the agreed answer back");
+    press_anywhere(&mut window, "Withdraw the agreed answer");
     let requested = fake_node.requested();
     assert!(
         requested[0].contains("agreed: [(Name(\"leadership.ownership\"), None)]"),
@@ -207,7 +207,7 @@ fn a_respondent_can_not_record_agreed_answers() {
     set_own_role(&mut test_review.workspace, Role::Respondent);
     let (mut window, fake_node) = open_page(test_review);
     assert!(!shows(&window, "Record"));
-    let why = "A facilitator or an owner records what the group agreed on; everybody reads it here";
+    let why = "Only facilitators and owners can record agreed answers; everyone can read them here";
     assert!(shows_text(&window, why));
     window.key_press(Key::Num2);
     window.key_press(AGREED);
@@ -229,7 +229,7 @@ fn nothing_can_be_agreed_on_before_the_reveal() {
 fn a_comment_is_saved_with_its_question() {
     let (mut window, fake_node) = open_page(disagreement());
     type_into(&mut window, "Your comment", "Look at the minutes of May.");
-    press_anywhere(&mut window, "Add the comment");
+    press_anywhere(&mut window, "Add comment");
     assert!(fake_node.requested()[0].contains("Look at the minutes of May."));
 }
 
@@ -237,11 +237,11 @@ fn a_comment_is_saved_with_its_question() {
 fn an_unfinished_agreement_is_kept_while_another_question_is_shown() {
     let (mut window, _) = open_page(revealed().answer_all(2).priya_disagrees(4));
     press_key(&mut window, Key::Num4);
-    assert!(shows(&window, "Choose how it came about"));
+    assert!(shows(&window, "Choose how it was decided"));
     press_anywhere(&mut window, "Next question");
-    assert!(shows(&window, "Choose what was agreed on, and how it came about"));
+    assert!(shows(&window, "Choose the agreed answer and how it was decided"));
     press_anywhere(&mut window, "Previous question");
-    assert!(shows(&window, "Choose how it came about"));
+    assert!(shows(&window, "Choose how it was decided"));
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn the_chosen_level_and_kind_are_visible_in_full_screen() {
     let (mut window, fake_node) = open_page(disagreement());
     press_key(&mut window, Key::F);
     press_key(&mut window, Key::Num3);
-    for text in ["3 Defined", "Choose how it came about", "Record"] {
+    for text in ["3 Defined", "Choose how it was decided", "Record"] {
         let (bottom, edge) = bottom_edges(&window, text);
         assert!(bottom <= edge, "{text} is below the edge");
     }

@@ -87,9 +87,9 @@ fn dimensions_with_one_or_no_respondent_are_named() {
     let mara = person(&test_review.workspace, MARA);
     test_review.review.assignments.retain(|member, _| *member == mara);
     let (window, _) = open_assign_page(test_review.node_state());
-    let warning = "Leadership and Staffing: one respondent, no disagreement can show.";
+    let warning = "Leadership and Staffing: only one respondent, so nothing to compare.";
     assert!(shows(&window, warning));
-    assert!(shows(&window, "Nobody answers Processes, Technology and Measurement."));
+    assert!(shows(&window, "Nobody is assigned to Processes, Technology and Measurement."));
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn a_respondent_can_see_but_not_change_assignments() {
     let mut test_review = test_review();
     set_own_role(&mut test_review.workspace, Role::Respondent);
     let (mut window, fake_node) = open_assign_page(test_review.node_state());
-    assert!(shows(&window, "Facilitators and owners assign dimensions"));
+    assert!(shows(&window, "Only facilitators and owners can assign dimensions"));
     press(&mut window, &format!("Jonas Weber: {}", dimension_title(0)));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -107,7 +107,7 @@ fn without_the_framework_the_page_explains_what_is_missing() {
     let mut test_review = test_review();
     test_review.workspace.frameworks.clear();
     let (window, _) = open_assign_page(test_review.node_state());
-    assert!(shows(&window, "The framework is still on its way from the others."));
+    assert!(shows(&window, "The framework hasn't synced to this device yet."));
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn an_attached_file_can_be_saved_or_removed_without_losing_typed_evidence() {
     press_anywhere(&mut window, &format!("Save a copy of {FILE_LABEL}"));
     let requested = fake_node.requested();
     assert!(requested.last().unwrap().contains("OpenFile"), "{requested:?}");
-    let remove = format!("Take {FILE_LABEL} out of my answer");
+    let remove = format!("Remove {FILE_LABEL} from my answer");
     press_anywhere(&mut window, &remove);
     let requested = fake_node.requested();
     let last = requested.last().unwrap();
@@ -82,8 +82,8 @@ fn a_missing_file_shows_its_status_and_the_members_who_have_it() {
     for (status, text) in [
         (FileStatus::Missing, "not here yet;"),
         (FileStatus::Damaged, "damaged on this device;"),
-        (FileStatus::Downloading(3, 12), "it is coming: 25 %"),
-        (FileStatus::OverQuota, "not fetched:"),
+        (FileStatus::Downloading(3, 12), "downloading: 25 %"),
+        (FileStatus::OverQuota, "not downloaded:"),
     ] {
         let (window, _) = open_answer_page(status);
         let found = window.query_all_by_label_contains(text).count();
@@ -105,7 +105,7 @@ fn a_file_dropped_on_an_answer_is_attached_to_it() {
     let is_requested =
         happens(&mut window, |_| fake_node.requested().iter().any(|it| it.contains(request)));
     assert!(is_requested, "{:?}", fake_node.requested());
-    assert!(shows(&window, "The file is being sealed"));
+    assert!(shows(&window, "Encrypting the file"));
 }
 
 #[test]

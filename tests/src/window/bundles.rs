@@ -108,9 +108,9 @@ fn open_preview() -> (Harness<'static, App>, FakeNode) {
     let (mut window, fake_node) = open_people_page();
     let (_folder, path) = write_bundle(fake_node::workspace_id(1));
     drop_file(&mut window, &path);
-    wait_for(&mut window, "This bundle is under a passphrase");
+    wait_for(&mut window, "This bundle is protected by a passphrase");
     type_passphrase(&mut window, "Passphrase", PASSPHRASE);
-    press(&mut window, "Look into it");
+    press(&mut window, "Preview");
     reply_with_summary(&mut window, &fake_node);
     (window, fake_node)
 }
@@ -124,11 +124,11 @@ fn by_default_a_bundle_has_everything_for_all_members() {
     assert_eq!(requested.len(), 1);
     assert!(requested[0].starts_with("ExportBundle"), "{requested:?}");
     assert!(requested[0].ends_with("need: None, passphrase: None }"), "{requested:?}");
-    assert!(shows(&window, "The file is being packed"));
+    assert!(shows(&window, "Packing the file"));
     let reply_content =
         CommandReply::FileCreated { bytes: vec![0; 3000], envelopes: 12, files: 0, left_out: 0 };
     reply(&mut window, &fake_node, RequestPurpose::ExportBundle, Ok(reply_content));
-    assert!(shows(&window, "It holds 12 changes, 3 KB"));
+    assert!(shows(&window, "It contains 12 changes, 3 KB"));
     assert!(shows(&window, "Save file"));
 }
 
@@ -136,12 +136,12 @@ fn by_default_a_bundle_has_everything_for_all_members() {
 fn a_passphrase_has_to_be_repeated_and_a_weak_one_is_refused() {
     let (mut window, fake_node) = open_people_page();
     press_anywhere(&mut window, "Write a bundle");
-    press(&mut window, "Everything: for somebody of whom you know nothing");
-    window.get_by_label_contains("Whoever has a passphrase").click();
+    press(&mut window, "Everything: if you don't know what the recipient has");
+    window.get_by_label_contains("Anyone with the passphrase").click();
     window.run();
     type_passphrase(&mut window, "Passphrase", PASSPHRASE);
     assert!(window.get_by_label("Pack").accesskit_node().is_disabled());
-    type_passphrase(&mut window, "Passphrase again", PASSPHRASE);
+    type_passphrase(&mut window, "Repeat passphrase", PASSPHRASE);
     press(&mut window, "Pack");
     let requested = fake_node.requested();
     assert!(requested[0].ends_with("passphrase: Some(Passphrase(…)) }"), "{requested:?}");
@@ -156,7 +156,7 @@ fn a_passphrase_has_to_be_repeated_and_a_weak_one_is_refused() {
 fn packing_for_a_need_file_requires_one() {
     let (mut window, _) = open_people_page();
     press_anywhere(&mut window, "Write a bundle");
-    window.get_by_label_contains("Only what a need file lacks").click();
+    window.get_by_label_contains("Only missing changes").click();
     window.run();
     window.get_by_label_contains("Members' devices: every").click();
     window.run();
@@ -174,7 +174,7 @@ fn a_need_file_can_be_written() {
     let reply_content =
         CommandReply::FileCreated { bytes: vec![0; 900], envelopes: 40, files: 0, left_out: 0 };
     reply(&mut window, &fake_node, RequestPurpose::ExportBundle, Ok(reply_content));
-    assert!(shows(&window, "It names 40 changes, 1 KB"));
+    assert!(shows(&window, "It lists 40 changes, 1 KB"));
 }
 
 #[test]
@@ -182,26 +182,26 @@ fn a_dropped_bundle_is_previewed_before_it_is_imported() {
     let (mut window, fake_node) = open_preview();
     assert!(shows(&window, "+14 answers, 2 people, 1 conflict"));
     assert!(shows(&window, "New people: Tom Brandt and Ana Ruiz"));
-    assert!(shows_text(&window, "Nothing is changed yet"));
+    assert!(shows_text(&window, "Nothing has been changed yet"));
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1);
     assert!(requested[0].ends_with("mode: DryRun }"), "only a preview so far");
-    press(&mut window, "Take it in");
+    press(&mut window, "Import");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 2);
     assert!(requested[1].ends_with("passphrase: Some(Passphrase(…)), mode: Apply }"));
     reply_with_summary(&mut window, &fake_node);
-    assert!(shows(&window, "The bundle is taken in"));
-    assert!(shows(&window, "Into Northwind Hospitals; saved here."));
+    assert!(shows(&window, "The bundle was imported"));
+    assert!(shows(&window, "Saved to Northwind Hospitals on this device."));
     press(&mut window, "Close");
-    assert!(!shows(&window, "The bundle is taken in"));
+    assert!(!shows(&window, "The bundle was imported"));
 }
 
 #[test]
 fn cancelling_the_preview_imports_nothing() {
     let (mut window, fake_node) = open_preview();
     press(&mut window, "Cancel");
-    assert!(!shows(&window, "What the bundle brings"));
+    assert!(!shows(&window, "Bundle contents"));
     assert_eq!(fake_node.requested().len(), 1, "only the preview");
 }
 
@@ -211,15 +211,15 @@ fn a_wrong_passphrase_can_be_corrected() {
     go_to(&mut window, Screen::Home);
     let (_folder, path) = write_bundle(fake_node::workspace_id(1));
     drop_file(&mut window, &path);
-    wait_for(&mut window, "This bundle is under a passphrase");
+    wait_for(&mut window, "This bundle is protected by a passphrase");
     // The last word is missing.
     type_passphrase(&mut window, "Passphrase", "amber canal dune");
-    press(&mut window, "Look into it");
+    press(&mut window, "Preview");
     let wrong = Err(window_advice(&CommandError::Bundle(BundleError::WrongPassphrase)));
     reply(&mut window, &fake_node, RequestPurpose::ImportBundle, wrong);
     assert!(shows(&window, "The passphrase does not open the bundle"));
     type_passphrase(&mut window, "Passphrase", " fern");
-    press(&mut window, "Look into it");
+    press(&mut window, "Preview");
     assert_eq!(fake_node.requested().len(), 2);
     reply_with_summary(&mut window, &fake_node);
     assert!(shows(&window, "+14 answers, 2 people, 1 conflict"));
@@ -236,7 +236,7 @@ fn other_files_and_bundles_of_unknown_workspaces_are_refused_without_a_request()
     let path = folder.path().join("holiday.bundle");
     fs::write(&path, b"not ours").unwrap();
     drop_file(&mut window, &path);
-    wait_for(&mut window, "This bundle can't be taken in");
+    wait_for(&mut window, "This bundle can't be imported");
     assert!(shows_text(&window, "not a Muster bundle"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -256,9 +256,9 @@ fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
     let path = folder.path().join("own.bundle");
     muster::window::pages::files::write_file(&path, &bytes).unwrap();
     drop_file(&mut window, &path);
-    wait_for(&mut window, "What the bundle brings");
+    wait_for(&mut window, "Bundle contents");
     assert!(shows(&window, "Nothing new"));
-    assert!(window.get_by_label("Take it in").accesskit_node().is_disabled());
+    assert!(window.get_by_label("Import").accesskit_node().is_disabled());
 }
 
 #[test]
@@ -267,8 +267,8 @@ fn the_dialogs_fit_a_small_window() {
         let (mut window, _) = open_people_page_sized(size);
         assert_fits(&window);
         press_anywhere(&mut window, "Write a bundle");
-        press_anywhere(&mut window, "Only what a need file lacks");
-        press_anywhere(&mut window, "Whoever has a passphrase");
+        press_anywhere(&mut window, "Only missing changes");
+        press_anywhere(&mut window, "Anyone with the passphrase");
         assert_fits(&window);
         let height = window.ctx.content_rect().height();
         let pack = window.get_by_label("Pack").rect();
@@ -276,7 +276,7 @@ fn the_dialogs_fit_a_small_window() {
         press(&mut window, "Cancel");
         let (_folder, path) = write_bundle(fake_node::workspace_id(1));
         drop_file(&mut window, &path);
-        wait_for(&mut window, "This bundle is under a passphrase");
+        wait_for(&mut window, "This bundle is protected by a passphrase");
         assert_fits(&window);
     }
 }

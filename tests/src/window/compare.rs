@@ -22,7 +22,7 @@ use super::{
 };
 
 const HIDDEN_FOR_ONE_PERSON: &str =
-    "Not told while names are off: one person alone would have a name.";
+    "Hidden while names are off: a single person would be identifiable.";
 
 /// Opens Compare. Mara, the owner, answers 4 where the three respondents answer 2 or 3.
 fn open_page(size: egui::Vec2) -> Harness<'static, App> {
@@ -62,16 +62,19 @@ fn without_names_no_figure_describes_a_single_person() {
 fn a_filter_by_role_counts_only_answers_of_that_role_and_needs_names() {
     let mut window = open_page(DEFAULT_SIZE);
     assert!(shows_text(&window, ": n 4, median 2.5"));
-    press(&mut window, "Whose voices are shown");
+    press(&mut window, "Whose answers are shown");
     press(&mut window, "Respondent: 3 people");
     assert!(shows_text(&window, ": n 3, median 2"), "only respondents are counted");
     assert!(!shows_text(&window, "Mara Okafor: level 4"));
-    press(&mut window, "Whose voices are shown");
+    press(&mut window, "Whose answers are shown");
     press(&mut window, "Owner: 1 person");
-    assert!(shows_text(&window, "Nobody disagrees"), "one person has nobody to disagree with");
+    assert!(
+        shows_text(&window, "There are no disagreements"),
+        "one person has nobody to disagree with"
+    );
     press_key(&mut window, Key::H);
     assert!(shows_text(&window, ": n 4, median 2.5"), "with names off it is everybody again");
-    press(&mut window, "Whose voices are shown");
+    press(&mut window, "Whose answers are shown");
     let only_owner = window.get_by_label("Owner: 1 person");
     assert!(only_owner.accesskit_node().is_disabled(), "it would show answers of one person");
 }
@@ -119,7 +122,7 @@ fn agreed_questions_are_marked_and_listed_last() {
         .filter_map(|it| it.accesskit_node().label())
         .collect();
     assert!(rows.len() == 2 && rows[1].ends_with(", agreed"), "{rows:?}");
-    assert!(shows(&window, "To talk about: 1"));
+    assert!(shows(&window, "To discuss: 1"));
     press(&mut window, "Agree on this");
     assert_eq!(window.state().state().screen, Screen::Agree);
 }

@@ -83,8 +83,8 @@ fn the_sidebar_shows_conflicts_only_while_there_are_any() {
 #[test]
 fn all_conflicting_values_are_shown_with_their_authors_and_the_chosen_one_is_saved() {
     let (mut window, fake_node) = open_page(with_conflict().node_state());
-    assert!(shows(&window, "Your answer: two of your devices wrote at the same time"));
-    assert!(shows_text(&window, "counts until somebody chooses"));
+    assert!(shows(&window, "Your answer: edited on two of your devices at the same time"));
+    assert!(shows_text(&window, "counts until one is chosen"));
     press_anywhere(&mut window, "Keep that: Level 2");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:?}");
@@ -98,7 +98,7 @@ fn all_conflicting_values_are_shown_with_their_authors_and_the_chosen_one_is_sav
 fn postponed_conflicts_can_be_shown_again() {
     let (mut window, fake_node) = open_page(with_conflict().node_state());
     press_anywhere(&mut window, "Later: ");
-    assert!(shows(&window, "1 put off"));
+    assert!(shows(&window, "1 postponed"));
     assert!(!shows_text(&window, "Keep this"));
     press(&mut window, "Show them again");
     assert!(shows_text(&window, "Keep this"));
@@ -108,7 +108,7 @@ fn postponed_conflicts_can_be_shown_again() {
 #[test]
 fn a_new_value_is_entered_on_the_page_answer() {
     let (mut window, _) = open_page(with_conflict().node_state());
-    press_anywhere(&mut window, "Write new: ");
+    press_anywhere(&mut window, "Rewrite: ");
     let state = window.state().state();
     assert_eq!((state.screen, state.question.clone()), (Screen::Answer, Some(node_id(QUESTION))));
 }

@@ -97,9 +97,9 @@ fn all_of_my_answers_can_be_taken_back() {
     let me = person(&test_review.workspace, MARA);
     test_review.review.lanes.get_mut(&me).unwrap().submitted = Some((fake_node::NOW, Vec::new()));
     let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Overview);
-    press(&mut window, "Take back all my answers");
-    assert!(shows(&window, "Take back your answer in this review?"));
-    press(&mut window, "Take back");
+    press(&mut window, "Withdraw all my answers");
+    assert!(shows(&window, "Withdraw your answer in this review?"));
+    press(&mut window, "Withdraw");
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].contains("Answer {"), "{requested:?}");
 }

@@ -77,7 +77,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
     wait_for(&mut window, "Step 1 of 6");
     press(&mut window, "Meeting view");
     assert!(window.state().state().is_full_screen());
-    press(&mut window, "A good reaction");
+    press(&mut window, "A good response");
     assert!(shows(&window, "A log of times and decisions is started."));
     type_into(&mut window, "What does the group decide?", "Mara leads");
     // A typed decision is noted when the next step is shown.
@@ -93,7 +93,7 @@ fn a_played_exercise_leads_to_a_higher_tier() {
     for _ in 2..6 {
         press_anywhere(&mut window, "Next step");
     }
-    press_anywhere(&mut window, "To the end");
+    press_anywhere(&mut window, "Wrap up");
     assert!(shows(&window, "Print the phone list (The list was encrypted)"));
     press_anywhere(&mut window, &tested_answer_label());
     press_anywhere(&mut window, "Finish the exercise");
@@ -144,7 +144,7 @@ fn an_exercise_also_marks_the_answer_of_a_guest_as_tested() {
     for _ in 1..6 {
         press_anywhere(&mut window, "Next step");
     }
-    press_anywhere(&mut window, "To the end");
+    press_anywhere(&mut window, "Wrap up");
     press_anywhere(&mut window, &format!("Ben: P7 {}", tested_answer_label()));
     press_anywhere(&mut window, "Finish the exercise");
     wait_until(&mut window, |it| {

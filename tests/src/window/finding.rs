@@ -71,7 +71,7 @@ fn a_list_is_filtered_by_words_and_ctrl_f_focuses_the_filter() {
     assert_eq!(rows(&window), 1);
     window.event(egui::Event::Text(" nothing like it".to_owned()));
     window.run();
-    assert!(shows(&window, "Nothing here contains these words"));
+    assert!(shows(&window, "Nothing matches your search"));
     press_key(&mut window, Key::Escape);
     assert_eq!(rows(&window), 2, "Escape clears the filter");
 }
@@ -147,8 +147,8 @@ fn without_a_file_dialog_the_window_asks_for_the_path_and_offers_to_open_the_sav
     window.state_mut().state_mut().go(Screen::Report);
     wait_for(&mut window, "Save report");
     press(&mut window, "Save report");
-    wait_for(&mut window, "Path of the file");
-    window.get_by_label("Path of the file").focus();
+    wait_for(&mut window, "File path");
+    window.get_by_label("File path").focus();
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);
     let missing_folder = folder.path().join("no such folder").join("report.pdf");
@@ -160,7 +160,7 @@ fn without_a_file_dialog_the_window_asks_for_the_path_and_offers_to_open_the_sav
         &format!("There is no folder {}", missing_folder.parent().unwrap().display()),
     );
     let path = folder.path().join("report.pdf");
-    window.get_by_label("Path of the file").focus();
+    window.get_by_label("File path").focus();
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::A);
     window.event(egui::Event::Text(path.display().to_string()));
@@ -178,8 +178,8 @@ fn without_a_file_dialog_the_window_asks_for_the_path_of_a_ticket() {
     files::ask_in_window(&window.ctx);
     window.run();
     press(&mut window, "Open ticket file");
-    wait_for(&mut window, "Path of the file");
-    type_into(&mut window, "Path of the file", "no-such-file");
+    wait_for(&mut window, "File path");
+    type_into(&mut window, "File path", "no-such-file");
     press(&mut window, "Open");
     assert!(happens(&mut window, |it| { shows_text(it, "There is no file") }));
 }

@@ -118,7 +118,7 @@ fn imported_frameworks_and_those_in_use_are_listed() {
 fn the_questions_of_a_framework_can_be_read_with_their_levels() {
     let (mut window, fake_node, _folder) = open_page(empty_workspace());
     let framework = shipped_frameworks().remove(0);
-    press(&mut window, &format!("Look at the questions of {}", title(&framework)));
+    press(&mut window, &format!("View questions of {}", title(&framework)));
     let first = framework.questions()[0];
     let question_title = muster::text::labels::question_title(&framework, first);
     assert!(shows(&window, &question_title), "the first dimension is unfolded");
@@ -143,7 +143,7 @@ fn the_questions_of_a_framework_can_be_read_with_their_levels() {
 fn using_a_framework_opens_the_page_new_review_with_it() {
     let (mut window, _, _folder) = open_page(empty_workspace());
     open_workspace_on(&mut window, Screen::NewReview);
-    press(&mut window, "Look at all frameworks");
+    press(&mut window, "Browse all frameworks");
     assert_eq!(window.state().state().screen, Screen::Frameworks);
     let framework = shipped_frameworks().remove(1);
     press(&mut window, &format!("Use {}", title(&framework)));
@@ -151,7 +151,7 @@ fn using_a_framework_opens_the_page_new_review_with_it() {
     type_into(&mut window, "Name", "Product security");
     type_into(&mut window, "Title", "2026 H2");
     press(&mut window, "Next");
-    window.get_by_label_contains("Open: Everybody sees").click();
+    window.get_by_label_contains("Open: Everyone sees").click();
     window.run();
     press(&mut window, "Next");
     assert!(shows(&window, &title(&framework)), "the last step names the framework");
@@ -176,8 +176,8 @@ fn frameworks_can_be_searched() {
 fn a_dropped_list_is_previewed_before_it_is_saved() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
-    assert!(shows(&window, "What each column is for: 3 rows"));
-    assert!(shows(&window, "What Control is for"));
+    assert!(shows(&window, "Column mapping: 3 rows"));
+    assert!(shows(&window, "Purpose of Control"));
     assert!(shows_text(&window, "Administrators use a second"));
     assert!(imported_frameworks(data_folder.path()).is_empty(), "the preview stores nothing");
     press(&mut window, "Keep on this device");
@@ -206,16 +206,16 @@ fn a_column_is_given_another_role_and_the_list_is_read_again() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
     let column_role = |window: &Harness<'_, App>| {
-        window.get_by_label("What Notes is for").accesskit_node().value()
+        window.get_by_label("Purpose of Notes").accesskit_node().value()
     };
-    assert_eq!(column_role(&window).as_deref(), Some("Kept beside it"));
-    press(&mut window, "What Notes is for");
+    assert_eq!(column_role(&window).as_deref(), Some("Extra data"));
+    press(&mut window, "Purpose of Notes");
     // A worker thread reads the list again and then wakes the window.
-    window.get_by_label("Help for answering").click();
+    window.get_by_label("Guidance").click();
     window.run_steps(4);
-    assert_eq!(column_role(&window).as_deref(), Some("Help for answering"));
+    assert_eq!(column_role(&window).as_deref(), Some("Guidance"));
     wait_for(&mut window, "Keep on this device");
-    wait_until(&mut window, |it| !shows(it, "It is being read"));
+    wait_until(&mut window, |it| !shows(it, "Reading the source"));
     press(&mut window, "Keep on this device");
     wait_for(&mut window, "Imported on this device");
     let imported = imported_frameworks(data_folder.path());
@@ -229,9 +229,9 @@ fn texts_of_a_source_can_be_added_to_the_questions_of_a_shipped_framework() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     let official = "Ref,Question\nS2,Official words about time\nZ9,Something else\n";
     let _source = drop_file_and_wait(&mut window, ("official.csv", official), "Found: list");
-    press(&mut window, "Choose: What its words are for");
-    press(&mut window, "Beside the questions of Five dimensions, three tiers");
-    wait_for(&mut window, "1 part gets the words of the source, beside its own");
+    press(&mut window, "Choose: Use its text as");
+    press(&mut window, "Wording for the questions of Five dimensions, three tiers");
+    wait_for(&mut window, "1 part gets the source text alongside its own");
     assert!(shows(&window, "Unused in the source: 1 (Z9)"));
     press(&mut window, "Keep on this device");
     wait_for(&mut window, "Imported on this device");
@@ -250,9 +250,9 @@ fn the_user_decides_whether_groups_of_a_library_include_earlier_ones() {
     let (mut window, _, data_folder) = open_page(empty_workspace());
     let _source =
         drop_file_and_wait(&mut window, ("library.yaml", library), "Found: CISO Assistant library");
-    press(&mut window, "Choose: How its groups add up");
-    press(&mut window, "A group holds all groups before it as well");
-    wait_until(&mut window, |it| !shows(it, "It is being read"));
+    press(&mut window, "Choose: How groups combine");
+    press(&mut window, "Each group includes all earlier groups");
+    wait_until(&mut window, |it| !shows(it, "Reading the source"));
     press(&mut window, "Keep on this device");
     wait_for(&mut window, "Imported on this device");
     let imported = imported_frameworks(data_folder.path());
@@ -287,7 +287,7 @@ fn a_file_without_a_framework_is_refused_with_an_explanation() {
     assert!(imported_frameworks(data_folder.path()).is_empty());
     let empty = tempfile::tempdir().unwrap();
     drop_file(&mut window, empty.path());
-    wait_for(&mut window, "There is no file in it");
+    wait_for(&mut window, "It contains no files");
 }
 
 #[test]
@@ -314,7 +314,7 @@ fn frameworks_fit_a_small_window() {
         let (mut window, _, _folder) = open_page_sized(empty_workspace(), size);
         assert_fits(&window);
         let first = title(&shipped_frameworks()[0]);
-        press_anywhere(&mut window, &format!("Look at the questions of {first}"));
+        press_anywhere(&mut window, &format!("View questions of {first}"));
         assert_fits(&window);
         press(&mut window, "All frameworks");
         let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");

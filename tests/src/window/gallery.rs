@@ -171,7 +171,7 @@ fn every_widget_is_drawn_and_named_in_both_themes() {
              from the first to the last step and the time is written down. · last time";
         harness.get_by_label(chosen);
         harness.get_by_label("Repeatable, tier 2 of 3");
-        harness.get_by_label("2 values of one record: choose");
+        harness.get_by_label("2 conflicting values: choose one");
     }
 }
 

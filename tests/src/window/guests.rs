@@ -49,10 +49,10 @@ fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
     let test_review = with_guest(Secrecy::Blind).answer(MARA, "leadership.ownership", level(4));
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Answer);
-    assert!(!shows(&window, "Answers of Jonas Weber"));
+    assert!(!shows(&window, "Answers for Jonas Weber"));
     press(&mut window, "Whose answers are shown");
     press(&mut window, "Jonas Weber");
-    assert!(shows(&window, "Answers of Jonas Weber"));
+    assert!(shows(&window, "Answers for Jonas Weber"));
     press_key(&mut window, Key::Num2);
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:#?}");
@@ -96,11 +96,11 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
     open_workspace_on(&mut window, Screen::Overview);
     drop_file(&mut window, &reply);
-    wait_for(&mut window, "1 answer by Jonas Weber, 1 line not understood, for “2026 H2”");
+    wait_for(&mut window, "1 answer from Jonas Weber, 1 line not understood, for “2026 H2”");
     assert!(shows(&window, "S2 2 or 3 (unclear)"));
     assert!(shows_text(&window, ": level 3, Defined, “two vacancies”"));
     assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
-    press(&mut window, "Take over 1 answer");
+    press(&mut window, "Import 1 answer");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1, "{requested:#?}");
     assert!(
@@ -123,11 +123,11 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_ticks_it() {
     open_workspace_on(&mut window, Screen::Overview);
     drop_file(&mut window, &reply);
     let summary =
-        "1 answer by Jonas Weber, 1 line not understood, 1 kept as recorded, for “2026 H2”";
+        "1 answer from Jonas Weber, 1 line not understood, 1 kept as recorded, for “2026 H2”";
     wait_for(&mut window, summary);
     assert!(shows(&window, "My remarks (this column wasn’t read)"));
     press(&mut window, "Also replace the recorded answer that may be newer");
-    press(&mut window, "Take over 1 answer");
+    press(&mut window, "Import 1 answer");
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].contains("level3"), "{requested:#?}");
 }
@@ -147,10 +147,10 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     wait_for(&mut window, "Which review do they answer?");
     window.get_by_role_and_label(Role::RadioButton, "2026 H2").click();
     window.run();
-    wait_for(&mut window, "1 answer by Jonas Weber, for “2026 H2”");
+    wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
     press(&mut window, "1 line without an answer");
     assert!(shows(&window, "It was a pleasure to meet you."));
-    press(&mut window, "Take over 1 answer");
+    press(&mut window, "Import 1 answer");
     assert_eq!(fake_node.requested().len(), 1, "{:#?}", fake_node.requested());
 }
 
@@ -183,5 +183,5 @@ fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
     let (sender, files) = std::sync::mpsc::sync_channel(1);
     sender.send(reply).unwrap();
     window.state_mut().open_files(files);
-    wait_for(&mut window, "1 answer by Jonas Weber, for “2026 H2”");
+    wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
 }

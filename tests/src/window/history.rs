@@ -64,12 +64,12 @@ fn the_latest_review_is_compared_with_the_one_before_it() {
     let (window, fake_node) =
         open_page(node_state_with(&[("2026 H1", 2), ("2026 H2", 3)]), DEFAULT_SIZE);
     let selected_review = |name: &str| window.get_by_label(name).accesskit_node().value().unwrap();
-    assert!(selected_review("The review before").starts_with("2026 H1"));
-    assert!(selected_review("The review after").starts_with("2026 H2"));
+    assert!(selected_review("Earlier review").starts_with("2026 H1"));
+    assert!(selected_review("Later review").starts_with("2026 H2"));
     assert!(shows(&window, "The tier is higher than before."));
     assert!(shows(&window, "Why the tier changed"));
-    assert!(shows_text(&window, "Before: does not hold"));
-    assert!(shows_text(&window, "After: holds"));
+    assert!(shows_text(&window, "Before: not met"));
+    assert!(shows_text(&window, "After: met"));
     assert!(shows_text(&window, "Improved: "));
     assert!(!shows_text(&window, "Worse: "));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
@@ -80,7 +80,7 @@ fn other_reviews_can_be_compared() {
     let three = [("2025 H2", 4), ("2026 H1", 2), ("2026 H2", 3)];
     let (mut window, _) = open_page(node_state_with(&three), DEFAULT_SIZE);
     assert!(shows(&window, "The tier is higher than before."));
-    press(&mut window, "The review before");
+    press(&mut window, "Earlier review");
     window.get_by_label_contains("2025 H2 · ").click();
     window.run();
     assert!(shows_text(&window, "Worse: "));
@@ -111,13 +111,13 @@ fn an_owner_has_to_type_the_title_to_destroy_an_assessment() {
     let (mut window, fake_node) = open_page(node_state, DEFAULT_SIZE);
     press_anywhere(&mut window, "Destroy the content of");
     assert!(shows(&window, &format!("Destroy the content of “{title}”?")));
-    press(&mut window, "Destroy for good");
+    press(&mut window, "Destroy forever");
     assert_eq!(fake_node.requested(), NO_REQUESTS, "the title was not typed");
-    type_into(&mut window, "Type its title to go on", &title);
-    press(&mut window, "Destroy for good");
+    type_into(&mut window, "Type its title to confirm", &title);
+    press(&mut window, "Destroy forever");
     assert_eq!(fake_node.requested(), NO_REQUESTS, "the user hasn't chosen an export folder");
-    press(&mut window, "Write nothing first");
-    press(&mut window, "Destroy for good");
+    press(&mut window, "Skip the export");
+    press(&mut window, "Destroy forever");
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].contains("Destroy("), "{requested:?}");
 }
@@ -130,8 +130,8 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     let (mut window, fake_node) = open_page(node_state, DEFAULT_SIZE);
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", "/tmp/out");
-    type_into(&mut window, "Type its title to go on", &title);
-    press(&mut window, "Destroy for good");
+    type_into(&mut window, "Type its title to confirm", &title);
+    press(&mut window, "Destroy forever");
     let requested = fake_node.requested();
     assert!(
         requested.len() == 1 && requested[0].starts_with("FinalExportRequest {"),
@@ -143,18 +143,18 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     window.run_steps(3);
     assert!(shows(&window, "The folder is full"));
     assert_eq!(fake_node.requested().len(), 1, "nothing is destroyed");
-    press(&mut window, "Destroy for good");
+    press(&mut window, "Destroy forever");
     fake_node.reply(RequestPurpose::FinalExport, Ok(CommandReply::Done));
     window.run_steps(3);
     let requested = fake_node.requested();
     assert!(requested.len() == 3 && requested[2].contains("Destroy("), "{requested:?}");
-    assert!(shows(&window, "Written into /tmp/out"));
+    assert!(shows(&window, "Exported to /tmp/out"));
 
     // If the dialog is closed during the export, nothing is destroyed: the fourth request is the export.
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", "/tmp/other");
-    type_into(&mut window, "Type its title to go on", &title);
-    press(&mut window, "Destroy for good");
+    type_into(&mut window, "Type its title to confirm", &title);
+    press(&mut window, "Destroy forever");
     press(&mut window, "Cancel");
     fake_node.reply(RequestPurpose::FinalExport, Ok(CommandReply::Done));
     window.run_steps(3);

@@ -90,7 +90,7 @@ fn home_fits_a_narrow_window() {
 fn removing_a_workspace_first_shows_what_would_be_lost() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     press(&mut window, "Remove City Library from this device");
-    assert!(shows(&window, "2 changes of yours exist only here and would be lost for good."));
+    assert!(shows(&window, "2 changes of yours exist only here and would be lost permanently."));
     press_key(&mut window, egui::Key::Tab);
     assert!(
         window.get_by_label("Cancel").accesskit_node().is_focused(),
@@ -108,7 +108,7 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
 fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press(&mut window, "Remove Harbour Logistics from this device");
-    let reason = "No owner would be left, and only the recovery code would help: make another member an owner first";
+    let reason = "Make another member an owner first: without an owner, only the recovery code can restore control";
     assert!(shows(&window, reason));
     assert!(window.get_by_label("Remove").accesskit_node().is_disabled());
 }
@@ -122,5 +122,5 @@ fn the_example_is_marked_and_can_be_removed_without_a_loss() {
     go_to(&mut window, Screen::Home);
     assert!(shows(&window, "Example"));
     press(&mut window, "Remove Example: Saltmere Ferries from this device");
-    assert!(shows(&window, "It is the example: nothing of yours is in it."));
+    assert!(shows(&window, "This is the example. It contains none of your data."));
 }

@@ -105,8 +105,8 @@ fn the_summary_of_a_ticket_follows_the_chosen_options() {
     assert!(shows(
         &window,
         &format!(
-            "Whoever has this can join as a respondent, to answer {title}: once, \
-             until 2026-11-28. They are in at once."
+            "Anyone with this ticket can join as a respondent, to answer {title}: once, \
+             until 2026-11-28. No approval is needed."
         )
     ));
     press(&mut window, "30 days");
@@ -132,7 +132,7 @@ fn a_ticket_is_shown_as_code_text_and_file_with_what_it_allows() {
     assert!(shows(&window, &ticket().to_string()));
     assert!(shows(
         &window,
-        "Whoever has this can join as a respondent: once, until 2026-11-28. They are in at once."
+        "Anyone with this ticket can join as a respondent: once, until 2026-11-28. No approval is needed."
     ));
     assert!(shows(&window, "Save as file"));
     press(&mut window, "Copy ticket");
@@ -151,7 +151,7 @@ fn a_ticket_without_an_address_has_a_warning() {
         RequestPurpose::Ticket,
         Ok(CommandReply::Ticket(without_address)),
     );
-    assert!(shows_text(&window, "It names no address of this device"));
+    assert!(shows_text(&window, "The ticket contains no address for this device"));
 }
 
 #[test]
@@ -191,8 +191,8 @@ fn an_invalid_number_of_uses_is_reported_beside_its_field() {
 #[test]
 fn a_ticket_for_an_own_device_says_that_it_acts_for_the_user() {
     let (mut window, fake_node) = open_invite_page(online(workspace()));
-    press(&mut window, "My other device: Answers and decides as you, with the role you have");
-    assert!(shows_text(&window, "and speak as Mara Okafor"));
+    press(&mut window, "My other device: Acts as you, with your role");
+    assert!(shows_text(&window, "and act as Mara Okafor"));
     press(&mut window, "Make ticket");
     assert!(fake_node.requested()[0].contains("own_device: true"));
 }

@@ -103,7 +103,7 @@ fn a_ticket_is_previewed_before_joining() {
         "Respondent: answers their own dimensions",
         "Leadership and Staffing",
         "amber canal dune fern holly iris",
-        "You are in at once.",
+        "No approval is needed.",
     ] {
         assert!(shows(&window, seen), "{seen}");
     }
@@ -122,7 +122,7 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
         "Join { ticket: Ticket(4d4d4d4d, 1 hosts), name: \"Tom Brandt\", \
          device: \"This computer\", mode: Lan }"
     );
-    assert!(shows(&window, "You are joining; everything that is there is on its way"));
+    assert!(shows(&window, "Joining and downloading the workspace"));
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
     reply(&mut window, &fake_node, RequestPurpose::Join, Ok(CommandReply::Joined { workspace }));
@@ -137,7 +137,7 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
 fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
     let (mut window, fake_node) =
         open_preview(InvitePreview { auto_admit: false, ..invite_preview() });
-    assert!(shows(&window, "An owner has to let you in first."));
+    assert!(shows(&window, "An owner must approve your request."));
     type_into(&mut window, "Your name", "Tom Brandt");
     press(&mut window, "Join this workspace");
     let waiting = CommandReply::AwaitingApproval {
@@ -145,7 +145,7 @@ fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
         words: invite_preview().words,
     };
     reply(&mut window, &fake_node, RequestPurpose::Join, Ok(waiting));
-    let headline = "Waiting for Mara Okafor or another owner of Northwind Hospitals to let you in";
+    let headline = "Waiting for Mara Okafor or another owner of Northwind Hospitals to admit you";
     assert!(shows(&window, headline));
     assert!(shows(&window, "amber canal dune fern holly iris"));
     press(&mut window, "Ask again");
@@ -170,7 +170,7 @@ fn an_invalid_ticket_is_explained_without_a_request_to_the_node() {
             "This is a web address, not a ticket; tickets begin with “muster1”",
         ),
         (incomplete.as_str(), "The ticket is incomplete or mistyped"),
-        (without_hosts.as_str(), "This ticket names no device that could be asked"),
+        (without_hosts.as_str(), "This ticket contains no device to contact"),
     ] {
         let (mut window, fake_node) = open_join_page(NodeState::default());
         type_into(&mut window, "Ticket", text);
@@ -205,7 +205,7 @@ fn another_ticket_replaces_the_preview_of_the_first() {
 fn a_member_with_a_ticket_for_their_own_workspace_can_open_it() {
     let (mut window, fake_node) = open_join_page(fake_node::several_workspaces());
     type_into(&mut window, "Ticket", &ticket(fake_node::workspace_id(1)).to_string());
-    assert!(shows(&window, "You are in Northwind Hospitals already, on this device"));
+    assert!(shows(&window, "You have already joined Northwind Hospitals on this device"));
     press(&mut window, "Open Northwind Hospitals");
     assert_eq!(window.state().state().workspace, Some(fake_node::workspace_id(1)));
     assert_eq!(fake_node.requested(), NO_REQUESTS);

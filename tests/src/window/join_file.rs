@@ -77,7 +77,7 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     let path = folder.path().join("tom.request");
     fs::write(&path, b"sealed").unwrap();
     drop_file(&mut window, &path);
-    wait_for(&mut window, "The file is being prepared");
+    wait_for(&mut window, "Preparing the file");
     reply_with(&mut window, &fake_node, Ok(join_file(id, None)));
     assert!(shows(&window, "Tom Brandt asks to join"));
     assert!(shows(&window, &ticket::verification_words(id, &JOINING_DEVICE)));
@@ -86,12 +86,12 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     assert!(requested[0].ends_with("decision: AsTicketAllows })"), "{requested:?}");
     assert!(requested[1].ends_with("decision: Admit })"), "{requested:?}");
     reply_with(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
-    assert!(shows(&window, "Tom Brandt is in"));
+    assert!(shows(&window, "Tom Brandt is admitted"));
     assert!(shows(&window, "Save file"));
 
     press(&mut window, "Close");
     drop_file(&mut window, &path);
-    wait_for(&mut window, "The file is being prepared");
+    wait_for(&mut window, "Preparing the file");
     let used = CommandError::Request("it was already used".to_owned());
     reply_with(&mut window, &fake_node, Err(window_advice(&used)));
     assert!(shows(&window, "The request to join was not accepted: it was already used"));

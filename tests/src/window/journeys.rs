@@ -188,8 +188,8 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     window.state_mut().state_mut().open(devices.workspace);
     window.run();
     press(&mut window, "End answering");
-    press(&mut window, "End it now");
-    wait_for(&mut window, "1 question to talk about");
+    press(&mut window, "End now");
+    wait_for(&mut window, "1 question to discuss");
     go_to(&mut window, Screen::Compare);
     wait_until(&mut window, |it| shows_text(it, ": n 2, median 3"));
     go_to(&mut window, Screen::Overview);
@@ -209,7 +209,7 @@ fn revealed_answers_are_compared_and_agreed_on_with_dissent() {
     });
     go_to(&mut window, Screen::Overview);
     assert!(shows(&window, "Every disagreement has an outcome"));
-    press(&mut window, "Look at the result");
+    press(&mut window, "View result");
     assert_eq!(window.state().state().screen, Screen::Results);
     drop(window);
 
@@ -309,8 +309,8 @@ fn a_finished_assessment_is_exported_and_destroyed() {
     let folder = devices.folder.path().join("kept");
     press_anywhere(&mut window, "Destroy the content of");
     type_into(&mut window, "Folder", folder.to_str().unwrap());
-    type_into(&mut window, "Type its title to go on", "Security");
-    press(&mut window, "Destroy for good");
+    type_into(&mut window, "Type its title to confirm", "Security");
+    press(&mut window, "Destroy forever");
     wait_until(&mut window, |it| !shown_workspace(it, &devices).destroyed.is_empty());
     drop(window);
 
@@ -343,7 +343,7 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
     window.state_mut().state_mut().open(devices.workspace);
     window.run();
     drop_file(&mut window, &path);
-    wait_for(&mut window, "What the bundle brings");
+    wait_for(&mut window, "Bundle contents");
     let answers_of_jonas = |workspace: &Workspace| {
         let lane = &workspace.current_review().unwrap().lanes[&member_named(workspace, "Jonas").id];
         lane.answers.len()
@@ -353,8 +353,8 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
         0,
         "the preview changes nothing"
     );
-    press(&mut window, "Take it in");
-    wait_for(&mut window, "The bundle is taken in");
+    press(&mut window, "Import");
+    wait_for(&mut window, "The bundle was imported");
     drop(window);
     let [workspace] = stored_workspaces(&data_dir).try_into().unwrap();
     assert_eq!(answers_of_jonas(&workspace), 1);

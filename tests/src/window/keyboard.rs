@@ -49,7 +49,7 @@ fn the_page_scrolls_to_the_focused_widget() {
     let (mut window, _) =
         open_sized(revealed().answer_all(2).node_state(), egui::vec2(1180.0, 600.0));
     open_question_on(&mut window, Screen::Targets, None);
-    press_anywhere(&mut window, "Aim per question: Leadership");
+    press_anywhere(&mut window, "Target per question: Leadership");
     tab_to(&mut window, "Target of Leadership");
     let before = top_of(&window, "Targets and gaps");
     for _ in 0..12 {
@@ -72,7 +72,7 @@ fn choosing_a_baseline_by_key_shows_a_message_that_offers_undo() {
     window.run();
     assert_focus_in_sight(&window);
     press_key(&mut window, Key::Enter);
-    let message = "What is asked has changed for everybody";
+    let message = "The question set has changed for everyone";
     assert!(shows(&window, message));
     report_all_saved(&fake_node);
     window.run();

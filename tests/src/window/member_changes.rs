@@ -24,9 +24,9 @@ fn answers_of_a_removed_member_count_only_if_given_before_the_removal() {
     go_to(&mut window, Screen::People);
     press(&mut window, "Show more about Jonas");
     press_anywhere(&mut window, "Remove: Jonas");
-    assert!(shows(&window, "Remove Jonas?") && shows(&window, "This can't be taken back."));
+    assert!(shows(&window, "Remove Jonas?") && shows(&window, "This can't be undone."));
     press(&mut window, "Remove now");
-    wait_until(&mut window, |it| shows(it, "Not in any more"));
+    wait_until(&mut window, |it| shows(it, "No longer a member"));
     drop(window);
     // Jonas's device, `PAD`, doesn't know of the removal yet.
     answer_offline(&devices, PAD, "level4");
@@ -76,7 +76,7 @@ fn a_role_changed_in_the_window_arrives_on_the_other_device_and_can_be_undone() 
     press(&mut window, "Show more about Jonas");
     press_anywhere(&mut window, "Change role: Jonas");
     press_anywhere(&mut window, "Facilitator: ");
-    press(&mut window, "Give this role");
+    press(&mut window, "Assign this role");
     wait_until(&mut window, |it| shows_text(it, "Facilitator · "));
     drop(window);
     let [_, jonas] = devices.sync();
@@ -86,7 +86,7 @@ fn a_role_changed_in_the_window_arrives_on_the_other_device_and_can_be_undone() 
     press(&mut window, "Show more about Jonas");
     press_anywhere(&mut window, "Change role: Jonas");
     press_anywhere(&mut window, "Owner: ");
-    press(&mut window, "Give this role");
+    press(&mut window, "Assign this role");
     wait_until(&mut window, |it| it.query_all_by_label_contains("Owner · ").count() == 2);
     window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::Z);
     wait_until(&mut window, |it| shows_text(it, "Facilitator · "));
@@ -151,7 +151,7 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
         laptop.stop().await;
     });
     let mut window = devices.open_window();
-    assert!(shows(&window, "1 change of yours in “2026 H2” does not count any more"));
+    assert!(shows(&window, "1 change of yours in “2026 H2” no longer counts"));
     press_anywhere(&mut window, "Answer again: ");
     let state = window.state().state();
     assert_eq!((state.screen, state.question.clone()), (Screen::Answer, Some(question())));

@@ -19,7 +19,7 @@ fn choosing_an_own_relay_asks_for_its_address_and_token() {
     press(&mut window, "Own relay");
     assert_eq!(window.state().state().overlay, Overlay::OwnRelay);
     assert!(fake_node.requested().is_empty(), "the mode stays until there is an address");
-    assert!(shows(&window, "Use a relay of your own"));
+    assert!(shows(&window, "Use your own relay"));
 
     let address = "Address of the relay";
     window.get_by_role_and_label(Role::TextInput, address).focus();
@@ -31,7 +31,7 @@ fn choosing_an_own_relay_asks_for_its_address_and_token() {
     window.run();
     window.get(token()).type_text("open-sesame");
     window.run();
-    assert!(shows(&window, "The token can be read on the way"));
+    assert!(shows(&window, "The token can be read in transit"));
     press(&mut window, "Use this relay");
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1);

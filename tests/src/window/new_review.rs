@@ -68,7 +68,7 @@ fn open_last_step(workspace: Workspace) -> (Harness<'static, App>, FakeNode) {
     press(&mut window, "Next");
     press(&mut window, &format!("Jonas Weber: {}", dimension_title(0)));
     press_containing(&mut window, "Blind: Respondents can");
-    type_into(&mut window, "Due day (optional)", "2026-12-15");
+    type_into(&mut window, "Due date (optional)", "2026-12-15");
     press(&mut window, "Next");
     (window, fake_node)
 }
@@ -165,7 +165,7 @@ fn a_new_review_first_creates_its_assessment() {
     assert!(
         requested[0].contains("CreateAssessment") && requested[0].contains("Whole organisation")
     );
-    assert!(shows(&window, "The review is being opened"));
+    assert!(shows(&window, "Opening the review"));
 
     let (created, opened) = (EnvelopeId::from_bytes([5; 32]), EnvelopeId::from_bytes([6; 32]));
     let workspace = with_assessment(empty_workspace(), created);
@@ -214,14 +214,14 @@ fn defaults_are_preselected_and_missing_values_are_named() {
     press(&mut window, "Next");
     assert!(!shows(&window, "Give the review a title"), "no errors before the first attempt");
     press(&mut window, "Next");
-    assert!(shows(&window, "Name what is assessed"));
+    assert!(shows(&window, "Enter an assessment name"));
     assert!(shows(&window, "Give the review a title"));
     type_into(&mut window, "Name", "Security programme");
     type_into(&mut window, "Title", "2026 H2");
     press(&mut window, "Next");
-    type_into(&mut window, "Due day (optional)", "15.1.2026");
+    type_into(&mut window, "Due date (optional)", "15.1.2026");
     press(&mut window, "Next");
-    assert!(shows(&window, "The due day is over"));
+    assert!(shows(&window, "The due date is in the past"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
@@ -248,7 +248,7 @@ fn a_review_of_an_existing_assessment_creates_no_second_one() {
     press(&mut window, "Next");
     type_into(&mut window, "Title", "2026 H2");
     press(&mut window, "Next");
-    press_containing(&mut window, "Open: Everybody sees");
+    press_containing(&mut window, "Open: Everyone sees");
     press(&mut window, "Next");
     assert!(shows(&window, "You can assign people later, under Assign."));
     press(&mut window, "Open review");
@@ -296,7 +296,7 @@ fn two_versions_of_one_framework_have_different_labels() {
         .collect();
     assert_eq!(all.len(), 2, "{all:?}");
     assert!(all[0].ends_with("used here before"), "{all:?}");
-    assert!(all[1].ends_with("as it comes with this Muster"), "{all:?}");
+    assert!(all[1].ends_with("included with Muster"), "{all:?}");
 }
 
 #[test]
@@ -307,7 +307,7 @@ fn same_as_last_time_keeps_the_assignments_and_asks_for_a_title() {
     press(&mut window, "Next");
     assert!(shows(&window, "Give the review a title"));
     type_into(&mut window, "Title", "2026 H2");
-    assert!(shows(&window, "There is a review of this title already"));
+    assert!(shows(&window, "A review with this title already exists"));
     type_into(&mut window, "Title", " again");
     press(&mut window, "Step 4 Check");
     press(&mut window, "Open review");
@@ -328,7 +328,10 @@ fn same_as_last_time_keeps_assignments_smaller_than_a_dimension() {
     press(&mut window, "Same as last time");
     type_into(&mut window, "Title", "2027 H1");
     press(&mut window, "Step 4 Check");
-    assert!(shows(&window, "1 single part is assigned as last time, beside whole dimensions."));
+    assert!(shows(
+        &window,
+        "1 individual part is assigned as last time, in addition to whole dimensions."
+    ));
     press(&mut window, "Open review");
     assert!(fake_node.requested()[0].contains(&format!("({jonas:?}, {part:?})")));
 }
@@ -365,15 +368,15 @@ fn moving_an_assessment_to_another_version_shows_the_consequences_first() {
     let label = "Five dimensions, three tiers: Version 1";
     press_containing(&mut window, label);
     press(&mut window, "Next");
-    press_containing(&mut window, "by version 0 so far, goes on by this one");
+    press_containing(&mut window, "used version 0 so far, continues with this one");
     assert!(shows(&window, "Version 0 to 1"));
-    assert!(shows(&window, "1 of 1 answers to look at again"), "the question has another text");
-    assert!(shows(&window, "1 answer stays where it is"), "the question is gone");
-    assert!(shows_text(&window, "the question is gone"));
+    assert!(shows(&window, "1 of 1 answers to recheck"), "the question has another text");
+    assert!(shows(&window, "1 answer stays where it is"), "the question was removed");
+    assert!(shows_text(&window, "the question was removed"));
     assert_eq!(fake_node.requested(), NO_REQUESTS, "the preview changes nothing");
     type_into(&mut window, "Title", "2027 H1");
     press(&mut window, "Next");
-    press_containing(&mut window, "Open: Everybody sees");
+    press_containing(&mut window, "Open: Everyone sees");
     press(&mut window, "Next");
     assert!(shows(&window, "Version 0 to 1"), "the last step names the move");
     let people = window.query_all_by_label_contains("Jonas Weber (").next();
@@ -427,7 +430,7 @@ fn an_assessment_can_be_moved_to_a_framework_of_another_name() {
         open_new_review_page(test_review.answer(MARA, "staffing.capacity", level(3)).node_state());
     press_containing(&mut window, "Five dimensions, three tiers: Version 1");
     press(&mut window, "Next");
-    press_containing(&mut window, "by “Questionnaire 2026” so far, goes on by this one");
+    press_containing(&mut window, "used “Questionnaire 2026” so far, continues with this one");
     assert!(shows(&window, "“Questionnaire 2026” to “Five dimensions, three tiers”"));
     assert!(shows(&window, "1 of 1 answers to confirm"));
 }
@@ -438,7 +441,7 @@ fn a_respondent_can_not_open_a_review() {
     set_own_role(&mut workspace, Role::Respondent);
     let (window, _) = open_page(workspace);
     assert!(shows(&window, "You can't open a review here"));
-    assert!(shows(&window, "Facilitators and owners open reviews"));
+    assert!(shows(&window, "Only facilitators and owners can open reviews"));
     assert!(!shows(&window, "Next"));
 }
 
@@ -466,7 +469,7 @@ fn a_review_is_opened_by_keyboard_alone() {
     space(&mut window);
     tab_to(&mut window, &format!("Li Na: {}", dimension_title(1)));
     space(&mut window);
-    tab_to(&mut window, "Open: Everybody sees every answer at once.");
+    tab_to(&mut window, "Open: Everyone sees every answer immediately.");
     space(&mut window);
     tab_to(&mut window, "Next");
     space(&mut window);

@@ -173,7 +173,7 @@ fn a_respondent_can_neither_reveal_nor_close() {
             .node_state(),
     );
     assert!(shows(&window, "Your part is done"));
-    assert!(shows(&window, "3 people have to submit."));
+    assert!(shows(&window, "3 people have yet to submit."));
     assert!(!shows(&window, "Reveal"));
     assert!(!shows(&window, "Close review"));
 }
@@ -189,7 +189,7 @@ fn conflicts_between_own_answers_are_the_first_task() {
     let test_review = blind().answer(MARA, "leadership.ownership", level(4));
     let test_review = test_review.conflicting_answer("leadership.ownership", level(2));
     let (mut window, _) = open_page(test_review.node_state());
-    assert!(shows(&window, "1 answer has two values"));
+    assert!(shows(&window, "1 answer has a conflict"));
     press(&mut window, "Choose");
     let state = window.state().state();
     assert_eq!(state.screen, Screen::Answer);
@@ -231,7 +231,7 @@ fn a_device_that_is_not_admitted_yet_shows_its_verification_words() {
     workspace.me = None;
     let words = muster_sync::ticket::verification_words(workspace.id, &workspace.device);
     let (window, _) = open_page(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    assert!(shows(&window, "An owner has to let you in"));
+    assert!(shows(&window, "An owner must admit you"));
     assert!(shows(&window, &format!("Compare these words with them: {words}")));
 }
 
@@ -252,7 +252,7 @@ fn a_closed_review_leads_to_its_result() {
     let (mut window, _) =
         open_page(TestReview::begin(Secrecy::Open, ReviewState::Closed).node_state());
     assert!(!shows(&window, "Close review"));
-    press(&mut window, "Look at the result");
+    press(&mut window, "View result");
     assert_eq!(window.state().state().screen, Screen::Results);
 }
 
@@ -302,7 +302,7 @@ fn the_details_list_the_history_and_changes_without_effect() {
     let (mut window, _) = open_page(test_review.node_state());
     press_key(&mut window, egui::Key::F4);
     assert!(shows(&window, "Mara Okafor revealed “2026 H2”"));
-    assert!(shows(&window, "2 minutes ago · no effect: the review is revealed already"));
+    assert!(shows(&window, "2 minutes ago · no effect: the review is already revealed"));
 }
 
 #[test]
@@ -331,14 +331,15 @@ fn revealed_with_lane(change: impl FnOnce(&mut LaneView)) -> TestReview {
 
 #[test]
 fn answers_that_differ_from_the_submitted_ones_raise_an_alarm() {
-    let altered = "the reveal names other answers than were submitted; those submitted count";
+    let altered =
+        "the reveal lists answers that differ from those submitted; the submitted ones count";
     let left_out = "the reveal leaves out answers that were submitted; they count";
     for (alarm, text) in [(ReviewAlarm::Altered, altered), (ReviewAlarm::LeftOut, left_out)] {
         let (window, _) = open_page(revealed_with_lane(|it| it.alarm = Some(alarm)).node_state());
         let headline = format!("Alarm about your own entry: {text}");
         let shown = window.get_by_label(&headline);
         assert_eq!(shown.accesskit_node().role(), egui::accesskit::Role::Alert);
-        assert!(shows_text(&window, "Nobody can forge a signature"));
+        assert!(shows_text(&window, "Signatures can't be forged"));
     }
 }
 
@@ -347,7 +348,7 @@ fn concurrent_verified_and_late_submissions_get_a_note_instead_of_an_alarm() {
     let (window, _) =
         open_page(revealed_with_lane(|it| it.alarm = Some(ReviewAlarm::Concurrent)).node_state());
     assert!(!shows_text(&window, "Alarm about"));
-    assert!(shows_text(&window, "Your own entry: submitted unknown"));
+    assert!(shows_text(&window, "Your own entry: the submission had not arrived"));
     let (window, _) = open_page(revealed_with_lane(|_| {}).node_state());
     let checked = "Verified: the answers you submitted are the ones counted.";
     assert!(shows(&window, checked));
@@ -364,8 +365,8 @@ fn a_revoked_device_says_so_and_does_not_wait_for_admission() {
     workspace.me = None;
     workspace.device_exit = Some(DeviceExit::Revoked);
     let (window, _) = open_page(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
-    assert!(shows(&window, "This device is out of the workspace"));
-    assert!(!shows(&window, "An owner has to let you in"));
+    assert!(shows(&window, "This device is no longer in the workspace"));
+    assert!(!shows(&window, "An owner must admit you"));
 }
 
 #[test]
@@ -388,7 +389,7 @@ fn in_an_open_review_the_button_ends_answering_instead_of_revealing() {
     assert!(shows_text(&window, "Open round, in progress"));
     press(&mut window, "End answering");
     assert!(shows(&window, "End answering?") && shows(&window, "Not submitted: Priya Raman"));
-    press(&mut window, "End it now");
+    press(&mut window, "End now");
     assert!(fake_node.requested()[0].contains("Reveal("));
     let (window, _) =
         open_page(TestReview::begin(Secrecy::Open, ReviewState::Revealed).node_state());
@@ -421,7 +422,7 @@ fn members_who_submitted_are_not_reminded_of_unanswered_questions() {
 fn the_confirmation_of_closing_names_unfinished_tasks() {
     let (mut window, _) = open_page(TestReview::with_disagreements().node_state());
     press(&mut window, "Close review");
-    assert!(shows(&window, "After closing, this stays as it is."));
+    assert!(shows(&window, "This can't be changed after closing."));
     assert!(shows_text(&window, "nothing is agreed"));
 }
 

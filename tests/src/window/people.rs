@@ -122,10 +122,10 @@ fn each_member_is_listed_with_the_sync_status_of_their_devices() {
         "Respondent · online, same network",
         "Has everything",
         "Respondent · last seen 1 hour ago",
-        "Lacks 3 changes of yours",
-        "Respondent · never met from here",
-        "Lacks 2 changes of yours",
-        "2 changes of yours are only on this device. They go out by themselves once somebody is there.",
+        "Missing 3 of your changes",
+        "Respondent · never seen by this device",
+        "Missing 2 of your changes",
+        "2 of your changes are only on this device. They are sent automatically once another device is online.",
     ] {
         assert!(shows(&window, seen), "{seen}");
     }
@@ -181,7 +181,7 @@ fn a_facilitator_can_not_admit_an_owner() {
     let (mut workspace, _) = with_join_request(Role::Owner);
     set_own_role(&mut workspace, Role::Facilitator);
     let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
-    assert!(shows(&window, "An owner decides this"));
+    assert!(shows(&window, "Only an owner can decide this"));
     assert!(window.get_by_label("Accept Tom Brandt").accesskit_node().is_disabled());
     press(&mut window, "Accept Tom Brandt");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
@@ -265,15 +265,14 @@ fn exchanges_are_listed_with_their_outcome_and_network_problems_are_shown() {
     let (mut window, _) = open_page(node_state);
     assert!(shows(&window, "The port is taken"));
     let complete =
-        "Laptop of Jonas Weber, same network: 3 changes came, 1 went · both have the same";
+        "Laptop of Jonas Weber, same network: 3 changes received, 1 sent · both are up to date";
     assert!(shows(&window, complete));
-    assert!(shows(&window, "A bundle: 9 changes came, 1 went"));
-    let last =
-        "Laptop of Jonas Weber, direct: 59 changes came, 1 went · ended before all was exchanged";
+    assert!(shows(&window, "A bundle: 9 changes received, 1 sent"));
+    let last = "Laptop of Jonas Weber, direct: 59 changes received, 1 sent · ended before the sync was complete";
     assert!(!shows(&window, last));
     press_anywhere(&mut window, "Show all 24");
     assert!(shows(&window, last));
-    let closed = "Laptop of Jonas Weber, direct: 0 changes came, 1 went · this device closed the connection: the other \
+    let closed = "Laptop of Jonas Weber, direct: 0 changes received, 1 sent · this device closed the connection: the other \
                   device was removed from the workspace";
     assert!(shows(&window, closed));
 }
@@ -284,7 +283,7 @@ fn a_workspace_with_one_member_says_that_nobody_else_is_there() {
     let me = workspace.me.unwrap();
     workspace.members.retain(|it, _| *it == me);
     let (window, _) = open_page(node_state(workspace, NetworkMode::Off, |_| {}));
-    assert!(shows(&window, "Nobody else is here yet; everything is on this device only."));
+    assert!(shows(&window, "There are no other members yet; everything is on this device only."));
 }
 
 #[test]
@@ -324,9 +323,9 @@ fn removing_a_member_is_confirmed_after_its_consequences_are_shown() {
     press_anywhere(&mut window, "Remove: Jonas Weber");
     for seen in [
         "Remove Jonas Weber?",
-        "Nothing new can be read there: a new key protects what comes.",
-        "What Jonas Weber answered stays and counts. Jonas Weber is marked as removed.",
-        "This can't be taken back.",
+        "They can't read future changes, which are protected by a new key.",
+        "Answers from Jonas Weber stay and count. Jonas Weber is marked as removed.",
+        "This can't be undone.",
     ] {
         assert!(shows(&window, seen), "{seen}");
     }
@@ -341,12 +340,12 @@ fn removing_a_member_is_confirmed_after_its_consequences_are_shown() {
 fn no_new_role_is_preselected() {
     let (mut window, fake_node) = open_member(workspace(), "Jonas Weber");
     press_anywhere(&mut window, "Change role: Jonas Weber");
-    assert!(window.get_by_label("Give this role").accesskit_node().is_disabled());
-    assert!(shows(&window, "An owner can remove anybody, you too."));
+    assert!(window.get_by_label("Assign this role").accesskit_node().is_disabled());
+    assert!(shows(&window, "An owner can remove any member, including you."));
     let current_role = window.get_by_label_contains("Respondent: ");
     assert!(current_role.accesskit_node().is_disabled(), "the current role can't be chosen");
     press_anywhere(&mut window, "Observer: ");
-    press(&mut window, "Give this role");
+    press(&mut window, "Assign this role");
     let requested = fake_node.requested();
     assert!(requested[0].contains("SetRole") && requested[0].contains("Observer"), "{requested:?}");
 }
@@ -357,7 +356,7 @@ fn the_only_owner_can_neither_leave_nor_step_down() {
     assert!(window.get_by_label("Leave: Mara Okafor").accesskit_node().is_disabled());
     assert!(shows(
         &window,
-        "No owner would be left, and only the recovery code would help: make another member an owner first"
+        "Make another member an owner first: without an owner, only the recovery code can restore control"
     ));
     press_anywhere(&mut window, "Change role: Mara Okafor");
     for lower_role in ["Observer: ", "Respondent: ", "Facilitator: "] {
@@ -373,7 +372,7 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
         let jonas = person(&workspace, JONAS);
         workspace.members.get_mut(&jonas).unwrap().role = Role::Owner;
         let (mut window, fake_node) = open_member(workspace, "Jonas Weber");
-        assert!(shows(&window, "Only an owner does this"));
+        assert!(shows(&window, "Only an owner can do this"));
         for action in
             ["Remove: Jonas Weber", "Change role: Jonas Weber", "Invite again: Jonas Weber"]
         {
@@ -383,7 +382,7 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
         press_anywhere(&mut window, "Leave: Mara Okafor");
         press(&mut window, "Leave now");
         press_anywhere(&mut window, "Revoke Laptop of Mara Okafor");
-        assert!(shows(&window, "It is the device in front of you."));
+        assert!(shows(&window, "This is the device you are using."));
         press(&mut window, "Revoke now");
         let requested = fake_node.requested();
         assert!(
@@ -397,8 +396,8 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
 fn a_member_without_devices_is_invited_back_with_the_same_identity() {
     let (mut window, fake_node) = open_member(workspace(), "Li Na");
     press_anywhere(&mut window, "Invite again: Li Na");
-    assert!(shows_text(&window, "comes back as who they were"));
-    press(&mut window, "Make the ticket");
+    assert!(shows_text(&window, "returns with the same identity"));
+    press(&mut window, "Create the ticket");
     assert!(fake_node.requested()[0].starts_with("InviteBack"), "{:?}", fake_node.requested());
     assert_eq!(window.state().state().screen, Screen::Invite);
 }
@@ -415,7 +414,7 @@ fn a_removed_member_is_marked_and_can_be_invited_again() {
     member.devices.clear();
     member.removed = Some(removal_by(mara));
     let (mut window, _) = open_member(workspace, "Jonas Weber (removed)");
-    assert!(shows(&window, "Not in any more"));
+    assert!(shows(&window, "No longer a member"));
     let seen = "Respondent · removed by Mara Okafor on 2026-11-21; their answers stay";
     assert!(shows(&window, seen));
     assert!(shows(&window, "Invite again: Jonas Weber (removed)"));
@@ -433,10 +432,10 @@ fn an_invitation_by_a_removed_member_can_be_renewed() {
         (invite.by, invite.revoked) = (jonas, true);
     }
     let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
-    assert!(shows(&window, "Jonas Weber (removed) made it and is not in any more"));
-    press_anywhere(&mut window, "Let it stand again: ");
+    assert!(shows(&window, "Jonas Weber (removed) created it and is no longer a member"));
+    press_anywhere(&mut window, "Reactivate: ");
     assert!(shows_text(&window, "with 1 use left"));
-    press(&mut window, "Let it stand");
+    press(&mut window, "Reactivate now");
     assert!(fake_node.requested()[0].contains("RenewInvite("), "{:?}", fake_node.requested());
 }
 
@@ -462,7 +461,7 @@ fn a_valid_recovery_code_makes_the_user_an_owner() {
 fn an_owner_can_replace_the_recovery_code() {
     let (mut window, fake_node) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
     press(&mut window, "New recovery code");
-    press(&mut window, "Make a new code");
+    press(&mut window, "Create a new code");
     assert!(
         fake_node.requested()[0].starts_with("ReplaceRecoveryCode"),
         "{:?}",

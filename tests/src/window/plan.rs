@@ -115,7 +115,7 @@ fn an_empty_plan_suggests_one_next_step() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let (mut window, _) = open_page(test_review.node_state());
     assert!(shows(&window, "0 actions to do, 0 closed."));
-    press(&mut window, "Look at gaps");
+    press(&mut window, "View gaps");
     assert_eq!(window.state().state().screen, Screen::Targets);
 }
 
@@ -130,7 +130,7 @@ fn actions_are_filtered_to_mine_overdue_and_closed() {
     press(&mut window, "Mine");
     assert!(!shows(&window, "Rehearse the alarm: In progress"));
     press(&mut window, "Closed");
-    assert!(shows(&window, "No action fits this choice."));
+    assert!(shows(&window, "No action matches this filter."));
     press(&mut window, "Show all actions");
     assert!(shows(&window, "Buy a second lock: Done on 2026-01-31"));
     press(&mut window, "Overdue");
@@ -234,10 +234,11 @@ fn concurrently_set_values_are_shown_with_both_authors() {
         &[title("Count the keys"), due("2027-01-01"), due("2027-03-01")],
     );
     let (mut window, fake_node) = open_page(test_review.node_state());
-    let both = "Due day of “Count the keys”: 2027-01-01 by Mara Okafor, 2027-03-01 by Mara Okafor.";
+    let both =
+        "Due date of “Count the keys”: 2027-01-01 by Mara Okafor, 2027-03-01 by Mara Okafor.";
     assert!(shows_text(&window, both));
     press_anywhere(&mut window, "Count the keys: Open");
-    assert!(shows(&window, "Due day was set differently at the same time"));
+    assert!(shows(&window, "Due date has conflicting values"));
     // Saving without a change writes nothing.
     press(&mut window, "Save");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
@@ -253,7 +254,7 @@ fn a_respondent_can_read_but_not_change_the_plan() {
     let (mut window, fake_node) = open_page(test_review.node_state());
     assert!(shows(
         &window,
-        "Facilitators and owners write the plan. You set the status of your own actions"
+        "Only facilitators and owners can edit the plan. You can set the status of your own actions"
     ));
     let add = window.get_by_label("Add an action");
     assert!(add.accesskit_node().is_disabled());
@@ -267,7 +268,7 @@ fn a_respondent_can_read_but_not_change_the_plan() {
 
     // A respondent can set the status of an action that they own.
     press_anywhere(&mut window, "Name an owner: Open");
-    assert!(shows(&window, "Your action: you set its status"));
+    assert!(shows(&window, "Your action: you can set its status"));
     assert!(!shows(&window, "Dropped"));
     let choice = By::new().label("In progress").predicate(|it| it.role() == Role::RadioButton);
     window.get(choice).click_accesskit();
@@ -320,7 +321,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
         );
         let (mut window, fake_node) = open_page(test_review.node_state());
         press(&mut window, "Conflicts");
-        assert!(shows(&window, "Due day of “Count the keys”"));
+        assert!(shows(&window, "Due date of “Count the keys”"));
         let keep = window.get_by_label_contains("Keep that: 2027-03-01");
         if role == op::Role::Respondent {
             assert!(keep.accesskit_node().is_disabled());
@@ -329,7 +330,7 @@ fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
         }
         press_anywhere(&mut window, "Keep that: 2027-03-01");
         assert!(fake_node.requested()[0].contains("Due(Some(Date { year: 2027, month: 3"));
-        press_anywhere(&mut window, "Write new: Due day");
+        press_anywhere(&mut window, "Rewrite: Due date");
         assert_eq!(window.state().state().screen, Screen::Plan);
         assert!(shows(&window, "History"));
     }
@@ -434,8 +435,8 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     // From the result to the gap, and from there to an action.
     go_to(&mut window, Screen::Results);
     window.state_mut().state_mut().go(Screen::Targets);
-    wait_until(&mut window, |it| shows_text(it, "Make an action: "));
-    press_anywhere(&mut window, "Make an action: ");
+    wait_until(&mut window, |it| shows_text(it, "Create an action: "));
+    press_anywhere(&mut window, "Create an action: ");
     assert_eq!(window.state().state().screen, Screen::Targets, "the list of gaps stays");
     assert!(shows(&window, "New action"));
     type_into(&mut window, "Due", "2027-02-01");
@@ -463,7 +464,7 @@ fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
     press(&mut window, "Save");
     wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
     // Declines the prompt “Does this change the answer?”.
-    press(&mut window, "It does not");
+    press(&mut window, "No change");
     window.state_mut().push_intent(Intent::Run(WindowCommand::Undo));
     wait_until(&mut window, |it| {
         stored_plan(it).actions.values().all(|it| it.status == ActionState::Open)
@@ -519,14 +520,14 @@ fn a_step_to_the_next_tier_becomes_a_stored_action() {
         stored_review(it).lanes.values().map(|it| it.counted.len()).sum::<usize>() == all
     });
     window.state_mut().state_mut().go(Screen::Results);
-    wait_until(&mut window, |it| shows_text(it, "Make an action: "));
+    wait_until(&mut window, |it| shows_text(it, "Create an action: "));
     let first_step = window
-        .query_all_by_label_contains("Make an action: ")
+        .query_all_by_label_contains("Create an action: ")
         .find_map(|it| it.accesskit_node().label())
         .unwrap();
     press_anywhere(&mut window, &first_step);
-    type_into(&mut window, "More about it", "first **one** thing");
-    assert!(shows(&window, "It reads"), "a preview of the formatted text");
+    type_into(&mut window, "Description", "first **one** thing");
+    assert!(shows(&window, "Preview"), "a preview of the formatted text");
     press(&mut window, "Save");
     wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
     let stored = stored_plan(&window).actions.into_values().next().unwrap();

@@ -51,7 +51,7 @@ fn before_a_blind_reveal_the_page_says_that_the_report_has_own_answers_only() {
     let node_state =
         TestReview::begin(Secrecy::Blind, ReviewState::Open).answer_all(3).node_state();
     let (mut window, _) = open_page(node_state, DEFAULT_SIZE);
-    wait_for(&mut window, "This round is blind and not revealed yet");
+    wait_for(&mut window, "This review is blind and not revealed yet");
     wait_for(&mut window, "All answers");
     assert!(!shows(&window, "Since last time"));
 }
@@ -67,14 +67,14 @@ fn the_report_can_have_another_language_than_the_window() {
     assert!(is_chosen(&window, "Deutsch"));
     assert!(shows(&window, "Save report"), "the window stays in English");
     press(&mut window, "JSON");
-    assert!(shows(&window, "This form is for other programs: it is the same in every language."));
+    assert!(shows(&window, "This format is for other programs and is the same in every language."));
 }
 
 #[test]
 fn names_can_be_left_out() {
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
-    press(&mut window, "Not at all");
-    assert!(shows_text(&window, "Names are taken out"));
+    press(&mut window, "Anonymous");
+    assert!(shows_text(&window, "Names are removed"));
     wait_for(&mut window, "All answers");
 }
 

@@ -85,7 +85,7 @@ fn each_step_to_the_next_tier_leads_to_its_question() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
     let framework = std::sync::Arc::clone(&test_review.framework);
     let mut window = open_page(test_review.node_state());
-    wait_for(&mut window, "What lifts it");
+    wait_for(&mut window, "How to move up");
     wait_until(&mut window, |it| shows_text(it, "answers away"));
     window.run();
     assert!(shows_text(&window, "Strategic is "));
@@ -95,7 +95,7 @@ fn each_step_to_the_next_tier_leads_to_its_question() {
         .filter_map(|it| it.accesskit_node().label())
         .collect();
     // Each step can become an action.
-    let actions = window.query_all_by_label_contains("Make an action: ").count();
+    let actions = window.query_all_by_label_contains("Create an action: ").count();
     assert_eq!(actions, steps.len());
     let first_step = steps.first().expect("no answer to change is named");
     press_anywhere(&mut window, first_step);
@@ -111,8 +111,8 @@ fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
     let mut window = open_page(
         TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(5).node_state(),
     );
-    wait_for(&mut window, "What lifts it");
-    wait_until(&mut window, |it| !shows(it, "The way to the next tier is being looked for"));
+    wait_for(&mut window, "How to move up");
+    wait_until(&mut window, |it| !shows(it, "Finding a path to the next tier"));
     let proof = window.query_all_by_label_contains("; add evidence and a test").count();
     assert!(proof > 0, "the highest tier needs evidence and tests");
 }
@@ -135,7 +135,7 @@ fn further_ladders_show_their_rung_and_the_possible_range() {
         .answer_all(3)
         .clear_answer("leadership.ownership");
     let mut window = open_page(test_review.node_state());
-    press_anywhere(&mut window, "Show every other ladder");
+    press_anywhere(&mut window, "Show other ladders");
     assert!(shows(&window, "Leadership: Dimension tier"));
     assert!(shows(&window, "Strategic, tier 2 of 3"));
     let range = window.query_all_by_label_contains("Strategic to ").count()
@@ -171,7 +171,7 @@ fn results_fit_a_small_window() {
         let (mut window, _) = open_sized(node_state, size);
         window.state_mut().state_mut().open(fake_node::workspace_id(1));
         window.state_mut().state_mut().go(Screen::Results);
-        wait_for(&mut window, "What lifts it");
+        wait_for(&mut window, "How to move up");
         assert_fits(&window);
     }
 }
@@ -185,7 +185,7 @@ fn an_answer_that_needs_a_date_links_to_the_date_field() {
     open_due_question(&mut window);
     assert_eq!(window.state().state().screen, Screen::Answer);
     assert!(shows(&window, "last done or tested on"));
-    let field = window.get_by_label("Day of the test");
+    let field = window.get_by_label("Test date");
     assert!(field.accesskit_node().is_focused());
     field.type_text("2026-10-01");
     window.run();
@@ -204,20 +204,20 @@ fn a_future_test_date_is_not_saved_and_can_be_corrected() {
     open_workspace(&mut window, 1);
     open_due_question(&mut window);
     let question = window.state().state().question.clone();
-    window.get_by_label("Day of the test").type_text("2030-01-01");
+    window.get_by_label("Test date").type_text("2030-01-01");
     window.run();
     press_key(&mut window, egui::Key::Enter);
     assert_eq!(window.state().state().question, question);
-    assert!(shows(&window, "Not saved yet: this day lies in the future"));
+    assert!(shows(&window, "Not saved yet: this date is in the future"));
     // It can still be corrected after another question was shown.
     for shown in [Some("leadership.ownership".parse().unwrap()), question] {
         window.state_mut().state_mut().question = shown;
         window.run();
     }
-    window.get_by_label("Day of the test").focus();
+    window.get_by_label("Test date").focus();
     window.run();
     window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::A);
-    window.get_by_label("Day of the test").type_text("2026-10-01");
+    window.get_by_label("Test date").type_text("2026-10-01");
     window.run();
     press_key(&mut window, egui::Key::Enter);
     let requested = fake_node.requested();
@@ -231,7 +231,7 @@ fn a_future_test_date_is_not_saved_and_can_be_corrected() {
 fn with_few_answers_the_result_is_brief() {
     let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
     let window = open_page(test_review.answer(MARA, "leadership.ownership", level(4)).node_state());
-    let brief = "It takes more answers. “Why this tier” names what is missing.";
+    let brief = "More answers are needed. “Why this tier” lists what is missing.";
     assert!(shows(&window, "Not determined yet") && shows(&window, brief));
     // Only one of the five dimensions has an answer, and so a possible range.
     assert_eq!(window.query_all_by_label("Early-Stage to Optimized").count(), 1);

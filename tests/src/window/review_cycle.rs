@@ -115,7 +115,7 @@ impl Team {
     fn sign(&self, name: &str, note: &str) {
         let mut window = self.open_window(name);
         go_to(&mut window, Screen::Results);
-        press_anywhere(&mut window, "Sign this review off");
+        press_anywhere(&mut window, "Sign off this review");
         wait_for(&mut window, "Sign now");
         type_into(&mut window, "A note with your signature", note);
         press(&mut window, "Sign now");
@@ -210,8 +210,8 @@ fn agree_on_answers(team: &Team) {
 fn plan_action(team: &Team) {
     let mut window = team.open_window("Mara");
     window.state_mut().state_mut().go(Screen::Results);
-    wait_until(&mut window, |it| first_label(it, "Make an action: ").is_some());
-    let action = first_label(&window, "Make an action: ").unwrap();
+    wait_until(&mut window, |it| first_label(it, "Create an action: ").is_some());
+    let action = first_label(&window, "Create an action: ").unwrap();
     press_anywhere(&mut window, &action);
     type_into(&mut window, "Due", "2027-03-01");
     press(&mut window, "Save");

@@ -39,7 +39,7 @@ const VIEWERS: [Viewer; 5] = [
 ];
 
 const REMOVED_DEVICE: &str =
-    "This device is out of the workspace; what arrived before stays readable";
+    "This device is no longer in the workspace; data it already received stays readable";
 
 fn set_viewer(workspace: &mut Workspace, viewer: Viewer) {
     let me = workspace.me.unwrap();
@@ -80,24 +80,26 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             "Only facilitators and owners can reveal or close a review."
         }
         (Screen::NewReview, Member(Respondent | Observer)) => {
-            "Facilitators and owners open reviews"
+            "Only facilitators and owners can open reviews"
         }
-        (Screen::Invite, Member(Facilitator)) => "Owners invite facilitators and owners.",
-        (Screen::Invite, Member(Respondent | Observer)) => "Facilitators and owners invite people.",
+        (Screen::Invite, Member(Facilitator)) => "Only owners can invite facilitators and owners.",
+        (Screen::Invite, Member(Respondent | Observer)) => {
+            "Only facilitators and owners can invite people."
+        }
         (Screen::Assign, Member(Respondent | Observer)) => {
-            "Facilitators and owners assign dimensions"
+            "Only facilitators and owners can assign dimensions"
         }
-        (Screen::Answer, Member(Observer)) => "Observers read results; they do not answer",
+        (Screen::Answer, Member(Observer)) => "Observers can read results but can't answer",
         (Screen::Agree, Member(Respondent | Observer)) => {
-            "A facilitator or an owner records what the group agreed on; everybody reads it here"
+            "Only facilitators and owners can record agreed answers; everyone can read them here"
         }
         (Screen::Targets, Member(Respondent | Observer)) => {
-            "Facilitators and owners set targets, baselines and counted numbers"
+            "Only facilitators and owners can set targets, baselines and counted numbers"
         }
         (Screen::Plan, Member(Respondent | Observer)) => {
-            "Facilitators and owners write the plan. You set the status of your own actions"
+            "Only facilitators and owners can edit the plan. You can set the status of your own actions"
         }
-        (Screen::Overview, Removed) => "This device is out of the workspace",
+        (Screen::Overview, Removed) => "This device is no longer in the workspace",
         (
             Screen::NewReview
             | Screen::Assign
@@ -108,7 +110,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             Removed,
         ) => REMOVED_DEVICE,
         (_, Removed) => {
-            "You are out of this workspace. Jonas Weber removed you from this workspace; what you had stays"
+            "You are no longer in this workspace. Jonas Weber removed you from this workspace; existing data stays"
         }
         (_, Member(Owner | Facilitator | Respondent | Observer)) => return None,
     };
@@ -126,7 +128,7 @@ fn every_page_explains_to_every_role_which_actions_are_not_allowed() {
             if let Some(text) = explanation(screen, viewer) {
                 assert!(shows_text(&window, text), "{viewer:?} on {screen:?}: {text}");
             }
-            let has_banner = shows_text(&window, "You are out of this workspace");
+            let has_banner = shows_text(&window, "You are no longer in this workspace");
             assert_eq!(has_banner, viewer == Viewer::Removed, "{viewer:?} on {screen:?}");
         }
     }
@@ -153,7 +155,7 @@ fn without_a_review_members_can_open_one_or_see_who_can() {
             window.run_steps(2);
             let can_open = matches!(viewer, Viewer::Member(Role::Owner | Role::Facilitator));
             assert_eq!(shows(&window, "Open a new review"), can_open, "{viewer:?} on {screen:?}");
-            let is_informed = shows_text(&window, "A facilitator or an owner opens one.");
+            let is_informed = shows_text(&window, "A facilitator or an owner can open one.");
             assert_eq!(
                 is_informed,
                 matches!(viewer, Viewer::Member(Role::Respondent | Role::Observer))
@@ -185,7 +187,7 @@ fn a_disabled_button_gives_its_reason_to_screen_readers() {
     let button = window.get_by_label("Submit");
     let node = button.accesskit_node();
     assert!(node.is_disabled());
-    assert_eq!(node.description().as_deref(), Some("Observers read results; they do not answer"));
+    assert_eq!(node.description().as_deref(), Some("Observers can read results but can't answer"));
     let (window, _) =
         open_page(node_state(Secrecy::Open, ReviewState::Closed, viewer), Screen::Overview);
     let tab = window.get_by_label("Assign");

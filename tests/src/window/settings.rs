@@ -104,7 +104,7 @@ fn settings_are_reset_after_a_confirmation() {
     press(&mut window, "Cancel");
     assert_eq!(read_settings(&file).appearance, Appearance::Dark);
     press_anywhere(&mut window, "Reset settings");
-    press(&mut window, "Put them back");
+    press(&mut window, "Reset all");
     assert_eq!(read_settings(&file).appearance, Appearance::System);
 }
 
@@ -116,7 +116,7 @@ fn with_a_damaged_settings_file_the_window_uses_defaults_and_says_so() {
         fs::write(&file, garbage).unwrap();
         let window = open_with_settings(fake_node::several_workspaces(), &file);
         assert_eq!(window.state().state().settings.appearance, Appearance::System);
-        let notices = window.query_all_by_label_contains("Muster starts with its default looks");
+        let notices = window.query_all_by_label_contains("Muster is using its default settings");
         assert!(notices.count() > 0, "{garbage:?}");
         assert!(shows(&window, "Workspaces"), "the workspaces are still listed");
     }

@@ -37,7 +37,7 @@ use super::{
 fn the_status_line_names_peers_and_unsent_changes() {
     let (mut window, _) = open(fake_node::several_workspaces());
     open_workspace(&mut window, 1);
-    let line = "Saved here · Jonas Weber has everything · 2 changes will go out later · 2 of 5 others seen today";
+    let line = "Saved here · Jonas Weber has everything · 2 changes will be sent later · 2 of 5 others seen today";
     assert!(shows(&window, line));
 }
 
@@ -269,7 +269,7 @@ fn the_palette_does_not_move_during_typing() {
 
 /// Text at the top of the page People & sync.
 const PEOPLE_SUBTITLE: &str =
-    "What each device said it has. Being offline is normal; nothing is lost by it.";
+    "The sync status each device last reported. Working offline is normal and loses nothing.";
 
 #[test]
 fn a_page_opens_at_its_top_in_each_workspace() {

@@ -81,10 +81,10 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     assert_eq!(sign_off(&window).unwrap().asked.keys().copied().collect::<Vec<_>>(), [me]);
     assert!(shows(&window, "Waiting for 1 signature"));
 
-    press_anywhere(&mut window, "Sign this review off");
+    press_anywhere(&mut window, "Sign off this review");
     let signed_fingerprint = review(&window).unwrap().fingerprint.clone();
-    assert!(shows(&window, "Sign this review off?"));
-    assert!(shows(&window, "You can sign all the same"), "the dialog shows the X-ray's findings");
+    assert!(shows(&window, "Sign off this review?"));
+    assert!(shows(&window, "You can still sign"), "the dialog shows the X-ray's findings");
     type_into(&mut window, "A note with your signature", "all read");
     press(&mut window, "Sign now");
     wait_until(&mut window, |it| sign_off(it).is_some_and(|it| !it.signatures.is_empty()));
@@ -133,7 +133,7 @@ fn before_the_reveal_signing_is_not_offered() {
         open_workspace_on(&mut window, Screen::Results);
         assert_fits(&window);
         assert!(shows(&window, "Sealed until the reveal"));
-        assert!(!shows(&window, "Sign this review off"));
+        assert!(!shows(&window, "Sign off this review"));
         assert!(fake_node.requested().iter().all(|it| !it.contains("SignOff")));
     }
 }

@@ -33,7 +33,7 @@ fn a_saved_card_is_imported_and_an_altered_one_is_refused() {
     files::save_into(&window.ctx, folder.path());
     open_workspace_on(&mut window, Screen::Sites);
     assert!(shows(&window, &code), "other sites need the code");
-    type_into(&mut window, "Code of headquarters", &code);
+    type_into(&mut window, "Headquarters code", &code);
     type_into(&mut window, "Name of the site", "Rotterdam");
     press_anywhere(&mut window, "Save card");
     let is_saved = |it: &Harness<'_, App>| shows_text(it, "Send it to headquarters");

@@ -70,7 +70,7 @@ fn a_target_is_set_for_a_whole_dimension() {
 fn a_question_can_have_another_target_than_its_dimension() {
     let (mut window, fake_node) =
         open_page(test_review().target("leadership", 4, &[]).node_state());
-    press_anywhere(&mut window, "Aim per question: Leadership");
+    press_anywhere(&mut window, "Target per question: Leadership");
     let name = format!("Target of {}", first_question());
     window.get_by_label(&name).click_accesskit();
     window.run();
@@ -91,7 +91,7 @@ fn first_question() -> String {
 #[test]
 fn gaps_show_the_next_level_and_link_to_the_question() {
     let (mut window, _) = open_page(test_review().target("leadership", 4, &[]).node_state());
-    assert!(shows(&window, "Aimed at 4"));
+    assert!(shows(&window, "Target 4"));
     assert!(shows(&window, "Gap 2, 9 questions short"));
     assert!(shows(&window, "What comes next"));
     assert!(shows(&window, "Strategic"));
@@ -103,7 +103,7 @@ fn gaps_show_the_next_level_and_link_to_the_question() {
 #[test]
 fn concurrently_set_targets_are_shown_with_both_authors() {
     let (window, _) = open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
-    assert!(shows(&window, "Set differently at the same time"));
+    assert!(shows(&window, "Conflicting changes"));
     let both = "4 Managed by Mara Okafor, 3 Defined by Jonas Weber";
     assert!(shows_text(&window, both));
 }
@@ -113,7 +113,10 @@ fn a_respondent_sees_targets_and_changes_none() {
     let mut test_review = test_review().target("leadership", 4, &[]);
     set_own_role(&mut test_review.workspace, Role::Respondent);
     let (window, fake_node) = open_page(test_review.node_state());
-    assert!(shows(&window, "Facilitators and owners set targets, baselines and counted numbers"));
+    assert!(shows(
+        &window,
+        "Only facilitators and owners can set targets, baselines and counted numbers"
+    ));
     assert!(window.get_by_label("Target of Leadership").accesskit_node().is_disabled());
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -139,7 +142,7 @@ fn the_page_fits_a_small_window() {
             test_review().target("leadership", 4, &[(JONAS, 3)]).node_state(),
             size,
         );
-        press_anywhere(&mut window, "Aim per question: Leadership");
+        press_anywhere(&mut window, "Target per question: Leadership");
         assert_fits(&window);
     }
 }
@@ -157,11 +160,12 @@ fn teams_of_members_are_entered_on_people() {
     workspace.members.get_mut(&jonas).unwrap().teams = vec![membership("IT"), membership("Plant")];
     let (mut window, fake_node) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
     open_workspace_on(&mut window, Screen::People);
-    let conflicts = "At the same time: Plant by Jonas Weber. Note it again to settle it.";
+    let conflicts =
+        "Conflicting values: Plant by Jonas Weber. Save the team again to resolve this.";
     assert!(shows(&window, conflicts));
-    press(&mut window, "Note the team of Jonas Weber");
+    press(&mut window, "Save the team of Jonas Weber");
     type_into(&mut window, "Team of Li Na", "Office");
-    press(&mut window, "Note the team of Li Na");
+    press(&mut window, "Save the team of Li Na");
     let requested = fake_node.requested();
     assert!(requested[0].contains("team: \"IT\""), "{requested:?}");
     assert!(requested[1].contains("team: \"Office\""), "{requested:?}");
@@ -231,7 +235,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
     press_anywhere(&mut window, "Site with offices only (IT)");
     wait_until_stored(&mut window, |it| it.baselines().len() == 1);
     type_into(&mut window, "Days lost", "2.5");
-    press_anywhere(&mut window, "Note Days lost");
+    press_anywhere(&mut window, "Save Days lost");
     wait_until_stored(&mut window, |it| it.facts().values().any(|it| it.to_string() == "2.5"));
     // Numbers of targets, baselines and facts after each undo.
     for expected in [(1, 1, 0), (1, 0, 0), (0, 0, 0)] {
@@ -250,7 +254,7 @@ fn without_answers_the_distance_to_a_target_is_not_known() {
     let staffing = test_review.review.settings.targets.get_mut(&node_id("staffing")).unwrap();
     staffing.now.value = Some(TargetLevel::Rung("strategic".parse().unwrap()));
     let (window, _) = open_page(test_review.node_state());
-    assert!(shows(&window, "No value yet") && shows(&window, "Aimed at 4"));
+    assert!(shows(&window, "No value yet") && shows(&window, "Target 4"));
     for distance in ["tiers below", "tier below", "questions short"] {
         assert!(!shows_text(&window, distance), "{distance}");
     }
@@ -263,6 +267,6 @@ fn a_median_between_two_levels_is_shown_as_its_figure() {
         test_review = test_review.answer(position, "leadership.ownership", level(3));
     }
     let (window, _) = open_page(test_review.node_state());
-    assert!(shows(&window, "2.5 now, aims at 4 Managed · gap 1.5"));
-    assert!(shows(&window, "2 Partial now, aims at 4 Managed · gap 2"));
+    assert!(shows(&window, "2.5 now, target 4 Managed · gap 1.5"));
+    assert!(shows(&window, "2 Partial now, target 4 Managed · gap 2"));
 }

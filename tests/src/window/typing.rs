@@ -203,7 +203,7 @@ fn an_invalid_number_keeps_the_question_and_the_focus() {
     let (mut window, fake_node) = open_question(PERCENT_QUESTION);
     send_in_one_frame(&mut window, keys("200\n"));
     assert_eq!(window.state().state().question, Some(node_id(PERCENT_QUESTION)));
-    assert!(shows(&window, "Not saved yet: write a number from 0 to 100"));
+    assert!(shows(&window, "Not saved yet: enter a number from 0 to 100"));
     press_key(&mut window, Key::Backspace);
     send_in_one_frame(&mut window, keys("\n"));
     assert!(fake_node.requested().last().unwrap().contains(r#"Number("20")"#));
@@ -440,11 +440,11 @@ fn no_key_of_a_page_acts_behind_a_menu_or_a_dialog() {
     assert!(shows(&window, "Copy"));
     send_in_one_frame(&mut window, all.concat());
     press_key(&mut window, Key::Escape);
-    assert!(shows(&window, "Choose what was agreed on, and how it came about"));
+    assert!(shows(&window, "Choose the agreed answer and how it was decided"));
     press(&mut window, "Record them as agreed");
     send_in_one_frame(&mut window, keys("3ahf"));
     press(&mut window, "Cancel");
-    assert!(shows(&window, "Choose what was agreed on, and how it came about"));
+    assert!(shows(&window, "Choose the agreed answer and how it was decided"));
     assert_eq!((fake_node.requested().len(), window.state().state().is_full_screen()), (0, false));
 }
 
@@ -452,10 +452,10 @@ fn no_key_of_a_page_acts_behind_a_menu_or_a_dialog() {
 fn typing_replaces_the_date_of_a_test_and_a_future_date_is_not_saved() {
     let (mut window, fake_node) = open_question("leadership.ownership");
     send_in_one_frame(&mut window, keys("3e"));
-    assert_eq!(field_value(&window, "Day of the test"), "2026-11-21");
+    assert_eq!(field_value(&window, "Test date"), "2026-11-21");
     send_in_one_frame(&mut window, keys("in 2 weeks"));
-    assert_eq!(field_value(&window, "Day of the test"), "in 2 weeks");
-    assert!(shows(&window, "Not saved yet: this day lies in the future"));
+    assert_eq!(field_value(&window, "Test date"), "in 2 weeks");
+    assert!(shows(&window, "Not saved yet: this date is in the future"));
     press_shortcut(&mut window, Modifiers::COMMAND, Key::A);
     send_in_one_frame(&mut window, keys("yesterday\n"));
     let requested = fake_node.requested();
@@ -474,7 +474,7 @@ fn hints_in_fields_name_only_keys_that_work() {
     };
     assert_eq!(hint(&window, "Comment").as_deref(), Some("Why this level and not the next (C)"));
     let (window, _) = open_question(TEXT_QUESTION);
-    assert_eq!(hint(&window, "Comment").as_deref(), Some("What explains your answer"));
+    assert_eq!(hint(&window, "Comment").as_deref(), Some("Explain your answer"));
     let evidence = hint(&window, "Evidence").unwrap();
     assert!(!evidence.contains("(V)"), "{evidence}");
 }

@@ -342,7 +342,7 @@ fn every_event_has_an_english_sentence() {
     let sentences: Vec<String> = event_kinds().into_iter().map(sentence).collect();
     expect_file!["tests/events.txt"].assert_eq(&(sentences.join("\n") + "\n"));
     let unknown = HistoryEvent { who: None, kind: EventKind::Left };
-    assert_eq!(describe_event(&unknown), "Somebody unknown left");
+    assert_eq!(describe_event(&unknown), "An unknown member left");
 }
 
 /// Words of the English sentences. German sentences mustn't contain them.

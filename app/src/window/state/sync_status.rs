@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn a_sole_member_is_not_told_that_the_network_is_off() {
-        check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · nobody else here yet"]);
+        check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · no other members yet"]);
     }
 
     #[test]
@@ -239,14 +239,14 @@ mod tests {
             "y-",
             NetworkMode::Off,
             12,
-            &expect!["Saved here · network off · 12 changes will go out later"],
+            &expect!["Saved here · network off · 12 changes will be sent later"],
         );
         check(
             &names,
             "y-",
             NetworkMode::Lan,
             1,
-            &expect!["Saved here · nobody connected · 1 change will go out later"],
+            &expect!["Saved here · nobody connected · 1 change will be sent later"],
         );
     }
 

@@ -428,7 +428,7 @@ mod tests {
             &["Leadership", "Staffing"],
             1,
             &expect![
-                "Whoever has this can join as a respondent, to answer Leadership and Staffing: once, until 2026-11-28. They are in at once."
+                "Anyone with this ticket can join as a respondent, to answer Leadership and Staffing: once, until 2026-11-28. No approval is needed."
             ],
         );
         check(
@@ -436,7 +436,7 @@ mod tests {
             &[],
             1,
             &expect![
-                "Whoever has this can join as an owner: once, until 2026-11-28. An owner lets each of them in."
+                "Anyone with this ticket can join as an owner: once, until 2026-11-28. An owner must approve each request."
             ],
         );
         check(
@@ -444,7 +444,7 @@ mod tests {
             &[],
             20,
             &expect![
-                "Whoever has this can join as an observer: 20 times, until 2026-11-28. An owner lets each of them in."
+                "Anyone with this ticket can join as an observer: 20 times, until 2026-11-28. An owner must approve each request."
             ],
         );
     }
@@ -452,7 +452,7 @@ mod tests {
     #[test]
     fn a_ticket_needs_an_audience_and_a_number_of_uses() {
         let mut draft = InviteDraft::default();
-        assert_eq!(missing_input(&draft), Some("Choose for whom it is first"));
+        assert_eq!(missing_input(&draft), Some("First choose who it is for"));
         draft.audience = Some(TicketAudience::NewMember(Role::Respondent));
         assert_eq!(draft.ticket_options().map(|it| (it.uses, it.valid_ms)), Some((1, 7 * DAY_MS)));
         for wrong in ["", "0", "-1", "1001", "x", "99999999999"] {

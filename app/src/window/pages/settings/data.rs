@@ -220,7 +220,7 @@ mod tests {
     fn settings_are_found_by_words_of_title_and_explanation() {
         assert_eq!(titles_found("dark"), ["Appearance"]);
         assert_eq!(titles_found("TEXT size"), ["Text size"]);
-        assert_eq!(titles_found("opengl"), ["Drawing"]);
+        assert_eq!(titles_found("opengl"), ["Graphics"]);
         assert_eq!(titles_found("copy folder"), ["Backup"]);
         assert_eq!(titles_found("nothing like it"), [""; 0]);
         assert!(titles_found("").len() > 10);
