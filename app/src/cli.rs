@@ -147,7 +147,7 @@ pub struct GlobalOptions {
     /// Print one JSON object
     #[arg(long, global = true)]
     json: bool,
-    /// Send and receive nothing in this run
+    /// Do not use the network in this run
     #[arg(long, global = true, conflicts_with = "bind")]
     offline: bool,
     /// Exchange only with programs on this computer (127.0.0.1)
@@ -243,11 +243,11 @@ enum DataCommand {
     Workspace(workspace::WorkspaceCommand),
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
-    /// List members and requests to join; change roles, remove people and devices, recover ownership
+    /// List members and join requests; change roles, remove people and devices, recover ownership
     #[command(subcommand)]
     Members(people::MembersCommand),
     Assign(people::AssignCommand),
-    /// Look at frameworks: shipped ones, those in use, packs on disk
+    /// Inspect frameworks: built-in ones, those in use, and packs on disk
     #[command(subcommand)]
     Framework(framework::FrameworkCommand),
     /// Apply a framework to a scope
@@ -261,9 +261,9 @@ enum DataCommand {
     /// Import answers from sheets and mails, or write yours to a sheet
     #[command(subcommand)]
     Answers(answer::sheet::AnswersCommand),
-    /// Add files and links to answers, see which are here, open them
+    /// Add files and links to answers, list them, and open them
     ///
-    /// A file is encrypted and travels with the workspace. Only members who can read the answer can open it.
+    /// Files are encrypted and synced with the workspace. Only members who can read the answer can open it.
     #[command(subcommand)]
     Evidence(evidence::EvidenceCommand),
     Room(room::RoomCommand),
@@ -281,7 +281,7 @@ enum DataCommand {
     Sites(sites::SitesCommand),
     Target(target::TargetCommand),
     Gaps(gaps::GapsCommand),
-    /// Plan what to do: actions with owner, due day, effort, impact and status
+    /// Plan actions, each with an owner, due date, effort, impact and status
     #[command(subcommand)]
     Action(action::ActionCommand),
     /// Run a tabletop exercise, and mark answers as tested by it

@@ -188,7 +188,7 @@ fn an_assessment_can_be_moved_only_to_another_version_of_its_framework() {
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "cmm-staged", "--title", "Yard"]);
     for (to, why) in [
-        ("cmm-staged", "of this version already"),
+        ("cmm-staged", "already uses this version"),
         ("five-dimensions", "asks other questions than cmm-staged"),
         ("nowhere", "There is no framework"),
     ] {
@@ -248,7 +248,7 @@ fn targets_and_open_actions_move_to_the_new_version_and_orphans_are_listed() {
     let before = ana.json(&["action", "list", "--all", "--review", "2026 H2"]);
     assert_eq!(before["actions"].as_array().unwrap().len(), 3, "{before}");
     let again = ana.run(&migrate);
-    assert!(again.code == 2 && again.err.contains("of this version already"), "{again:?}");
+    assert!(again.code == 2 && again.err.contains("already uses this version"), "{again:?}");
     assert_eq!(ana.json(&["action", "list"])["actions"].as_array().unwrap().len(), 2);
 }
 
@@ -276,7 +276,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     ana.ok(&["assessment", "migrate", "--to", &new_version]);
     // Targets and actions that are set before the new version has a review are there once it has one.
     let output = ana.ok(&["target", "S1", "4"]);
-    assert!(output.contains("It holds from the next review on, by version 2"), "{output}");
+    assert!(output.contains("It applies from the next review, with version 2"), "{output}");
     ana.ok(&["action", "add", "Fill the rota", "--gap", "S1"]);
     let planned = || {
         let targets = ana.json(&["target", "list"])["targets"].clone();

@@ -37,14 +37,14 @@ use crate::{
 pub(super) enum ActionCommand {
     Add(Box<AddAction>),
     List(ListActions),
-    /// See one action with all that was ever set
+    /// Show an action with its full history
     Show {
         /// Beginning of the id or title
         action: String,
     },
     Set(Box<SetAction>),
     Close(CloseAction),
-    /// Comment on an action; every member can
+    /// Comment on an action; any member can comment
     Comment {
         /// Beginning of the id or title
         action: String,
@@ -64,20 +64,20 @@ pub(super) enum ActionCommand {
         /// Only print what would change
         #[arg(long)]
         dry_run: bool,
-        /// Also bring back actions and values that were removed or replaced since; otherwise they are only listed
+        /// Also restore actions and values that were removed or replaced since; otherwise they are only listed
         #[arg(long)]
         yes: bool,
     },
     /// Write all actions to a file: CSV, XLSX, ICS (calendar), or OSCAL plan of action and milestones (JSON)
     Export {
-        /// File to write; its extension is its format: .csv, .xlsx, .ics or .json. Or - for standard output, with
+        /// File to write; the extension sets the format: .csv, .xlsx, .ics or .json. Or - for standard output, with
         /// --format
         #[arg(value_name = "FILE|-")]
         file: PathBuf,
         /// Format [default: by the extension of the file]
         #[arg(long, value_enum)]
         format: Option<export::PlanFormatArgument>,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },
@@ -130,13 +130,13 @@ impl From<GradeArgument> for Grade {
 /// Status of an action, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum StatusArgument {
-    /// Not begun yet
+    /// Not started yet
     Open,
-    /// Begun
+    /// Started
     InProgress,
     /// Done today
     Done,
-    /// Given up today
+    /// Dropped today
     Dropped,
 }
 
@@ -204,7 +204,7 @@ pub(super) struct ListActions {
     /// Include actions that are done or dropped
     #[arg(long)]
     all: bool,
-    /// Day on which actions are judged to be overdue [default: today]
+    /// Reference date for overdue actions [default: today]
     #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
     as_of: Option<Date>,
 }
@@ -385,7 +385,7 @@ impl PlanSession<'_> {
             let cleared =
                 ActionField::from_name(name).and_then(Action::cleared_entry).ok_or_else(|| {
                     let remedy =
-                        "One can clear about, owner, due, effort, impact, description, origin";
+                        "You can clear about, owner, due, effort, impact, description, origin";
                     Failure::usage(format!("There is no “{name}” to clear"), remedy)
                 })?;
             if entries.iter().any(|it| it.field() == cleared.field()) {

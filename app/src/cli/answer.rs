@@ -68,7 +68,7 @@ pub(super) struct AnswerCommand {
     /// Two devices recorded different answers: keep the one with this number
     #[arg(long, value_name = "N")]
     keep: Option<usize>,
-    /// Take your answer back
+    /// Withdraw your answer
     #[arg(long)]
     clear: bool,
     /// Repeat the answer of the previous review
@@ -83,7 +83,7 @@ pub(super) struct AnswerCommand {
     /// Day of the test, with --basis tested
     #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
     date: Option<Date>,
-    /// Link or text to add as evidence; can be repeated. `muster evidence remove` takes a piece out
+    /// Link or text to add as evidence; can be repeated. `muster evidence remove` removes an item
     #[arg(long)]
     evidence: Vec<String>,
     #[command(flatten)]
@@ -358,7 +358,7 @@ fn missing_record(context: &ReviewContext, question: &Node, answer: &Answer) -> 
 /// Returns the error for a test or evidence with a date in the future.
 pub(super) fn in_future(day: Date) -> Failure {
     let remedy = "Give the day on which it took place, or leave the date out";
-    Failure::usage(format!("{day} is in the future, so nothing can be proven by it yet"), remedy)
+    Failure::usage(format!("{day} is in the future, so it can't serve as proof yet"), remedy)
 }
 
 /// Returns the respondent's answer to a question.
@@ -497,7 +497,7 @@ fn show_answer(
         show_previous_answer(&context.framework, question, previous, out)?;
         if versions.iter().all(|it| it.answer.is_none()) {
             let option = context.respondent_option();
-            out.note(format!("`muster answer {} --confirm{option}` says it again.", question.id))?;
+            out.note(format!("`muster answer {} --confirm{option}` repeats it.", question.id))?;
         }
     }
     let is_open = context.review.state == ReviewState::Open;
@@ -521,7 +521,7 @@ fn conflict_failure(context: &ReviewContext, question: &Node) -> Failure {
     let name = words::name(question);
     let headline = match &context.guest {
         Some(guest) => format!("Two answers of {} to “{name}” were recorded", guest.name),
-        None => format!("Your devices say different things to “{name}”"),
+        None => format!("Your devices have different answers to “{name}”"),
     };
     let option = context.respondent_option();
     let keep = format!("muster answer {} --keep N{option}", question.id);

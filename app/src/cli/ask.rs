@@ -51,7 +51,7 @@ pub(super) struct AskCommand {
     page: Option<PathBuf>,
     #[command(flatten)]
     language: LanguageOption,
-    /// Replace files that are there
+    /// Overwrite existing files
     #[arg(long)]
     force: bool,
 }
@@ -99,8 +99,8 @@ impl AskCommand {
         }
         out.line(match (files.is_empty(), &self.sheets) {
             (true, _) => tr!("ask-nobody"),
-            (false, None) => "Open the drafts with your mail program and send them. Take the replies in with `muster answers import`",
-            (false, Some(_)) => "Take the sheets back with `muster answers import FOLDER`",
+            (false, None) => "Send the drafts from your mail program. Import replies with `muster answers import`",
+            (false, Some(_)) => "Import the returned sheets with `muster answers import FOLDER`",
         })?;
         let json = files
             .iter()
@@ -149,7 +149,7 @@ impl AskCommand {
         out.line(format!("{}  {n}", path.display()))?;
         out.note(
             "Put it where the guest can open it in a browser; mail programs and phones often block such attachments. \
-             `muster answers import` takes in what comes back",
+             `muster answers import` imports the replies",
         )?;
         if let Some(guest) = guest
             && !request::last_answers(workspace, review, guest.id).is_empty()

@@ -31,7 +31,7 @@ pub(super) enum AssessmentCommand {
     },
     /// Correct the title or the scope of an assessment
     ///
-    /// Facilitators and owners can. Reports written from now on have the new title; `muster history` keeps the former
+    /// Only facilitators and owners can do this. Future reports use the new title; `muster history` keeps the previous
     /// one.
     Rename {
         /// New title

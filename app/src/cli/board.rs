@@ -21,13 +21,13 @@ use crate::system::local_time;
 /// Kind of decision, as an argument.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum DecisionKind {
-    /// All agree
+    /// Everyone agrees
     Agreed,
     /// Most agree; the others' dissent is kept
     Majority,
     /// The facilitator decided
     Facilitator,
-    /// It stays open
+    /// The question is left open
     LeftOpen,
 }
 
@@ -67,7 +67,7 @@ pub(super) struct AgreeCommand {
     /// Member who disagrees, with their reason; can be repeated
     #[arg(long, value_name = "NAME: WORDS")]
     dissent: Vec<String>,
-    /// Take the agreed answer back
+    /// Withdraw the agreed answer to this question
     #[arg(long)]
     clear: bool,
 }
@@ -93,7 +93,7 @@ impl AgreeCommand {
         let edit = Edit::Agree { review, agreed: vec![(node, agreed.clone())] };
         let saved = session.edit(context.workspace().id, edit).await?;
         match &agreed {
-            None => out.line(format!("{name}: the agreed answer is taken back"))?,
+            None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
             Some(it) => {
                 let value = it.value.as_ref();
                 let value = value.map(|it| words::value(&context.framework, Some(question), it));
@@ -139,7 +139,7 @@ impl AgreeCommand {
             (None, Some(reason)) => {
                 let scale = context.framework.scale_of(question);
                 if scale.is_some_and(|it| it.na == Permission::Deny) || reason.trim().is_empty() {
-                    return Err(Failure::usage("That can't be said of this question", ""));
+                    return Err(Failure::usage("That answer isn't valid for this question", ""));
                 }
                 Some(AnswerValue::NotApplicable { reason: reason.clone() })
             }
@@ -147,7 +147,7 @@ impl AgreeCommand {
         };
         let is_left_open = kind == DecisionKind::LeftOpen;
         if value.is_some() && is_left_open {
-            let headline = "`--kind left-open` goes without a level";
+            let headline = "`--kind left-open` doesn't take a level";
             return Err(Failure::usage(headline, "Leave the level out"));
         }
         if value.is_none() && !is_left_open {

@@ -28,7 +28,7 @@ const MAX_NEED: u64 = 8 << 20;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BundleCommand {
-    /// Write the changes that others lack to a file
+    /// Write the changes that others are missing to a file
     Export {
         /// The file to write
         file: PathBuf,
@@ -38,7 +38,7 @@ pub(super) enum BundleCommand {
         /// Encrypt it with a passphrase, read from standard input, instead of for the members' devices
         #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
         passphrase: Option<String>,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },
@@ -46,7 +46,7 @@ pub(super) enum BundleCommand {
     Need {
         /// The file to write
         file: PathBuf,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },
@@ -61,7 +61,7 @@ pub(super) enum BundleCommand {
         #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
         passphrase: Option<String>,
     },
-    /// Show what a bundle is, without opening it
+    /// Describe a bundle without opening it
     Show {
         /// The file to read
         file: PathBuf,

@@ -39,7 +39,7 @@ pub(super) struct ConflictsCommand {
 
 #[derive(Debug, Subcommand)]
 enum ConflictsAction {
-    /// List the conflicts; the exit code is 3 while one waits for you
+    /// List the conflicts; the exit code is 3 if any need your decision
     List,
     /// Keep one of the values
     Keep {
@@ -47,7 +47,7 @@ enum ConflictsAction {
         question: String,
         /// Number of the value, as listed
         number: usize,
-        /// Choose for the agreed answer, even if your own answer has several values, too
+        /// Resolve the agreed answer, even if your own answer also has a conflict
         #[arg(long)]
         agreed: bool,
         /// Field of the action, as listed
@@ -190,7 +190,7 @@ async fn keep_field(
     let all = workspace.conflicting_fields();
     let conflict = all.iter().find(|it| it.field == field && is_wanted(it)).ok_or_else(|| {
         let headline = format!("No action “{action}” has several values as its {field}");
-        Failure::failed(headline, "`muster conflicts` lists what has")
+        Failure::failed(headline, "`muster conflicts` lists all conflicts")
     })?;
     let edit = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
         let n = words::count(conflict.values.len(), "value is", "values are");

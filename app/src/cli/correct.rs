@@ -270,7 +270,7 @@ pub(super) async fn clear_answers(
     if n == 0 {
         out.line(match (guest, context.sealed_note()) {
             (Some(name), None) => format!("There are no answers of {name} in “{}”", review.title),
-            (_, Some(note)) => format!("Nothing can be taken back on this device. {note}"),
+            (_, Some(note)) => format!("Nothing can be withdrawn on this device. {note}"),
             (None, None) => format!("You have no answers in “{}”", review.title),
         })?;
         return out.json(json!({ "review": review.id, "cleared": 0 }));
@@ -281,7 +281,7 @@ pub(super) async fn clear_answers(
         None => format!("your {count}"),
     };
     if consent == UserConsent::Missing {
-        let headline = format!("This would take back {whose} in “{}”", review.title);
+        let headline = format!("This would withdraw {whose} in “{}”", review.title);
         let export = format!("muster answers export FILE{}", context.respondent_option());
         let remedy = format!("`{export}` keeps a copy. To go on, use --yes");
         return Err(Failure::decision(headline, remedy));
@@ -290,7 +290,7 @@ pub(super) async fn clear_answers(
     let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
     let is_resubmitted = is_submitted && review.state == ReviewState::Open;
     session.edit(workspace.id, context.answer_edit(answers)).await?;
-    out.line(format!("Took back {whose} in “{}”", review.title))?;
+    out.line(format!("Withdrew {whose} in “{}”", review.title))?;
     if review.revealed.is_some() {
         out.note("The result stays as it is: it counts what was said at the reveal.")?;
     }

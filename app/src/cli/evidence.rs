@@ -57,23 +57,23 @@ pub(super) enum EvidenceCommand {
     },
     /// List the evidence of all readable answers, which files are on this device, and changes that came too late
     List {
-        /// Only of this question
+        /// Only evidence for this question
         question: Option<String>,
-        /// Show other people's evidence although this review is blind and you haven't submitted yours yet
+        /// Show other people's evidence even if this review is blind and you haven't submitted yours yet
         #[arg(long)]
         early: bool,
     },
     /// Decrypt an attached file and save it
     Get {
-        /// The file's id as `muster evidence list` shows it, or how it begins
+        /// The file's id as `muster evidence list` shows it, or a prefix of it
         id: String,
         /// The file to write; - writes to standard output
         #[arg(long, value_name = "FILE")]
         out: PathBuf,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
-        /// Open other people's evidence although this review is blind and you haven't submitted yours yet
+        /// Open other people's evidence even if this review is blind and you haven't submitted yours yet
         #[arg(long)]
         early: bool,
     },
@@ -83,7 +83,7 @@ pub(super) enum EvidenceCommand {
         question: String,
         /// Its text, address, file name or file id, as `muster evidence list` shows it; the beginning is enough
         which: String,
-        /// Take it out of the answer of a guest, who doesn't use Muster
+        /// Remove it from the answer of a guest, who doesn't use Muster
         #[arg(long = "for", value_name = "NAME")]
         guest: Option<String>,
     },

@@ -10,7 +10,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "guide",
         &[
-            ("See which guides there are", "muster guide"),
+            ("List the available guides", "muster guide"),
             ("Read how to run a review", "muster guide facilitator"),
         ],
     ),
@@ -28,7 +28,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "workspace new-recovery-code",
         &[(
-            "Replace a recovery code that got lost",
+            "Replace a lost recovery code",
             "muster workspace new-recovery-code --recovery-out code.txt",
         )],
     ),
@@ -40,7 +40,7 @@ const EXAMPLES: &CommandExamples = &[
         "invite",
         &[
             (
-                "Invite a colleague who answers for one dimension",
+                "Invite a colleague to answer one dimension",
                 "muster invite --dimensions staffing --note Ben --out ben.ticket",
             ),
             ("Connect your second computer", "muster invite --own-device --out laptop.ticket"),
@@ -58,14 +58,14 @@ const EXAMPLES: &CommandExamples = &[
     (
         "members accept",
         &[
-            ("Let Ben in, who asked over the network", "muster members accept Ben"),
+            ("Accept Ben's join request from the network", "muster members accept Ben"),
             ("Answer his request file", "muster members accept ben.request"),
         ],
     ),
     (
         "members add",
         &[(
-            "Add a guest who answers for one dimension",
+            "Add a guest to answer one dimension",
             "muster members add \"Jana Novak\" --dimensions staffing",
         )],
     ),
@@ -106,7 +106,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "framework import",
         &[
-            ("See what a catalog would bring", "muster framework import catalog.json --dry-run"),
+            ("Preview a catalog import", "muster framework import catalog.json --dry-run"),
             (
                 "See how a list of your own is read",
                 "muster framework import questions.xlsx --preview",
@@ -124,7 +124,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "assessment create",
         &[(
-            "Assess the whole organisation by the default framework",
+            "Assess the whole organisation with the default framework",
             "muster assessment create --framework five-dimensions --title \"Security programme\"",
         )],
     ),
@@ -174,7 +174,7 @@ const EXAMPLES: &CommandExamples = &[
         "review remove",
         &[("Remove a review that was opened by mistake", "muster review remove \"2026 H3\"")],
     ),
-    ("review restore", &[("Bring it back", "muster review restore \"2026 H3\"")]),
+    ("review restore", &[("Restore it", "muster review restore \"2026 H3\"")]),
     ("review status", &[("See who is done", "muster review status")]),
     ("review reveal", &[("Show everybody's answers to everybody", "muster review reveal")]),
     ("review close", &[("End the review", "muster review close")]),
@@ -184,7 +184,7 @@ const EXAMPLES: &CommandExamples = &[
             ("See a question with its levels, and your answer", "muster answer S2"),
             ("Answer it", "muster answer S2 3 --note \"two vacancies since May\""),
             (
-                "Say that it was tested, and when",
+                "Mark an answer as tested, with the date",
                 "muster answer S2 4 --basis tested --date 2026-11-11",
             ),
             ("It does not apply", "muster answer T7 --na \"no plants\""),
@@ -204,7 +204,7 @@ const EXAMPLES: &CommandExamples = &[
         "answers import",
         &[
             (
-                "Take in a folder of replies by mail and returned sheets",
+                "Import a folder of e-mail replies and returned sheets",
                 "muster answers import replies",
             ),
             ("See what a sheet would change", "muster answers import answers.csv --dry-run"),
@@ -212,7 +212,7 @@ const EXAMPLES: &CommandExamples = &[
     ),
     (
         "answers clear",
-        &[("Take back all your answers after a trial", "muster answers clear --yes")],
+        &[("Withdraw all your answers after a trial run", "muster answers clear --yes")],
     ),
     (
         "answers export",
@@ -246,7 +246,7 @@ const EXAMPLES: &CommandExamples = &[
             ("See the result and the reasons", "muster result --explain"),
             ("See it with other answers", "muster result --what-if S2=4,S6=3"),
             ("See what was signed", "muster result --at signed"),
-            ("See which answers touch ISO/IEC 27001", "muster result --as iso-27001-2022"),
+            ("See which answers relate to ISO/IEC 27001", "muster result --as iso-27001-2022"),
         ],
     ),
     (
@@ -277,7 +277,7 @@ const EXAMPLES: &CommandExamples = &[
         )],
     ),
     ("sites import", &[("Import every card in a folder", "muster sites import cards")]),
-    ("target", &[("Aim at level 4 in one dimension", "muster target staffing 4")]),
+    ("target", &[("Set a target of level 4 for one dimension", "muster target staffing 4")]),
     ("gaps", &[("See all gaps of one dimension", "muster gaps staffing --all")]),
     (
         "action add",
@@ -288,12 +288,12 @@ const EXAMPLES: &CommandExamples = &[
     ),
     ("action list", &[("See your own open actions", "muster action list --mine")]),
     ("action set", &[("Move a deadline", "muster action set \"Fill the rota\" --due 2027-06-01")]),
-    ("action close", &[("An action is done", "muster action close \"Fill the rota\"")]),
+    ("action close", &[("Mark an action as done", "muster action close \"Fill the rota\"")]),
     ("action export", &[("Put the deadlines into a calendar", "muster action export plan.ics")]),
     (
         "exercise start",
         &[(
-            "Begin an exercise",
+            "Start an exercise",
             "muster exercise start ransomware --participants \"Ana, Ben, Eve (plant manager)\"",
         )],
     ),
@@ -304,8 +304,8 @@ const EXAMPLES: &CommandExamples = &[
     (
         "exercise confirm",
         &[
-            ("Two answers held", "muster exercise confirm P6 P7"),
-            ("The answer of a guest held", "muster exercise confirm P7 --for Jana"),
+            ("Mark two answers as tested", "muster exercise confirm P6 P7"),
+            ("Mark a guest's answer as tested", "muster exercise confirm P7 --for Jana"),
         ],
     ),
     ("exercise record", &[("Write the record", "muster exercise record exercise.pdf")]),
@@ -329,7 +329,7 @@ const EXAMPLES: &CommandExamples = &[
     (
         "bundle export",
         &[(
-            "Write what a colleague lacks to a file",
+            "Export the changes a colleague is missing",
             "muster bundle export for-ben.bundle --for ben.need",
         )],
     ),
@@ -339,7 +339,7 @@ const EXAMPLES: &CommandExamples = &[
     ),
     (
         "bundle import",
-        &[("See what a bundle brings", "muster bundle import for-ben.bundle --dry-run")],
+        &[("Preview a bundle import", "muster bundle import for-ben.bundle --dry-run")],
     ),
     (
         "export",

@@ -39,12 +39,12 @@ pub(super) enum ExerciseCommand {
     ///
     /// `--json` has `scenarios [{id, title, summary, steps}], exercises [{id, title, scenario, day, running}]`.
     List,
-    /// See all steps of a scenario, with what a good reaction contains
+    /// Show all steps of a scenario, with the elements of a good response
     Show {
         /// Id of the scenario, or a word of its title
         scenario: String,
     },
-    /// Begin an exercise
+    /// Start an exercise
     ///
     /// Until it ends, `exercise decide` notes decisions, and `action add --finding` its findings. Other members see
     /// both after the next sync.
@@ -55,7 +55,7 @@ pub(super) enum ExerciseCommand {
         #[arg(long, value_name = "NAMES")]
         participants: String,
     },
-    /// Note a decision with the current time
+    /// Record a decision with the current time
     Decide {
         /// Number of the step
         step: usize,
@@ -81,7 +81,7 @@ pub(super) enum ExerciseCommand {
     Record {
         /// File to write, .pdf or .md
         file: PathBuf,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
         #[command(flatten)]
@@ -173,14 +173,14 @@ impl ExerciseSession<'_> {
         let all = Exercise::all(self.plan());
         let latest = all.iter().find(|it| it.is_running()).or_else(|| all.first());
         latest.copied().ok_or_else(|| {
-            let remedy = "Begin one with `muster exercise start`; `muster exercise list` shows the scenarios";
+            let remedy = "Start one with `muster exercise start`; `muster exercise list` shows the scenarios";
             Failure::failed("There has been no exercise yet", remedy)
         })
     }
 
     fn running(&self) -> Result<Exercise<'_>, Failure> {
         self.latest().ok().filter(|it| it.is_running()).ok_or_else(|| {
-            let remedy = "Begin one with `muster exercise start`";
+            let remedy = "Start one with `muster exercise start`";
             Failure::failed("No exercise is in progress", remedy)
         })
     }
@@ -309,7 +309,7 @@ impl ExerciseSession<'_> {
         }
         if !exercise.has_decisions() {
             let remedy =
-                "Begin another with `muster exercise start`, and note what the group decides";
+                "Start another with `muster exercise start`, and note what the group decides";
             return Err(Failure::failed("No decision was noted in this exercise", remedy));
         }
         if let Some(guest) = &self.context.guest

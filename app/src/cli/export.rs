@@ -32,10 +32,10 @@ pub(super) struct ExportCommand {
     /// Export the assessment's shared decisions instead: agreed answers, comments, settings and the plan
     #[arg(long, conflicts_with = "respondent")]
     board: bool,
-    /// Read other people's answers although this review is blind and you haven't submitted yours yet
+    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long, requires = "respondent")]
     early: bool,
-    /// Replace the file if it is there
+    /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
 }

@@ -90,7 +90,7 @@ pub(super) fn format_of<T: Copy>(path: &Path, formats: &[(&str, T)]) -> Result<T
     };
     found.map(|it| it.1).ok_or_else(|| {
         let headline =
-            format!("“.{}” is no format that this is written in", extension.unwrap_or_default());
+            format!("“.{}” is not a supported output format", extension.unwrap_or_default());
         let known: Vec<String> = formats.iter().map(|it| format!(".{}", it.0)).collect();
         Failure::usage(headline, format!("Name a file that ends in {}", known.join(", ")))
     })

@@ -92,13 +92,13 @@ fn only_workspace(node_state: &NodeState) -> Result<Arc<SyncedWorkspace>, Failur
             ),
             None => Failure::failed(
                 "There is no workspace here yet",
-                "Begin one with `muster workspace create NAME --me NAME`, or `muster join TICKET`",
+                "Create one with `muster workspace create NAME --me NAME`, or `muster join TICKET`",
             ),
         }),
         ([only], []) => Ok(Arc::clone(only)),
         _ => {
             let names: Vec<String> = all.iter().map(|it| workspace_name(it)).collect();
-            let mut remedy = format!("Say which with --workspace: {}", list_names(&names));
+            let mut remedy = format!("Choose one with --workspace: {}", list_names(&names));
             if !locked.is_empty() {
                 remedy = format!("{remedy}. {}", describe_locked(&locked));
             }
@@ -149,7 +149,7 @@ fn no_review(workspace: &Workspace) -> Failure {
 
 fn several_reviews(workspace: &Workspace, headline: &str, reviews: &[&Arc<Review>]) -> Failure {
     let names: Vec<String> = reviews.iter().map(|it| review_name(workspace, it)).collect();
-    Failure::usage(headline, format!("Say which with --review: {}", list_names(&names)))
+    Failure::usage(headline, format!("Choose one with --review: {}", list_names(&names)))
 }
 
 /// Returns an unambiguous name of a review: title and id, and the assessment if there are several.
@@ -228,12 +228,12 @@ pub(super) fn assessment<'a>(
     match latest.as_slice() {
         [] => Err(Failure::failed(
             "There is no assessment yet",
-            "Begin one with `muster assessment create --framework ID --title TITLE`",
+            "Create one with `muster assessment create --framework ID --title TITLE`",
         )),
         [only] => Ok(only),
         [_, _, ..] => {
             let names: Vec<String> = latest.iter().map(name).collect();
-            let remedy = format!("Say which with --assessment: {}", list_names(&names));
+            let remedy = format!("Choose one with --assessment: {}", list_names(&names));
             Err(Failure::usage("There are several assessments", remedy))
         }
     }

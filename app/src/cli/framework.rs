@@ -51,7 +51,7 @@ pub(super) enum FrameworkCommand {
     Questions {
         /// Id, a suffix of it, title, hash, or a pack on disk [default: the one of the review]
         id: Option<String>,
-        /// Only those of this dimension
+        /// Only questions in this dimension
         #[arg(long, value_name = "DIM")]
         dimension: Option<String>,
     },
@@ -60,9 +60,9 @@ pub(super) enum FrameworkCommand {
     Export {
         /// Id, a suffix of it, title or hash
         id: String,
-        /// File to write; its extension is its format: .json, .yaml, .csv or .xlsx
+        /// File to write; the extension sets the format: .json, .yaml, .csv or .xlsx
         file: PathBuf,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },
@@ -219,7 +219,7 @@ pub(super) fn same_version_note(before: &Framework, after: &Framework) -> Option
     has_same_version.then(|| {
         let next = next_version(&new_pack.version);
         format!(
-            "Both call themselves version {}, but their content differs. Give the new one another version, \
+            "Both are labelled version {}, but their content differs. Give the new one another version, \
              such as {next}.",
             new_pack.version
         )

@@ -37,7 +37,7 @@ pub(super) struct GapsCommand {
     /// List every question
     #[arg(long)]
     all: bool,
-    /// Show gaps computed from other people's answers although this review is blind and you haven't submitted yours yet
+    /// Show gaps computed from other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long)]
     early: bool,
 }
@@ -91,7 +91,7 @@ impl GapsPrinter<'_> {
             out.line(format!("{note}\n"))?;
         }
         if self.context.review.settings.targets.is_empty() {
-            out.line("Nothing is aimed at yet. `muster target DIMENSION LEVEL` sets a target.")?;
+            out.line("No targets are set yet. `muster target DIMENSION LEVEL` sets a target.")?;
         }
         self.print_dimensions(out)?;
         self.print_questions(out)?;
@@ -145,7 +145,7 @@ impl GapsPrinter<'_> {
         let gaps = &self.gaps.questions;
         if gaps.is_empty() {
             if self.gaps.reached > 0 && self.gaps.needed_by_later_rungs == 0 {
-                out.line("\nEvery question stands where it is aimed at.")?;
+                out.line("\nEvery question meets its target.")?;
             }
             return Ok(());
         }

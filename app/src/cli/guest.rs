@@ -40,7 +40,7 @@ pub(super) struct ForGuest {
     /// Record it for a guest, who doesn't use Muster; `muster members add` adds one
     #[arg(long = "for", value_name = "NAME")]
     guest: Option<String>,
-    /// Way by which the guest's answer came [default: interview, or sheet for an import]
+    /// Channel through which the guest answered [default: interview, or sheet for an import]
     #[arg(long, value_enum, value_name = "ROUTE", requires = "guest")]
     via: Option<RouteArgument>,
     /// Day on which the guest answered [default: today]

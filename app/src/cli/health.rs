@@ -81,15 +81,14 @@ impl VerifyCommand {
         if !alarms.is_empty() {
             let n = words::count(alarms.len(), "entry", "entries");
             let headline = format!("{n} of a reveal can't be what was submitted");
-            let remedy =
-                "What was submitted counts all the same. Ask who revealed how it came about";
+            let remedy = "The submitted answers still count. Ask the person who revealed the review what happened";
             return Err(Failure::failed(headline, remedy));
         }
         if ok {
             let verdict = if warnings.is_empty() {
                 "All is well."
             } else {
-                "What is here is as it was written."
+                "The data on this device is intact."
             };
             return out.line(verdict);
         }

@@ -31,7 +31,7 @@ pub(super) struct HistoryCommand {
     /// Show all answers ever given to this question and agreed on, as far as this device can read them
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// Read other people's answers although this review is blind and you haven't submitted yours yet
+    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long, requires = "question")]
     early: bool,
 }

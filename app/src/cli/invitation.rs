@@ -87,13 +87,13 @@ pub(super) struct InviteCommand {
     /// Number of times that it can be used; with more than one, an owner approves each person
     #[arg(long, default_value_t = 1, value_parser = parse_uses)]
     uses: u32,
-    /// Validity, like 12h or 7d
+    /// Validity period, such as 12h or 7d
     #[arg(long, default_value = "7d", value_parser = parse_validity)]
     expires: u64,
     /// Note for yourself and other owners, such as the person's name
     #[arg(long, default_value = "")]
     note: String,
-    /// Make it for another device of your own
+    /// Create the ticket for another of your own devices
     #[arg(long, conflicts_with_all = ["role", "dimensions"])]
     own_device: bool,
     /// Print it as a QR code too
@@ -105,7 +105,7 @@ pub(super) struct InviteCommand {
     /// Write the ticket to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Replace files that are there
+    /// Overwrite existing files
     #[arg(long)]
     force: bool,
     /// List the invitations instead
@@ -161,7 +161,7 @@ impl InviteCommand {
             session.call_node(NodeCommand::SetMode { workspace, mode: NetworkMode::Lan }).await?;
             out.note(
                 "So that the ticket can be used, this workspace may use this network from now on. \
-                 `muster network off` takes that back.",
+                 `muster network off` undoes this.",
             )?;
         }
         if !self.own_device {
@@ -314,7 +314,7 @@ pub(super) struct JoinCommand {
     /// Ticket, a file that contains it, or - for standard input
     #[arg(value_name = "TICKET|FILE|-")]
     ticket: String,
-    /// Your name, as others will see it; a ticket for a further device of yours needs none
+    /// Your name, as others will see it; not needed when adding another of your own devices
     #[arg(long, value_name = "NAME")]
     me: Option<String>,
     /// Name of this device [default: the name of this computer]
@@ -326,7 +326,7 @@ pub(super) struct JoinCommand {
     /// Write a request to join to this file, for a member to accept; nothing goes over the network
     #[arg(long, value_name = "FILE", conflicts_with = "look")]
     out: Option<PathBuf>,
-    /// Replace the file if it is there
+    /// Overwrite the file if it exists
     #[arg(long, requires = "out")]
     force: bool,
 }
@@ -390,7 +390,7 @@ impl JoinCommand {
             return Err(unexpected_reply(&reply));
         };
         out.json(json!({ "workspace": workspace, "joined": false, "words": words }))?;
-        let headline = format!("An owner has to let you in. Your words are: {words}");
+        let headline = format!("An owner must admit you first. Your words are: {words}");
         let remedy = "Compare the words with the owner, then join again with the same ticket";
         Err(Failure::decision(headline, remedy))
     }
@@ -448,7 +448,7 @@ fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Fail
     };
     let remedy = format!(
         "{purpose}: save your answers with `muster answers export answers.csv`, run `muster workspace remove \"{name}\" \
-         --yes`, repeat this command, and take them in again with `muster answers import answers.csv`"
+         --yes`, repeat this command, and import them again with `muster answers import answers.csv`"
     );
     Failure::failed(headline, remedy)
 }
@@ -492,7 +492,7 @@ async fn wait_for_reply(
         reply = &mut request => return reply,
         () = tokio::time::sleep(NOTICE_DELAY) => {}
     }
-    out.note("Nobody has answered yet; asking goes on for up to ten seconds")?;
+    out.note("No device has responded yet; retrying for up to ten seconds")?;
     request.await
 }
 
@@ -521,7 +521,7 @@ fn print_joined(
     if joined.as_ref().is_some_and(|it| it.sync.mode == NetworkMode::Lan) {
         out.note(
             "So that your answers reach the others, this workspace may use this network from now on. \
-             `muster network off` takes that back.",
+             `muster network off` undoes this.",
         )?;
     }
     out.json(json!({ "workspace": id, "name": name, "role": role, "joined": true }))
@@ -546,7 +546,7 @@ fn print_preview(preview: &InvitePreview, out: &mut CliOutput) -> Result<(), Fai
     }
     out.line(format!("Words to compare: {}", preview.words))?;
     if !preview.auto_admit {
-        out.line("An owner decides whether you are let in.")?;
+        out.line("An owner decides whether to admit you.")?;
     }
     out.json(preview)
 }

@@ -29,7 +29,7 @@ pub(super) fn write_manual(mut muster: Command) -> String {
         out.paragraph(part);
     }
     out.heading("ENVIRONMENT");
-    out.item("MUSTER_DATA_DIR", "Folder of the workspaces; --data-dir comes first.");
+    out.item("MUSTER_DATA_DIR", "Folder of the workspaces; --data-dir takes precedence.");
     out.item("MUSTER_PASSPHRASE_FILE", "File with the passphrase of protected workspaces.");
     out.item(
         "MUSTER_LANGUAGE",

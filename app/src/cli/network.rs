@@ -45,7 +45,7 @@ pub(super) struct SyncCommand {
     /// Address of another device, as `muster address` prints it there; can be repeated
     #[arg(long, value_name = "ADDRESS")]
     to: Vec<String>,
-    /// Exchange now although the network was switched off
+    /// Sync now even if the network is switched off
     #[arg(long)]
     once: bool,
 }
@@ -134,7 +134,7 @@ fn no_exchange(workspace: &Workspace, dialled_endpoints: &[[u8; 32]]) -> Failure
         let remedy = "If its owner joined after your last exchange, first sync with the member who invited you, or \
                       import a bundle that any member wrote with `muster bundle export`";
         return Failure::failed(
-            "The device at that address is not known here as a member's",
+            "The device at that address doesn't belong to a known member",
             remedy,
         );
     }

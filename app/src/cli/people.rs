@@ -29,7 +29,7 @@ use crate::{
 
 #[derive(Debug, Subcommand)]
 pub(super) enum MembersCommand {
-    /// List the members and the requests to join
+    /// List members and join requests
     List,
     /// Add a guest: a person who doesn't use Muster, and whose answers you record
     ///
@@ -44,7 +44,7 @@ pub(super) enum MembersCommand {
         dimensions: Vec<String>,
     },
     Accept(accept::AcceptCommand),
-    /// Decline a request to join
+    /// Decline a join request
     Refuse {
         /// The name they gave, or the beginning of their device's id
         who: String,
@@ -62,7 +62,7 @@ pub(super) enum MembersCommand {
     },
     /// Correct the name of a member
     ///
-    /// Members can correct their own name; facilitators and owners that of others, too. Reports written from now on
+    /// Members can correct their own name; facilitators and owners can correct any name. Future reports
     /// have the new name; `muster history` keeps the former one.
     Rename {
         /// Member: `me`, a name, any word of it, or the beginning of an id
@@ -70,7 +70,7 @@ pub(super) enum MembersCommand {
         /// New name
         name: String,
     },
-    /// Rename a device of yours
+    /// Rename one of your devices
     #[command(allow_missing_positional = true)]
     RenameDevice {
         /// Current name, or the beginning of name or id [default: this device]
@@ -107,7 +107,7 @@ pub(super) enum MembersCommand {
         #[arg(long)]
         yes: bool,
     },
-    /// Make a ticket for a member who lost all their devices: they return with their answers
+    /// Create a ticket for a member who lost all their devices, so they can rejoin with their answers
     ///
     /// This is also how a guest begins to use Muster: they join with the ticket, keep the answers that were recorded for
     /// them, and answer on their own device from then on.
@@ -117,7 +117,7 @@ pub(super) enum MembersCommand {
         /// Write the ticket to this file instead of printing it
         #[arg(long, value_name = "FILE")]
         out: Option<std::path::PathBuf>,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long, requires = "out")]
         force: bool,
     },

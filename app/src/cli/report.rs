@@ -105,7 +105,7 @@ pub(super) struct ReportCommand {
     /// Write the template that ships with Muster to a folder, where you can change it, and make no report
     #[arg(long, value_name = "FOLDER", conflicts_with_all = ["out", "template", "without_template"])]
     write_template: Option<PathBuf>,
-    /// Replace the file if it is there
+    /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
 }
@@ -306,7 +306,7 @@ pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Fail
                 device.short()
             ))?;
         }
-        None => out.line("Not signed: whoever changed it could have made it whole again.")?,
+        None => out.line("Not signed: anyone who changed it could have hidden the change.")?,
     }
     for it in &found.sign_off {
         let what = if it.is_current { "this result" } else { "an earlier state of it" };

@@ -53,7 +53,7 @@ use crate::{
 /// least 5 of the team chose a level.
 #[derive(Debug, clap::Args)]
 pub(super) struct ResultCommand {
-    /// Explain it: print every rule with its numbers
+    /// Explain the result: print every rule with its numbers
     #[arg(long)]
     explain: bool,
     /// Show the result as it would be if all respondents gave these answers; nothing is changed
@@ -66,10 +66,10 @@ pub(super) struct ResultCommand {
     /// Show which answers relate to the categories of another framework, with their relation, level and evidence
     #[arg(long = "as", value_name = "FRAMEWORK", conflicts_with_all = ["what_if", "explain"])]
     other_framework: Option<String>,
-    /// Show the result that the answers of each team would have alone; teams of fewer than 5 respondents are left out
+    /// Show a separate result for each team; teams of fewer than 5 respondents are left out
     #[arg(long, conflicts_with_all = ["what_if", "explain", "other_framework"])]
     team: bool,
-    /// Show the result of other people's answers although this review is blind and you haven't submitted yours yet
+    /// Show the result of other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long)]
     early: bool,
 }

@@ -34,29 +34,29 @@ use crate::{
 #[derive(Debug, Subcommand)]
 pub(super) enum ReviewCommand {
     Open(OpenReview),
-    /// See who answered how much and who submitted
+    /// Show each member's progress and who has submitted
     Status,
     /// Let all members read all answers
     Reveal {
-        /// Reveal although some people have not submitted
+        /// Reveal even if some people have not submitted
         #[arg(long)]
         yes: bool,
     },
-    /// End the review: nothing changes its result any more. Comments, targets and actions stay possible
+    /// Close the review and freeze its result. You can still add comments, targets and actions
     Close {
-        /// Close although some people have not submitted
+        /// Close even if some people have not submitted
         #[arg(long)]
         yes: bool,
     },
-    /// Rename a review, also one that is closed
+    /// Rename a review, even a closed one
     ///
-    /// Reports written from now on have the new title; `muster history` keeps the former one.
+    /// Future reports use the new title; `muster history` keeps the previous one.
     #[command(allow_missing_positional = true)]
     Rename {
-        /// Current title or id [default: the one opened last that is not closed]
+        /// Current title or id [default: the latest one that is not closed]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
-        /// The title from now on
+        /// New title
         #[arg(value_name = "TITLE")]
         title: String,
     },
@@ -68,18 +68,18 @@ pub(super) enum ReviewCommand {
     },
     /// Remove a review that was opened by mistake
     ///
-    /// Its answers, and what was agreed and said about them, are shown on no device any more and count nowhere. Targets
+    /// Its answers, agreed answers and comments are hidden on every device and no longer count. Targets
     /// and actions stay. Facilitators can remove an open review; owners can also remove a revealed or closed one. A
     /// signed review can't be removed.
     Remove {
-        /// Title or id [default: the one opened last that is not closed]
+        /// Title or id [default: the latest one that is not closed]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
-        /// Remove it although it has answers of others, or is over
+        /// Remove it even if it has other people's answers or has ended
         #[arg(long)]
         yes: bool,
     },
-    /// Bring a removed review back, with its answers
+    /// Restore a removed review with its answers
     Restore {
         /// Title or id [default: the only one that was removed]
         #[arg(value_name = "REVIEW")]
@@ -87,7 +87,7 @@ pub(super) enum ReviewCommand {
     },
     /// List the reviews
     List,
-    /// See when the next review is due: half a year after the last
+    /// Show when the next review is due: six months after the last
     Next,
 }
 
@@ -448,7 +448,7 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
 /// open; a change is submitted automatically.
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
-    /// Submit although two of your devices have different answers
+    /// Submit even if two of your devices have different answers
     #[arg(long)]
     anyway: bool,
     /// Submit the answers of a guest, who doesn't use Muster
@@ -493,7 +493,7 @@ impl SubmitCommand {
                 Some(guest) => {
                     format!("Different answers of {} were recorded to: {questions}", guest.name)
                 }
-                None => format!("Your devices say different things to: {questions}"),
+                None => format!("Your devices have different answers to: {questions}"),
             };
             let show = format!("muster answer QUESTION{}", context.respondent_option());
             let remedy = format!("See both with `{show}`, choose with --keep N; or use --anyway");

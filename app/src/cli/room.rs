@@ -43,7 +43,7 @@ pub(super) struct RoomCommand {
     /// Address of this computer in the network of the phones [default: detected]
     #[arg(long, value_name = "IP")]
     address: Option<IpAddr>,
-    /// Time after which the command ends, like 30m or 2h
+    /// Time to keep running, such as 30m or 2h
     #[arg(long = "for", value_name = "TIME", value_parser = parse_timeout)]
     timeout_ms: Option<u64>,
     /// Let phones also replace answers that came by another route

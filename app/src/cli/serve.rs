@@ -32,7 +32,7 @@ pub(super) struct ServeCommand {
     /// Address of another device to connect to; can be repeated
     #[arg(long, value_name = "ADDRESS")]
     to: Vec<String>,
-    /// Time after which the command ends, like 30s or 5m
+    /// Time to keep running, such as 30s or 5m
     #[arg(long = "for", value_name = "TIME", value_parser = parse_timeout)]
     timeout_ms: Option<u64>,
     /// Print a systemd unit instead, which runs the command for this user while the machine is on

@@ -108,7 +108,7 @@ impl PlanningContext {
     pub(super) fn describe_start(&self) -> Option<String> {
         let version = &self.framework.pack().version;
         let has_no_review = self.review.is_none();
-        has_no_review.then(|| format!("It holds from the next review on, by version {version}"))
+        has_no_review.then(|| format!("It applies from the next review, with version {version}"))
     }
 
     /// Returns its review as a context, or an error that explains how to open one.

@@ -44,10 +44,10 @@ pub(super) struct SignCommand {
     /// List who was asked, who signed, and what changed since
     #[arg(long, conflicts_with_all = ["note", "yes"])]
     list: bool,
-    /// Note beside your signature [default: the note of your last one]
+    /// Note to add to your signature [default: the note of your last one]
     #[arg(long, value_name = "TEXT")]
     note: Option<String>,
-    /// Sign although the X-ray has findings
+    /// Sign even if the X-ray has findings
     #[arg(long)]
     yes: bool,
 }
@@ -188,7 +188,7 @@ fn check_xray(
     let n = words::count(findings.len(), "finding", "findings");
     Err(Failure::decision(
         format!("The X-ray shows {n} to look at before you sign"),
-        "`muster xray` says why each matters. To sign all the same, use --yes",
+        "`muster xray` says why each matters. To sign anyway, use --yes",
     ))
 }
 

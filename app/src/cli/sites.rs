@@ -29,7 +29,7 @@ use crate::{
 
 #[derive(Debug, Subcommand)]
 pub(super) enum SitesCommand {
-    /// Compare the sites whose cards are here: their dimensions, the weakest ones, and changes since last time
+    /// Compare the sites with imported cards: their dimensions, the weakest ones, and changes since last time
     List,
     /// Print the code that other sites need to write a card for this device
     Code,
@@ -60,13 +60,13 @@ pub(super) enum SitesCommand {
 pub(super) struct ExportCard {
     /// File to write, or - for standard output
     file: PathBuf,
-    /// Code of headquarters: what `muster sites code` printed there
+    /// Headquarters' code, as printed there by `muster sites code`
     #[arg(long = "for", value_name = "CODE")]
     code: String,
     /// Name of the site; a later card with another name renames the site [default: the name of the workspace]
     #[arg(long, value_name = "NAME")]
     site: Option<String>,
-    /// Replace the file if it is there
+    /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
 }

@@ -70,12 +70,12 @@ enum TargetAction {
     },
     /// Write the targets of all questions to a sheet that can be imported again (.csv, .xlsx), or to .json
     Export {
-        /// File to write; its extension is its format. Or - for standard output: CSV, or JSON with --json
+        /// File to write; the extension sets the format. Or - for standard output: CSV, or JSON with --json
         #[arg(value_name = "FILE|-")]
         file: PathBuf,
         #[command(flatten)]
         language: LanguageOption,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },
@@ -138,7 +138,7 @@ async fn set_target(
             Some(target_level) => {
                 format!("{name} aims at {}", words::target_level(framework, node, target_level))
             }
-            None => format!("{name} aims at nothing any more"),
+            None => format!("{name} no longer has a target"),
         })?;
     }
     if let Some(sentence) = planning.describe_start() {
@@ -183,7 +183,7 @@ fn list_targets(planning: &PlanningContext, out: &mut CliOutput) -> Result<(), F
         }));
     }
     if json.is_empty() {
-        out.line("Nothing is aimed at yet. `muster target DIMENSION LEVEL` sets a target.")?;
+        out.line("No targets are set yet. `muster target DIMENSION LEVEL` sets a target.")?;
     } else {
         out.table(&rows)?;
     }
@@ -233,7 +233,7 @@ async fn import_targets(
     for (question, entry) in sheet.entries {
         let Some(value) = entry.value.clone() else { continue };
         let AnswerValue::Option(option) = &value else {
-            let headline = format!("Line {} names no level to aim at", entry.line);
+            let headline = format!("Line {} has no target level", entry.line);
             let remedy = "Nothing was changed; leave the row empty where there is no target";
             return Err(Failure::failed(headline, remedy));
         };
@@ -252,7 +252,7 @@ async fn import_targets(
         settings.push(Setting::Target { node: question, target_level });
     }
     if settings.is_empty() && same == 0 {
-        let remedy = "Fill the column `level` of the questions that aim at something";
+        let remedy = "Fill in the `level` column for questions that have a target";
         return Err(Failure::failed("The sheet names no target", remedy));
     }
     if newer > 0 && consent == UserConsent::Missing {

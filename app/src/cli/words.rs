@@ -215,7 +215,7 @@ pub(super) fn unassigned(workspace: &Workspace, review: &Review) -> Option<Strin
             "answers of yours count",
         );
         sentences.push(format!(
-            "Nothing is assigned to you, but {answers}. `muster answers clear` takes back what you said"
+            "Nothing is assigned to you, but {answers}. `muster answers clear` withdraws your answers"
         ));
     }
     let describe = |it: &AnswerCount| {

@@ -55,7 +55,7 @@ pub(super) enum WorkspaceCommand {
     },
     /// Rename a workspace for all members
     ///
-    /// Only an owner can. Reports written from now on have the new name; `muster history` keeps the former one.
+    /// Only owners can do this. Future reports use the new name; `muster history` keeps the previous one.
     #[command(allow_missing_positional = true)]
     Rename {
         /// Current name or id [default: the only one]
@@ -67,7 +67,7 @@ pub(super) enum WorkspaceCommand {
     },
     /// Replace the recovery code, for example if it was lost or seen by others
     ///
-    /// Only an owner can. The old code stops working on every device that has received the new one. A thief with an
+    /// For owners only. The old code stops working on every device that has received the new one. A thief with an
     /// owner's device can do this too: if one is lost, revoke it first.
     NewRecoveryCode {
         /// Name or id [default: the only one]
@@ -89,14 +89,14 @@ pub(super) enum WorkspaceCommand {
         /// The passphrase, read from standard input
         #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
         passphrase: Option<String>,
-        /// Generate a random passphrase, and have the keychain of this computer keep it
+        /// Generate a random passphrase and store it in this computer's keychain
         #[arg(long)]
         keychain: bool,
         /// Remove the passphrase
         #[arg(long)]
         none: bool,
     },
-    /// Delete a workspace from this device for good
+    /// Permanently delete a workspace from this device
     Remove {
         /// Name or id
         name: String,
@@ -189,7 +189,7 @@ impl NewCode<'_> {
                 path.display()
             ))?;
         } else {
-            out.line("Recovery code, shown only now. Write it down and keep it apart:")?;
+            out.line("Recovery code, shown only now. Write it down and store it separately:")?;
             out.line(format!("  {}", self.text))?;
             out.note(
                 "On a new device, `muster members recover` also asks for the id of the workspace and for a \
@@ -221,7 +221,7 @@ async fn protect_key(
         ))?;
         out.note("Nobody can recover it. Copies of the former key file, in backups too, open without it.")?;
     } else {
-        out.line(format!("The key file of “{name}” is under no passphrase any more"))?;
+        out.line(format!("The key file of “{name}” is no longer protected by a passphrase"))?;
     }
     out.json(json!({ "workspace": workspace, "protected": is_protected }))
 }
@@ -240,7 +240,7 @@ async fn store_in_keychain(
     })?;
     session.call_node(NodeCommand::Protect { workspace, passphrase: Some(passphrase) }).await?;
     out.line(format!(
-        "The key file of “{}” opens with what the keychain of this computer keeps",
+        "The key file of “{}” opens with a passphrase stored in this computer's keychain",
         synced.workspace.name
     ))?;
     out.note("Copies of the former key file, in backups too, open without it. A copy of this one opens nowhere else.")?;

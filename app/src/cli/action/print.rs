@@ -102,7 +102,7 @@ pub(super) fn list_actions(
         )?;
     } else if shown.is_empty() {
         let n = words::count(all.len(), "action", "actions");
-        out.line(format!("None of {n} fits. `muster action list --all` shows them."))?;
+        out.line(format!("None of {n} matches. `muster action list --all` shows them."))?;
     } else {
         out.table(&rows)?;
         let closed = all.iter().filter(|it| it.is_closed()).count();

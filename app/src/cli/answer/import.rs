@@ -132,7 +132,7 @@ fn ask_about_origin(
     let other = sheet.review.as_ref().filter(|it| *it != title)?;
     let headline = format!("These answers were given in “{other}”, not in “{title}”");
     let remedy =
-        format!("Use --yes to take them into “{title}”, or --review to name another review");
+        format!("Use --yes to import them into “{title}”, or --review to name another review");
     Some(Failure::decision(headline, remedy))
 }
 
@@ -273,7 +273,7 @@ impl SheetComparison {
         let row = sheet.entries.iter().find(|(id, _)| *id == question);
         let line = row.map_or(0, |(_, entry)| entry.line);
         let headline =
-            format!("Line {line}: {day} is in the future, so nothing can be proven by it yet");
+            format!("Line {line}: {day} is in the future, so it can't serve as proof yet");
         Err(Failure::failed(headline, "Nothing was changed; correct the date"))
     }
 

@@ -92,7 +92,7 @@ pub(super) async fn import(
     let n = words::count(changed, "answer", "answers");
     out.line(match (mode, changed) {
         (_, 0) => "There is nothing to change".to_owned(),
-        (SheetImportMode::Preview, _) => format!("{n} would be taken over. Nothing was changed"),
+        (SheetImportMode::Preview, _) => format!("{n} would be imported. Nothing was changed"),
         (SheetImportMode::Apply, _) => format!("{n} taken over. {}", context.saved_notice()),
     })?;
     if preview.count_outdated() > 0 {
@@ -166,7 +166,7 @@ fn report_undecided(preview: &IntakePreview) -> Result<(), Failure> {
             ),
             Some(IntakeObstacle::OtherWorkspace) => (
                 format!("{source} answers a request from another workspace"),
-                "To take it over all the same, import it alone with --for NAME --yes",
+                "To use it anyway, import it alone with --for NAME --yes",
             ),
             Some(IntakeObstacle::UnclearReview) => (
                 format!("Several reviews are open, and {source} doesn't say which one it answers"),

@@ -58,7 +58,7 @@ pub(in crate::cli) enum AnswersCommand {
         /// Respondent, if the sheet is from a report with the answers of several people
         #[arg(long, value_name = "NAME")]
         respondent: Option<String>,
-        /// Import answers although the file is from another review, workspace or person, and replace newer ones
+        /// Import answers even if the file is from another review, workspace or person, and replace newer ones
         #[arg(long)]
         yes: bool,
         /// Attach each guest's mail or file as evidence to the first answer that it changes; all who can read the
@@ -70,7 +70,7 @@ pub(in crate::cli) enum AnswersCommand {
     },
     /// Repeat your answers from the previous review, for the unanswered questions of some or all dimensions
     ///
-    /// Answers that you gave in this review already stay. A question that changed since has to be answered again.
+    /// Answers you already gave in this review are kept. A question that changed since has to be answered again.
     Confirm {
         /// Dimensions or questions; `all` for every question
         #[arg(value_name = "DIM", required = true)]
@@ -78,20 +78,20 @@ pub(in crate::cli) enum AnswersCommand {
         #[command(flatten)]
         guest: ForGuest,
     },
-    /// Take back all your answers in a review, for example after trying it out
+    /// Withdraw all your answers in a review, for example after trying it out
     ///
     /// This also withdraws answers that you have submitted. `muster history` keeps the former answers.
     Clear {
-        /// Take back the answers of a guest instead
+        /// Withdraw a guest's answers instead
         #[arg(long = "for", value_name = "NAME")]
         guest: Option<String>,
-        /// Confirm that the answers are taken back
+        /// Confirm that you want to withdraw the answers
         #[arg(long)]
         yes: bool,
     },
     /// Write your answers to a file: a sheet that can be edited and imported again (.csv, .xlsx), or .json
     Export {
-        /// File to write; its extension is its format. Or - for standard output: CSV, or JSON with --json
+        /// File to write; the extension sets the format. Or - for standard output: CSV, or JSON with --json
         #[arg(value_name = "FILE|-")]
         file: PathBuf,
         /// All questions of the framework instead of yours
@@ -102,7 +102,7 @@ pub(in crate::cli) enum AnswersCommand {
         guest: Option<String>,
         #[command(flatten)]
         language: LanguageOption,
-        /// Replace the file if it is there
+        /// Overwrite the file if it exists
         #[arg(long)]
         force: bool,
     },

@@ -90,7 +90,7 @@ impl DestroyCommand {
         session.edit(workspace.id, Edit::Destroy(assessment.id)).await?;
         let synced = session.synced_workspace()?;
         out.line(format!(
-            "What was in “{}” is destroyed here. Every other device does the same when it hears of it",
+            "What was in “{}” is destroyed here. Every other device does the same when it next syncs",
             assessment.title
         ))?;
         if let Some(progress) = words::destruction_progress(&synced) {

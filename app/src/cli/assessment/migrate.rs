@@ -54,7 +54,7 @@ pub(in crate::cli) struct MigrateCommand {
     /// New version: a framework by id or hash, or a pack on disk
     #[arg(long, value_name = "ID|FILE")]
     to: String,
-    /// Only print what would become of questions and answers
+    /// Only print how questions and answers would be affected
     #[arg(long)]
     dry_run: bool,
     /// Also open the next review, with the assignments of the last one
@@ -145,13 +145,16 @@ impl MigrateCommand {
         };
         let Some(next) = next else {
             let headline = "The assessment was written, but does not count";
-            return Err(Failure::failed(headline, "Facilitators and owners begin assessments"));
+            return Err(Failure::failed(
+                headline,
+                "Only facilitators and owners can create assessments",
+            ));
         };
         let (title, pack) = (&plan.assessment.title, plan.after.pack());
         if plan.before.pack().id == pack.id {
-            out.line(format!("“{title}” goes on by version {}", pack.version))?;
+            out.line(format!("“{title}” continues with version {}", pack.version))?;
         } else {
-            out.line(format!("“{title}” goes on by {} {}", pack.id, pack.version))?;
+            out.line(format!("“{title}” continues with {} {}", pack.id, pack.version))?;
         }
         let mut review = None;
         if let Some(title) = &self.open {
@@ -168,7 +171,7 @@ impl MigrateCommand {
             let n = words::count(assignments.assigned.len(), "assignment", "assignments");
             let secrecy = words::secrecy(secrecy);
             out.line(format!("Opened “{title}” ({secrecy}), {n} taken over"))?;
-            out.note("What was said last time counts once it is confirmed.")?;
+            out.note("Previous answers count once they are confirmed.")?;
             words::note_past_due(self.due, out)?;
         } else {
             let synced = session.synced_workspace()?;
@@ -206,7 +209,7 @@ impl<'a> MigrationPlan<'a> {
         })?;
         let (old_pack, new_pack) = (before.pack(), after.pack());
         if before.hash() == after.hash() {
-            let headline = format!("“{}” is of this version already", assessment.title);
+            let headline = format!("“{}” already uses this version", assessment.title);
             return Err(Failure::usage(headline, "Name another with --to"));
         }
         if !versions::is_version_of(before, &after) {
@@ -214,7 +217,7 @@ impl<'a> MigrationPlan<'a> {
                 "{} asks other questions than {}: no more than half are the same",
                 new_pack.id, old_pack.id
             );
-            let remedy = "Begin another assessment with `muster assessment create`";
+            let remedy = "Create another assessment with `muster assessment create`";
             return Err(Failure::usage(headline, remedy));
         }
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);

@@ -72,7 +72,7 @@ impl<'a> AssessmentContext<'a> {
             None => reviews.max_by_key(|it| (it.state != ReviewState::Closed, it.ordinal, it.id)),
         };
         if named_review.is_some() && review.is_none() {
-            let headline = "That review is of another assessment";
+            let headline = "That review belongs to another assessment";
             return Err(Failure::usage(headline, "Leave one of them out"));
         }
         Ok(Self { workspace, assessment, framework, review: review.map(AsRef::as_ref) })

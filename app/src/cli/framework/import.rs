@@ -81,7 +81,7 @@ impl From<GroupsArgument> for GroupMode {
 }
 
 fn parse_role(text: &str) -> Result<ColumnRole, String> {
-    let to_message = |_err| format!("“{text}” is no role of a column");
+    let to_message = |_err| format!("“{text}” is not a column role");
     serde_json::from_value(json!(text.trim())).map_err(to_message)
 }
 
@@ -92,7 +92,10 @@ impl ImportCommand {
             read.iter().map(|(path, bytes)| import::SourceFile { path, bytes }).collect();
         if self.preview {
             let [file] = source.as_slice() else {
-                return Err(Failure::usage("A preview is of one file", "Name just one"));
+                return Err(Failure::usage(
+                    "Only one file can be previewed at a time",
+                    "Name just one",
+                ));
             };
             let preview = import::preview_list(file).map_err(|err| refuse_import(&err, out))?;
             return print_preview(&preview, out);
@@ -218,7 +221,7 @@ fn print_next_steps(
             let title = &assessment.title;
             let command = format!("muster assessment migrate \"{title}\" --to {name} --dry-run");
             out.note(format!(
-                "“{title}” can go on by it: `{command}` shows what becomes of its answers."
+                "“{title}” can migrate to it: `{command}` shows what becomes of its answers."
             ))?;
         }
     }

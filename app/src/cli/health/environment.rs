@@ -62,7 +62,7 @@ fn check_network() -> HealthFinding {
         Some(address) => {
             good_finding("network", format!("this computer has the address {address}"))
         }
-        None => good_finding("network", "this computer is on no network")
+        None => good_finding("network", "this computer isn't connected to a network")
             .with_remedy("Connect it, or exchange changes by file: `muster bundle export FILE`"),
     }
 }

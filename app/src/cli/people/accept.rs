@@ -41,7 +41,7 @@ pub(in super::super) struct AcceptCommand {
     /// Write the bundle that answers a request file to this file [default: beside the request, as .bundle]
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Replace the file if it is there
+    /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
     /// Accept a request that needs an owner's approval, after you compared the verification words
@@ -63,11 +63,11 @@ impl AcceptCommand {
             }
             (None, Some(_)) if !Path::new(&self.who).exists() => {
                 let headline = tr!("files-no-file", path = &self.who);
-                Err(Failure::usage(headline, "Leave --out out to accept a request by name"))
+                Err(Failure::usage(headline, "Omit --out to accept a request by name"))
             }
             (None, Some(_)) => {
                 let headline = format!("{} is not a request file", self.who);
-                Err(Failure::usage(headline, "Leave --out out to accept a request by name"))
+                Err(Failure::usage(headline, "Omit --out to accept a request by name"))
             }
             (None, None) => self.accept_waiting(session, out).await,
         }

@@ -205,7 +205,10 @@ pub(super) async fn remove_member(
     } else if member.guest {
         format!("{} is removed", member.name)
     } else {
-        format!("{} is removed and keeps what they had; a new key protects what comes", member.name)
+        format!(
+            "{} is removed and keeps what they had; a new key protects future changes",
+            member.name
+        )
     })?;
     out.json(json!({ "removed": member.id, "name": member.name }))
 }
@@ -228,7 +231,7 @@ fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>
         (headline, "You keep what is on this device".to_owned())
     } else {
         let headline = format!("{name} would be removed from “{title}”, with {devices}");
-        (headline, format!("{name} keeps what is on their devices; nobody can take that back"))
+        (headline, format!("{name} keeps what is on their devices; it can't be deleted remotely"))
     };
     let remedy = format!(
         "{keeps}. Nothing new can be read there. What {name} answered stays and counts, as far as it has arrived \
@@ -276,7 +279,7 @@ fn ask_to_revoke(
 ) -> Failure {
     let (name, whose) = (&card.name, owner_phrase(&synced.workspace, member));
     let is_this_device = card.device == synced.workspace.device;
-    let this_device_note = if is_this_device { " It is the one in front of you." } else { "" };
+    let this_device_note = if is_this_device { " It is the device you are using." } else { "" };
     let last_device_note = if member.devices.len() == 1 {
         format!(" It is the last of {}: `muster members reinvite` brings them back.", member.name)
     } else {
@@ -313,13 +316,13 @@ pub(super) async fn renew_invite(
     let workspace = &synced.workspace;
     let invite = find::invite(workspace, wanted)?;
     if !invite.revoked {
-        return Err(Failure::failed("This invitation stands already", ""));
+        return Err(Failure::failed("This invitation is already active", ""));
     }
     let (id, left, expires) = (invite.id, invite.uses_left, invite.expires);
     session.edit(workspace.id, Edit::RenewInvite(id)).await?;
     let uses = if left == 1 { "1 use".to_owned() } else { format!("{left} uses") };
     out.line(format!(
-        "The invitation stands again, in your name: {uses} left, until {}",
+        "The invitation is active again, in your name: {uses} left, until {}",
         local_time::format_minute(expires)
     ))?;
     out.note("Whoever has its ticket can use it. If you don't know who that is, make a new one.")?;

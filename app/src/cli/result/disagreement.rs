@@ -32,7 +32,7 @@ pub(in crate::cli) struct DisagreementCommand {
     /// List all questions with two or more answers, also those on which people agree
     #[arg(long)]
     all: bool,
-    /// Read other people's answers although this review is blind and you haven't submitted yours yet
+    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long)]
     early: bool,
 }

@@ -28,7 +28,7 @@ pub(in crate::cli) struct LiftCommand {
     /// Print only the number of answers
     #[arg(long)]
     count: bool,
-    /// Use other people's answers although this review is blind and you haven't submitted yours yet
+    /// Use other people's answers even if this review is blind and you haven't submitted yours yet
     #[arg(long)]
     early: bool,
 }

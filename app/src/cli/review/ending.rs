@@ -39,7 +39,7 @@ pub(super) async fn reveal_review(
                 "Wait for them, or use --yes: then their answers don't count. Nobody else can read them"
             }
             Secrecy::Open | Secrecy::Blind => {
-                "Wait for them, or use --yes: then what has arrived of their answers counts. It can't be taken back"
+                "Wait for them, or use --yes: the answers received from them so far will count. This can't be undone"
             }
         };
         let mut unfinished: Vec<UnfinishedPart> = Vec::new();
@@ -94,7 +94,7 @@ pub(super) async fn close_review(
                  stay sealed until somebody reveals the review, and nothing in it can be answered or agreed any more. \
                  That can't be undone"
             } else {
-                "Wait for them, or use --yes: what they have not sent by now does not count. It can't be taken back"
+                "Wait for them, or use --yes: answers they haven't sent yet won't count. This can't be undone"
             };
             unfinished.push(UnfinishedPart { headline, remedy });
         }
