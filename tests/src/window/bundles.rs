@@ -158,7 +158,7 @@ fn packing_for_a_need_file_requires_one() {
     press_anywhere(&mut window, "Write a bundle");
     window.get_by_label_contains("Only missing changes").click();
     window.run();
-    window.get_by_label_contains("Members' devices: every").click();
+    window.get_by_label_contains("Members' devices: only").click();
     window.run();
     assert!(shows(&window, "Open need file"));
     assert!(window.get_by_label("Pack").accesskit_node().is_disabled());

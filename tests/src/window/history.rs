@@ -90,7 +90,7 @@ fn other_reviews_can_be_compared() {
 #[test]
 fn a_single_review_is_not_compared() {
     let (mut window, _) = open_page(node_state_with(&[("2026 H1", 3)]), DEFAULT_SIZE);
-    assert!(shows_text(&window, "Two reviews with results"));
+    assert!(shows_text(&window, "needs two reviews with results"));
     press(&mut window, "Open a new review");
     assert_eq!(window.state().state().screen, Screen::NewReview);
 }
