@@ -70,7 +70,7 @@ use crate::{
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
 /// Without a command the window opens; `muster FILE` opens a ticket, bundle, request or framework in it. Every command
-/// works beside a running window on the same data directory.
+/// works beside a running window on the same data directory. The window sees a new workspace at its next start.
 #[derive(Debug, Parser)]
 #[command(name = "muster", version, after_long_help = AFTER_HELP)]
 pub struct CliArgs {

@@ -147,7 +147,7 @@ fn a_member_who_joined_later_becomes_known_by_their_bundle() {
 
     let online = cleo.serve();
     let refused = ben.run(&["--bind", "127.0.0.1", "sync", "--for", "5s", "--to", &online.address]);
-    assert!(refused.err.contains("not recognised as a member's"), "{refused:?}");
+    assert!(refused.err.contains("doesn't belong to a known member"), "{refused:?}");
     let bundle = temp_dir.path().join("cleo.bundle");
     cleo.ok(&["bundle", "export", bundle.to_str().unwrap()]);
     ben.ok(&["bundle", "import", bundle.to_str().unwrap()]);

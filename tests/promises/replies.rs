@@ -296,7 +296,7 @@ fn a_sheet_that_may_be_older_than_a_correction_by_phone_replaces_it_only_on_requ
     for options in [&["--dry-run"][..], &[]] {
         let output = ana.ok(&[&import[..], options].concat());
         let line = output.lines().find(|it| it.contains("? S2 ")).unwrap_or_default();
-        assert!(line.contains("stays: level 5, Optimizing, “by phone”"), "{output}");
+        assert!(line.contains("is kept: level 5, Optimizing, “by phone”"), "{output}");
         assert!(output.contains("My remarks (this column wasn’t read)"), "{output}");
         assert_eq!(level()["option"], "level5");
     }

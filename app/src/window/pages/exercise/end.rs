@@ -192,13 +192,19 @@ fn draw_buttons(
     tried: &[TriedAnswer],
 ) {
     let ticked = &cx.drafts.exercise.confirmed;
-    let is_ticked = |it: &&TriedAnswer| ticked.contains(&(it.guest, it.question.clone()));
+    // After the reveal the ticks aren't shown, and answers can't be confirmed any more.
+    let is_open = context.review.state == ReviewState::Open;
+    let is_ticked =
+        |it: &&TriedAnswer| is_open && ticked.contains(&(it.guest, it.question.clone()));
     let confirmed: Vec<&TriedAnswer> = tried.iter().filter(is_ticked).collect();
     let can_finish = exercise.is_running() && super::why_not_lead(cx, context).is_none();
     let none_ticked = confirmed.is_empty().then_some(tr!("exercise-confirm-none"));
     // An exercise without decisions has tested nothing.
     let is_untested = !confirmed.is_empty() && !exercise.has_decisions();
     let untested = is_untested.then_some(tr!("exercise-confirm-undecided"));
+    if let Some(reason) = untested {
+        feedback::warning_card(ui, reason, "");
+    }
     let is_attaching = cx.drafts.exercise.records.attaching.is_some();
     let busy = is_attaching.then_some(tr!("exercise-attaching"));
     ui.horizontal_wrapped(|ui| {
@@ -210,7 +216,7 @@ fn draw_buttons(
             let unfinished = exercise.is_running().then_some(tr!("exercise-confirm-unfinished"));
             let why_not = cx.read_only().or(unfinished).or(none_ticked).or(untested).or(busy);
             let confirm = Button::primary(tr!("exercise-confirm")).icon(icon::CHECK);
-            context.review.state == ReviewState::Open && confirm.why_not(why_not).ui(ui).clicked()
+            is_open && confirm.why_not(why_not).ui(ui).clicked()
         };
         if is_pressed {
             if can_finish {
