@@ -49,7 +49,7 @@ pub fn read_default(data_dir: &Path) -> Result<Option<ReportTemplate>, FolderErr
 }
 
 /// Reads the template at `path`, which is a folder or a PowerPoint presentation. In a folder, links, hidden files and
-/// folders more than [`MAX_DEPTH`] levels deep are ignored.
+/// folders more than four levels deep are ignored.
 pub fn read_template(path: &Path) -> Result<ReportTemplate, FolderError> {
     if path.is_file() {
         return read_presentation(path);

@@ -73,7 +73,7 @@ impl FaultTrigger {
         self.0.has_fired.store(false, SeqCst);
     }
 
-    /// Returns whether a call has failed since [`Self::arm`].
+    /// Returns whether a call has failed since [`Self::fail_after`].
     pub fn has_fired(&self) -> bool {
         self.0.has_fired.load(SeqCst)
     }
