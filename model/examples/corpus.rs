@@ -192,7 +192,8 @@ const EXPECTED: &[Expected] = &[
     ),
     refused(
         &["ciso-assistant/mapping-nist-csf-2.0-to-iso27001-2022.yaml"],
-        &["mapping set", "343"],
+        // One set for each direction, with 343 rows each.
+        &["2 mapping sets with 686 rows"],
     ),
     accepted(&[CISO_SP_800_171], &[("nodes", 234), ("assessable", 110), ("without-ref", 124)]),
     accepted(&[CISO_CSF], &[("nodes", 134), ("assessable", 106), ("languages", 3)]),
