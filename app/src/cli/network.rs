@@ -103,7 +103,9 @@ impl SyncCommand {
         if names.is_empty() {
             return Err(no_exchange(&synced.workspace, &dialled_endpoints));
         }
-        if !summary.idle {
+        // On a bad line, a connection can end in an orderly way before anything was sent.
+        let has_failed_to_send = summary.sent == 0 && synced.sync.only_here > 0;
+        if !summary.idle || has_failed_to_send {
             return Err(Failure::Failed(advice::on_unfinished_sync(&synced.workspace, &summary)));
         }
         Ok(())
