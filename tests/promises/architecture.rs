@@ -377,6 +377,45 @@ fn type_names_are_unique_in_a_package() {
     assert_eq!(shared, known);
 }
 
+/// Returns whether a parameter is a tuple pattern. `signature` is the text after `fn `.
+fn has_tuple_parameter(signature: &str) -> bool {
+    // Arrows would count as closing brackets.
+    let signature = signature.split(['{', ';']).next().unwrap().replace("->", "");
+    let (mut depth, mut is_in_list, mut previous) = (0_i32, false, ' ');
+    for mark in signature.chars().filter(|it| !it.is_whitespace() && *it != '&') {
+        match mark {
+            '(' if is_in_list && depth == 1 && "(,".contains(previous) => return true,
+            ')' if is_in_list && depth == 1 => return false,
+            '(' | '<' | '[' => {
+                is_in_list |= mark == '(' && depth == 0;
+                depth += 1;
+            }
+            ')' | '>' | ']' => depth -= 1,
+            _ => {}
+        }
+        previous = mark;
+    }
+    false
+}
+
+#[test]
+fn parameters_are_no_tuple_patterns() {
+    assert!(has_tuple_parameter("add(&self, (a, b): (u8, u8)) -> u8 {"));
+    assert!(!has_tuple_parameter("add<F: Fn((u8, u8)) -> u8>(pair: (u8, u8), add: F) {"));
+    let packages = ["model/src/", "sync/src/", "app/src/"];
+    let mut found = Vec::new();
+    for source in sources() {
+        if !packages.iter().any(|it| source.path.starts_with(it)) || is_test(&source.path) {
+            continue;
+        }
+        let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap();
+        let functions = code.split("fn ").skip(1).filter(|it| has_tuple_parameter(it));
+        found
+            .extend(functions.map(|it| format!("{}: {}", source.path, it.lines().next().unwrap())));
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
 #[test]
 fn doc_comments_begin_with_their_subject() {
     let question_words = [

@@ -96,7 +96,7 @@ advice-address-correct = Verbessern, oder kopieren, was `muster address` dort au
 advice-relay-ask = Bei denen, die das Relay betreiben, nach der Adresse fragen
 advice-relay-token = Nur das Token kopieren, ohne Leerzeichen
 
-advice-sync-unfinished = Die Zeit war um, bevor alles ausgetauscht war
+advice-sync-unfinished = Der Abgleich endete, bevor er vollständig war
 advice-sync-unfinished-remedy = Noch einmal abgleichen; was ankam, bleibt
 advice-sync-interrupted = Die Verbindung brach ab, bevor alles ausgetauscht war: { $devices }
 advice-sync-interrupted-remedy = Prüfen, ob Muster dort läuft, dann noch einmal abgleichen; was ankam, bleibt

@@ -90,7 +90,7 @@ advice-address-correct = Correct it, or copy what `muster address` prints on the
 advice-relay-ask = Ask the relay's administrator for its address
 advice-relay-token = Copy only the token, without spaces
 
-advice-sync-unfinished = The sync timed out before it was complete
+advice-sync-unfinished = The sync ended before it was complete
 advice-sync-unfinished-remedy = Sync again; changes already received are kept
 advice-sync-interrupted = The connection was lost before the sync was complete: { $devices }
 advice-sync-interrupted-remedy = Make sure Muster is running there, then sync again; changes already received are kept
