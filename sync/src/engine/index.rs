@@ -5,7 +5,7 @@
 //! device's log has forked, a sequence number has several ids. Each bucket and each group has a digest, and the *root*
 //! digest covers all groups.
 //!
-//! When an assessment is destroyed, its envelopes lose their payloads. An envelope may arrive without its payload
+//! The envelopes of a destroyed assessment lose their payloads. An envelope may arrive without its payload
 //! before this device knows of such a destruction. It is then indexed as a *placeholder*, under its id with all bits
 //! inverted. So the real id still counts as missing and is requested from peers, while replicas can compare and
 //! exchange placeholders like other envelopes.

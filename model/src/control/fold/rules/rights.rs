@@ -4,7 +4,7 @@
 //! target, so it must be known before the history is read. The history is therefore read repeatedly, and each reading
 //! applies the revocations found in the previous one (see [`revocations`](crate::control::fold::revocations)).
 //!
-//! When a reading first meets a valid revocation, it only records it for the next reading, and rejects it as
+//! A reading that meets a valid revocation for the first time only records it for the next reading, and rejects it as
 //! [`RejectReason::Circular`]. That reason remains in the final log only if the readings never settle.
 
 use std::collections::BTreeSet;
