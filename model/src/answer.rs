@@ -2,13 +2,16 @@
 
 mod check_code;
 
-use std::sync::Arc;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     evidence::Evidence,
-    ids::{DeviceId, EditId, MemberId, OptionId},
+    ids::{DeviceId, EditId, MemberId, NodeId, OptionId},
     time::{Date, Timestamp},
 };
 
@@ -191,6 +194,22 @@ impl AnswerState {
             (it, current) => it.is_some() != current.is_some(),
         })
     }
+}
+
+/// Collects the answers of a lane into a map that takes little memory: equal answers share one allocation, and a tree
+/// that is built from a complete list has full nodes.
+pub(crate) fn compact_answers(
+    answers: impl IntoIterator<Item = (NodeId, AnswerState)>,
+) -> BTreeMap<NodeId, AnswerState> {
+    let mut distinct: BTreeSet<Arc<Answer>> = BTreeSet::new();
+    let mut answers: Vec<(NodeId, AnswerState)> = answers.into_iter().collect();
+    for answer in answers.iter_mut().filter_map(|(_, state)| state.now.answer.as_mut()) {
+        match distinct.get(answer) {
+            Some(equal) => *answer = Arc::clone(equal),
+            None => drop(distinct.insert(Arc::clone(answer))),
+        }
+    }
+    answers.into_iter().collect()
 }
 
 /// One entry in the history of a respondent's answers to a question.

@@ -59,6 +59,7 @@ pub fn in_language<'a>(text: &'a LocalizedText, language: &str) -> &'a str {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Framework {
     pack: Pack,
+    canonical: Arc<[u8]>,
     hash: FrameworkHash,
     /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for each level below.
     paths: BTreeMap<NodeId, Box<[usize]>>,
@@ -67,11 +68,10 @@ pub struct Framework {
 impl Framework {
     /// Wraps a pack that passed all checks.
     fn from_checked_pack(pack: Pack) -> Self {
-        let hash = canonical::hash(&canonical::canonical_bytes(&pack));
-        Self::with_hash(hash, pack)
+        Self::with_canonical_bytes(&canonical::canonical_bytes(&pack), pack)
     }
 
-    fn with_hash(hash: FrameworkHash, pack: Pack) -> Self {
+    fn with_canonical_bytes(bytes: &[u8], pack: Pack) -> Self {
         let mut paths = BTreeMap::new();
         let mut to_visit: Vec<(Vec<usize>, &[Node])> = vec![(Vec::new(), &pack.nodes)];
         while let Some((parent_path, nodes)) = to_visit.pop() {
@@ -82,12 +82,12 @@ impl Framework {
                 to_visit.push((path, &node.children));
             }
         }
-        Self { pack, hash, paths }
+        Self { pack, canonical: bytes.into(), hash: canonical::hash(bytes), paths }
     }
 
     /// Returns the canonical bytes. Equal content has equal bytes, and parsing them returns the same framework.
     pub fn canonical_bytes(&self) -> Vec<u8> {
-        canonical::canonical_bytes(&self.pack)
+        self.canonical.to_vec()
     }
 
     /// Returns the framework with `language` preferred for its texts. English replaces missing texts. Ids, rules and

@@ -74,6 +74,11 @@ impl EnvelopeKind {
         }
     }
 
+    /// Returns whether envelopes of this kind carry the control history or its keys.
+    pub const fn is_control(self) -> bool {
+        matches!(self, Self::Control | Self::Keys)
+    }
+
     /// Returns whether an envelope of this kind can lose its content. All other kinds are needed to read the log.
     pub const fn may_be_bare(self) -> bool {
         match self {

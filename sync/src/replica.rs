@@ -8,7 +8,6 @@
 
 mod board;
 mod bundles;
-mod closed_reviews;
 mod device_logs;
 mod erasure;
 mod founding;
@@ -17,6 +16,7 @@ mod guests;
 mod ingest;
 mod join;
 mod key_distribution;
+mod lazy_lanes;
 mod migrate;
 mod names;
 mod network_info;
@@ -54,10 +54,10 @@ use rayon::prelude::*;
 
 pub use self::{
     bundles::{BundleRefusal, BundleSummary},
-    closed_reviews::{ReadRows, SavedReviews},
     founding::{FoundingNames, WorkspaceFounding},
     ingest::IngestResult,
     join::{JoinAnswer, JoinRequest},
+    lazy_lanes::{LazyLaneSource, ReadRows, SavedReviews},
     verification::VerifyProblem,
     write::WriteError,
 };
@@ -66,7 +66,7 @@ use self::{
     key_distribution::KeyDistribution, quota::StorageQuota, removal::ReceivedState,
 };
 use crate::{
-    crypto_provider::CryptoProvider,
+    crypto_provider::{CryptoProvider, SystemCrypto},
     engine::index::{DevicePrefix, EnvelopeIndex, IndexEntry, placeholder_id},
     envelope::{EnvelopeHeader, EnvelopeKind, VerifiedEnvelope},
     identity::Identity,
@@ -110,10 +110,10 @@ struct DerivedState {
     /// Envelopes whose keys aren't here, by key.
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
-    /// Lanes of closed reviews that aren't decrypted at the start, with their rows in the log; see [`closed_reviews`].
-    deferred_lanes: BTreeMap<StreamId, Vec<u64>>,
-    /// Set if reading one of the `deferred_lanes` failed. The snapshot then lacks answers, and must not be cached.
-    has_deferred_read_failed: Arc<AtomicBool>,
+    /// Rows of each lane and board, during the first pass over the log; see [`lazy_lanes`].
+    deferred_rows: Option<BTreeMap<StreamId, Vec<u64>>>,
+    /// Set if loading a lane on demand failed. The snapshot then lacks answers, and must not be cached.
+    has_lazy_read_failed: Arc<AtomicBool>,
     /// Edits of lanes and boards that aren't applied yet.
     pending_edits: Vec<(EnvelopeKind, DocumentChange)>,
     views: WorkspaceViews,
@@ -129,7 +129,11 @@ impl DerivedState {
         let proofs =
             move |claim: &JoinClaim<'_>| ticket::verify_claim(&*verifier, workspace, claim);
         let mut views = WorkspaceViews::new(workspace, device, Arc::new(proofs));
-        views.set_task_runner(|tasks| tasks.par_iter_mut().for_each(|it| it()));
+        views.set_task_runner(|tasks| match tasks {
+            [] => {}
+            [task] => task(),
+            several => several.par_iter_mut().for_each(|it| it()),
+        });
         Self {
             last_row: 0,
             index: EnvelopeIndex::default(),
@@ -139,8 +143,8 @@ impl DerivedState {
             keys: KeyDistribution::new(workspace),
             sealed: BTreeMap::new(),
             packs: PackParts::default(),
-            deferred_lanes: BTreeMap::new(),
-            has_deferred_read_failed: Arc::default(),
+            deferred_rows: None,
+            has_lazy_read_failed: Arc::default(),
             pending_edits: Vec::new(),
             views,
             warnings: Vec::new(),
@@ -161,20 +165,18 @@ impl Replica {
         identity: Identity,
         store: Box<dyn EnvelopeStore>,
     ) -> Result<Self, StoreError> {
-        Self::open_saved(workspace, identity, store, None)
+        Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, None)
     }
 
-    /// Opens a workspace like [`Self::open_saved`], with another source of randomness than the system's.
+    /// Opens a workspace with the given source of randomness. With `lazy`, lanes are loaded only when they are needed.
     pub fn open_with(
         crypto: Arc<dyn CryptoProvider>,
         workspace: WorkspaceId,
         identity: Identity,
         store: Box<dyn EnvelopeStore>,
-        saved: Option<SavedReviews>,
+        lazy: Option<LazyLaneSource>,
     ) -> Result<Self, StoreError> {
-        let mut state = DerivedState::new(workspace, identity.device_id(), &crypto);
-        let lanes = saved.iter().flat_map(|it| it.lanes.keys());
-        state.deferred_lanes = lanes.map(|it| (*it, Vec::new())).collect();
+        let state = DerivedState::new(workspace, identity.device_id(), &crypto);
         let mut replica = Self {
             workspace,
             identity,
@@ -185,10 +187,10 @@ impl Replica {
             new_envelopes: Vec::new(),
             last_received: ReceivedState::default(),
         };
-        replica.refresh()?;
-        if let Some(saved) = saved {
-            replica.restore_reviews(saved)?;
+        if let Some(source) = lazy {
+            replica.read_log_by_review(source)?;
         }
+        replica.refresh()?;
         replica.note_received_history();
         replica.wipe_erased()?;
         replica.new_envelopes.clear();
@@ -240,7 +242,7 @@ impl Replica {
             for (stored, verified) in page.iter().zip(verified) {
                 match verified {
                     Ok(envelope) => {
-                        if let Some(rows) = self.state.deferred_lane_rows(&envelope) {
+                        if let Some(rows) = self.state.deferred_rows_of(&envelope) {
                             rows.push(stored.row);
                         }
                         self.apply_envelope(envelope);
@@ -321,7 +323,7 @@ impl Replica {
     fn apply_envelope(&mut self, envelope: VerifiedEnvelope) {
         let header = envelope.header();
         let (id, author, seq) = (envelope.id(), header.author, header.seq);
-        let is_control = matches!(header.kind, EnvelopeKind::Control | EnvelopeKind::Keys);
+        let is_control = header.kind.is_control();
         let entry = IndexEntry { id, author, seq, is_control };
         let DerivedState { index, device_logs, quota, erasures, views, .. } = &mut self.state;
         // A bare envelope adds nothing if the same envelope is already here, complete or bare.
@@ -342,20 +344,19 @@ impl Replica {
             erasures.add_complete(&envelope);
         }
         quota.count_record(Some(author), envelope.record().len());
-        // An envelope is opened only after its predecessor in its author's log, so one arrival can release several.
-        let accepted = device_logs.add_envelope(envelope);
-        for envelope in &accepted {
-            let header = envelope.header();
-            views.add_log_link(header.author, envelope.id(), header.prev);
-        }
-        for envelope in accepted {
+        // Content is opened only after its predecessor in its author's log, so one arrival can release several. The
+        // control history has an order of its own, and doesn't wait: a missing answer must not hold up an admission.
+        let control = is_control.then(|| envelope.clone());
+        let mut released = device_logs.add_envelope(envelope, views);
+        released.retain(|it| !it.header().kind.is_control());
+        for envelope in control.into_iter().chain(released) {
             self.open_envelope(envelope);
         }
     }
 
     /// Opens an envelope, or keeps it until its key comes.
     fn open_envelope(&mut self, envelope: VerifiedEnvelope) {
-        if envelope.is_bare() || self.state.deferred_lane_rows(&envelope).is_some() {
+        if envelope.is_bare() || self.state.deferred_rows_of(&envelope).is_some() {
             return;
         }
         let key = envelope.header().key;

@@ -90,7 +90,8 @@ impl DocumentEdit {
             return Err(EditError::Unreadable);
         }
         let id = content.edit_id(stream, author, bytes);
-        let EditContent { parents, start, at, entries } = content;
+        let EditContent { mut parents, start, at, entries } = content;
+        parents.shrink_to_fit();
         let entries = entries.into_iter().collect();
         Ok(Self { id, author, parents, start, at, entries })
     }

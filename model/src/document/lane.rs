@@ -17,7 +17,10 @@ use super::{
     shared_document::{ConcurrentValues, SharedDocument},
 };
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording},
+    answer::{
+        Answer, AnswerBasis, AnswerState, AnswerValue, AnswerVersion, PastAnswer, Recording,
+        compact_answers,
+    },
     evidence::Evidence,
     ids::{EditId, NodeId},
     time::Timestamp,
@@ -102,15 +105,15 @@ impl Lane<'_> {
     }
 
     fn read_answers(self, at: Option<&[EditId]>) -> BTreeMap<NodeId, AnswerState> {
-        let mut answers = BTreeMap::new();
+        let mut answers = Vec::new();
         for (key, values) in self.0.entries(at) {
             let values = self.drop_replaced(&key, values);
             let mut values = values.iter().map(read_value);
             if let (Ok(question), Some(now)) = (key.parse(), values.next()) {
-                answers.insert(question, AnswerState { now, conflicting_values: values.collect() });
+                answers.push((question, AnswerState { now, conflicting_values: values.collect() }));
             }
         }
-        answers
+        compact_answers(answers)
     }
 
     /// Removes from the concurrent `values` of `key` those that another value replaces through its [`ReplacementMark`].

@@ -30,7 +30,7 @@ pub fn hash(bytes: &[u8]) -> FrameworkHash {
 
 impl Serialize for Framework {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_bytes(&self.canonical_bytes())
+        to.serialize_bytes(&self.canonical)
     }
 }
 
@@ -39,7 +39,7 @@ impl<'de> Deserialize<'de> for Framework {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let canonical = ByteBuf::deserialize(from)?;
         let pack = serde_json::from_slice(&canonical).map_err(D::Error::custom)?;
-        Ok(Self::with_hash(hash(&canonical), pack))
+        Ok(Self::with_canonical_bytes(&canonical, pack))
     }
 }
 

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{LaneAccess, LaneView, Review, ReviewAlarm, Workspace, collect_answers};
 use crate::{
-    answer::AnswerState,
+    answer::{AnswerState, compact_answers},
     framework::Framework,
     ids::{EditId, MemberId, NodeId},
     scoring,
@@ -83,7 +83,9 @@ impl From<LaneView> for SavedLane {
 impl From<SavedLane> for LaneView {
     fn from(saved: SavedLane) -> Self {
         let SavedLane { member, access, submitted, answers, counted, late, alarm } = saved;
-        let counted = counted.unwrap_or_else(|| Arc::clone(&answers));
+        let compact = |it| Arc::new(compact_answers(Arc::unwrap_or_clone(it)));
+        let answers = compact(answers);
+        let counted = counted.map_or_else(|| Arc::clone(&answers), compact);
         Self { member, access, submitted, answers, counted, late, alarm }
     }
 }

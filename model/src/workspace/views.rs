@@ -15,6 +15,7 @@ mod documents;
 mod expired;
 mod fingerprint;
 mod lane;
+mod log_order;
 mod review;
 mod settings;
 mod sign_off;
@@ -30,7 +31,7 @@ use std::{
 };
 
 use self::{
-    authority::DeviceLogs, documents::DocumentStore, lane::pinned_edits, review::ReviewCache,
+    documents::DocumentStore, lane::pinned_edits, log_order::LogOrder, review::ReviewCache,
     sign_off::CheckedSignature,
 };
 use crate::{
@@ -50,6 +51,7 @@ use crate::{
 pub use self::{
     confirmation::ReceivedHistory,
     documents::{CompleteLane, CompleteLanes, ReadLane, RunTasks, Task},
+    log_order::LogLink,
 };
 
 pub(crate) use self::fingerprint::fingerprint_text;
@@ -75,7 +77,7 @@ pub struct WorkspaceViews {
     /// Whether the lanes and boards were built with the current control history.
     is_up_to_date: bool,
     frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
-    logs: DeviceLogs,
+    logs: LogOrder,
     documents: DocumentStore,
     cache: ReviewCache,
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
@@ -135,7 +137,7 @@ impl WorkspaceViews {
             next_state: None,
             is_up_to_date: false,
             frameworks: BTreeMap::new(),
-            logs: DeviceLogs::default(),
+            logs: LogOrder::default(),
             documents: DocumentStore::default(),
             cache: ReviewCache::default(),
             checked_signatures: BTreeMap::new(),
@@ -184,16 +186,19 @@ impl WorkspaceViews {
         reject_reason
     }
 
-    /// Records that `author` wrote `envelope` directly after `previous`.
+    /// Records the place of an envelope in its author's log.
     ///
     /// Call this for every envelope, also one that can't be decrypted, and before adding its content. If the device is
     /// removed, only the changes up to a certain point of its log count.
-    pub fn add_log_link(&mut self, author: DeviceId, envelope: EnvelopeId, previous: EnvelopeId) {
-        if self.logs.add_envelope(author, envelope, previous)
-            && self.documents.authority.has_cutoffs(author)
-        {
+    pub fn add_log_link(&mut self, link: LogLink) {
+        if self.logs.add_link(link) && self.documents.authority.has_cutoffs(link.author) {
             self.is_up_to_date = false;
         }
+    }
+
+    /// Returns whether [`Self::add_log_link`] recorded `envelope` as number `seq` of `author`.
+    pub fn has_log_link(&self, author: DeviceId, seq: u32, envelope: EnvelopeId) -> bool {
+        self.logs.contains(author, seq, envelope)
     }
 
     pub fn add_framework(&mut self, framework: impl Into<Arc<Framework>>) {

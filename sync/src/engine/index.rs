@@ -119,6 +119,10 @@ impl EnvelopeIndex {
         bucket.ids.insert((entry.seq, entry.id), entry.is_control);
         let placeholder = placeholder_id(&entry.id);
         bucket.ids.remove(&(entry.seq, placeholder));
+        if u32::try_from(bucket.ids.len()) == Ok(BUCKET_SIZE) {
+            // A tree that is built from a complete list takes a third less memory than one that grew.
+            bucket.ids = std::mem::take(&mut bucket.ids).into_iter().collect();
+        }
         self.placeholders.remove(&placeholder);
         true
     }

@@ -120,7 +120,7 @@ impl NodeActor {
     /// Reads the log of every workspace on disk that is neither open nor in `self.cached_workspaces`, and forgets open
     /// workspaces whose log was deleted.
     ///
-    /// If a workspace has an entry in `reusable_snapshots`, its closed reviews are taken from there, which is faster
+    /// If a workspace has an entry in `reusable_snapshots`, its reviews are taken from there, which is faster
     /// than decrypting them again.
     fn load_workspaces(
         &mut self,

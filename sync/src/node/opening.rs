@@ -7,7 +7,7 @@ use crate::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
     refusal::EditRefusal,
-    replica::{Replica, SavedReviews},
+    replica::{LazyLaneSource, Replica, SavedReviews},
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, folder},
 };
 
@@ -18,7 +18,7 @@ pub(super) struct OpenedReplica {
     pub(super) read_only: Option<String>,
 }
 
-/// Opens the workspace in `dir` with the keys in `identity`. `saved` holds closed reviews from the last run's snapshot,
+/// Opens the workspace in `dir` with the keys in `identity`. `saved` holds the reviews of the last run's snapshot,
 /// which then needn't be decrypted again.
 pub(super) fn open_workspace(
     dir: &WorkspaceDir,
@@ -29,7 +29,10 @@ pub(super) fn open_workspace(
     let store = Box::new(store.with_local_key(identity.local_key()));
     // `saved` refers to row numbers, which a repair changes.
     let saved = saved.filter(|_| repair_notice.is_none());
-    let replica = Replica::open_saved(dir.workspace(), identity, store, saved)?;
+    let log = dir.log_path();
+    let read_rows = Box::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
+    let source = LazyLaneSource { read_rows, saved };
+    let replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
     Ok(OpenedReplica { replica, repair_notice, read_only })
 }
 

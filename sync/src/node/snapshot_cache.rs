@@ -6,8 +6,8 @@
 //! content = LogState | last row | complete lanes | snapshot | SyncState as JSON     in postcard, sealed with the local key
 //! ```
 //!
-//! The cache also speeds up reading the log. The lanes of closed reviews never change, so those that were fully applied
-//! (*complete lanes*) aren't decrypted again: their reviews are taken from the cached snapshot.
+//! The cache also speeds up reading the log. Lanes that were fully applied (*complete lanes*) are decrypted only when
+//! they are needed: the reviews are taken from the cached snapshot.
 //!
 //! **Invariant:** a cached snapshot is used only while the executable and the log are unchanged since it was written.
 //! It is for display: nothing is written or sent on its basis. Deleting the file only slows the next start.
@@ -152,14 +152,12 @@ impl CachedWorkspace {
         Some(Self { dir: dir.clone(), synced, key, state, last_row, lanes })
     }
 
-    /// Returns the closed reviews for opening the workspace, if the log is unchanged.
+    /// Returns the reviews for opening the workspace, if the log is unchanged.
     pub(super) fn saved_reviews(&self) -> Option<SavedReviews> {
-        let log = self.dir.log_path();
         self.is_current().then(|| SavedReviews {
             workspace: Arc::clone(&self.synced.workspace),
             lanes: self.lanes.clone(),
             last_row: self.last_row,
-            read_rows: Box::new(move |rows| SqliteStore::read_rows(&log, rows)),
         })
     }
 

@@ -1,16 +1,22 @@
 //! The log of each device: the chain of envelopes that it wrote, each naming the previous one.
 //!
 //! **Invariant:** an envelope is accepted once, and only after its author's previous one. If a log forks (an old backup
-//! was restored, a machine was cloned), both branches are accepted and the fork is reported.
+//! was restored, a machine was cloned), both branches are accepted and the fork is reported. Lanes, boards and packs are
+//! read from accepted envelopes only; the control history is read as soon as it arrives.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId};
+use muster_model::{
+    ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId},
+    workspace::views::{LogLink, WorkspaceViews},
+};
 
 use super::WriteError;
 use crate::{
     crypto_provider::CryptoProvider,
-    envelope::{EnvelopeDraft, EnvelopeKind, NO_PREV, VerifiedEnvelope, seal_envelope},
+    envelope::{
+        EnvelopeDraft, EnvelopeHeader, EnvelopeKind, NO_PREV, VerifiedEnvelope, seal_envelope,
+    },
     identity::Identity,
     keys::ContentKey,
     refusal::EditRefusal,
@@ -57,11 +63,9 @@ impl LogWriter<'_> {
     }
 }
 
-/// Every device's log up to its first gap, and the envelopes that wait behind gaps.
+/// The ends of every device's log, and the envelopes that wait behind gaps. The views keep the accepted envelopes.
 #[derive(Debug, Default)]
 pub(super) struct DeviceLogs {
-    /// Accepted envelopes with their author and number.
-    accepted: BTreeMap<EnvelopeId, (DeviceId, u32)>,
     /// Envelopes that nothing follows in their author's log: one, or one for each branch of a fork.
     branch_ends: BTreeMap<DeviceId, BTreeSet<LogHead>>,
     /// Envelopes whose predecessor is missing, by that predecessor.
@@ -69,43 +73,35 @@ pub(super) struct DeviceLogs {
 }
 
 impl DeviceLogs {
-    /// Adds an envelope. Returns the envelopes that are accepted now, each after its predecessor.
-    pub(super) fn add_envelope(&mut self, envelope: VerifiedEnvelope) -> Vec<VerifiedEnvelope> {
-        let mut out = Vec::new();
+    /// Adds an envelope. Returns the envelopes that are accepted now, each after its predecessor, and links them in
+    /// `views`.
+    pub(super) fn add_envelope(
+        &mut self,
+        envelope: VerifiedEnvelope,
+        views: &mut WorkspaceViews,
+    ) -> Vec<VerifiedEnvelope> {
+        let mut accepted = Vec::new();
         let mut to_visit = vec![envelope];
         while let Some(envelope) = to_visit.pop() {
-            let (id, prev) = (envelope.id(), envelope.header().prev);
-            if self.accepted.contains_key(&id) {
+            let (id, EnvelopeHeader { author, seq, prev, .. }) =
+                (envelope.id(), *envelope.header());
+            if views.has_log_link(author, seq, id) {
                 continue;
             }
-            if self.has_accepted_predecessor(&envelope) {
-                self.accept_envelope(&envelope);
-                to_visit.extend(self.waiting.remove(&id).unwrap_or_default().into_values());
-                out.push(envelope);
-            } else {
+            let previous = LogHead { seq: seq.saturating_sub(1), id: prev };
+            let is_first = seq == 1 && prev == NO_PREV;
+            if !is_first && !views.has_log_link(author, previous.seq, prev) {
                 self.waiting.entry(prev).or_default().insert(id, envelope);
+                continue;
             }
+            views.add_log_link(LogLink { author, seq, envelope: id, previous: prev });
+            let branch_ends = self.branch_ends.entry(author).or_default();
+            branch_ends.remove(&previous);
+            branch_ends.insert(LogHead { seq, id });
+            to_visit.extend(self.waiting.remove(&id).unwrap_or_default().into_values());
+            accepted.push(envelope);
         }
-        out
-    }
-
-    /// Returns whether `envelope` is the first of its author's log, or directly follows an accepted one of that author.
-    fn has_accepted_predecessor(&self, envelope: &VerifiedEnvelope) -> bool {
-        let header = envelope.header();
-        if header.prev == NO_PREV {
-            return header.seq == 1;
-        }
-        self.accepted.get(&header.prev).is_some_and(|(author, seq)| {
-            *author == header.author && seq.checked_add(1) == Some(header.seq)
-        })
-    }
-
-    fn accept_envelope(&mut self, envelope: &VerifiedEnvelope) {
-        let (id, header) = (envelope.id(), envelope.header());
-        self.accepted.insert(id, (header.author, header.seq));
-        let branch_ends = self.branch_ends.entry(header.author).or_default();
-        branch_ends.remove(&LogHead { seq: header.seq.saturating_sub(1), id: header.prev });
-        branch_ends.insert(LogHead { seq: header.seq, id });
+        accepted
     }
 
     /// Returns the end of the longest branch of `device`'s log.

@@ -15,12 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::ids::{EnvelopeId, StreamId};
 
-use super::{DerivedState, Replica};
-use crate::{
-    engine::index::IndexEntry,
-    envelope::{self, SealedEnvelope},
-    store::StoreError,
-};
+use super::{DerivedState, PAGE, Replica};
+use crate::{engine::index::IndexEntry, envelope::VerifiedEnvelope, store::StoreError};
 
 /// Name of a local value that is `[1]` while the log's file may still contain destroyed content.
 const WIPE_PENDING: &str = "destroyed-untidy";
@@ -31,8 +27,8 @@ const FILES_PENDING: &str = "destroyed-files";
 #[derive(Debug, Default)]
 pub(super) struct ErasureIndex {
     destroyed_streams: BTreeSet<StreamId>,
-    /// Envelopes of all lanes and boards that are stored with their content, by stream.
-    pub(super) with_payload: BTreeMap<StreamId, BTreeSet<EnvelopeId>>,
+    /// Number of envelopes of each lane and board that are stored with their content.
+    pub(super) with_payload: BTreeMap<StreamId, usize>,
     /// Envelopes that are here without their content.
     bare: BTreeMap<EnvelopeId, (StreamId, IndexEntry)>,
     /// Set if the replica's derived state is wrong and must be rebuilt: a bare envelope got its content, or a
@@ -42,7 +38,7 @@ pub(super) struct ErasureIndex {
 
 impl ErasureIndex {
     /// Returns whether the content of `envelope` is destroyed.
-    pub(super) fn is_erased(&self, envelope: &envelope::VerifiedEnvelope) -> bool {
+    pub(super) fn is_erased(&self, envelope: &VerifiedEnvelope) -> bool {
         let header = envelope.header();
         header.kind.may_be_bare() && self.destroyed_streams.contains(&header.stream)
     }
@@ -58,12 +54,13 @@ impl ErasureIndex {
     }
 
     /// Adds an envelope with its content.
-    pub(super) fn add_complete(&mut self, envelope: &envelope::VerifiedEnvelope) {
+    pub(super) fn add_complete(&mut self, envelope: &VerifiedEnvelope) {
         let header = envelope.header();
         if !header.kind.may_be_bare() {
             return;
         }
-        self.with_payload.entry(header.stream).or_default().insert(envelope.id());
+        let count = self.with_payload.entry(header.stream).or_default();
+        *count = count.saturating_add(1);
         // If it was here as a bare envelope, the state is rebuilt, so that its payload is applied too.
         self.needs_rebuild |= self.bare.remove(&envelope.id()).is_some();
     }
@@ -101,26 +98,25 @@ impl Replica {
             self.rebuild_state()?;
         }
         let ErasureIndex { destroyed_streams, with_payload, .. } = &self.state.erasures;
-        let destroyed = destroyed_streams.iter().filter_map(|it| with_payload.get(it));
-        let ids: Vec<EnvelopeId> = destroyed.flatten().copied().collect();
-        if ids.is_empty() {
+        if !destroyed_streams.iter().any(|it| with_payload.contains_key(it)) {
             return Ok(());
         }
-        // If this fails, the ids stay in `with_payload`, and the next call tries again.
-        self.erase_payloads(&ids)?;
+        // If this fails, the streams stay in `with_payload`, and the next call tries again.
+        self.erase_payloads()?;
         self.rebuild_state()?;
         self.wipe_erased()
     }
 
-    /// Replaces envelopes by bare ones.
-    fn erase_payloads(&mut self, ids: &[EnvelopeId]) -> Result<(), StoreError> {
-        let mut bare = Vec::with_capacity(ids.len());
-        for id in ids {
-            let Some(record) = self.store.read_record(*id)? else { continue };
-            match SealedEnvelope::parse(&record).and_then(|it| it.verify(self.workspace)) {
-                Ok(envelope) => bare.push(envelope.without_payload()),
-                Err(err) => tracing::warn!(?err, id = %id.short(), "not destroyed"),
-            }
+    /// Searches the log for envelopes with destroyed content, and replaces them by bare ones.
+    fn erase_payloads(&mut self) -> Result<(), StoreError> {
+        let (key, erasures) = (self.identity.local_key(), &self.state.erasures);
+        let mut bare = Vec::new();
+        let mut page = self.store.records_after(0, PAGE)?;
+        while let Some(last) = page.last() {
+            let envelopes = page.iter().filter_map(|it| it.verify(self.workspace, &key).ok());
+            let destroyed = envelopes.filter(|it| erasures.is_erased(it) && !it.is_bare());
+            bare.extend(destroyed.map(|it| it.without_payload()));
+            page = self.store.records_after(last.row, PAGE)?;
         }
         self.store.begin()?;
         let mut done = self.store.replace_envelopes(&bare);

@@ -26,6 +26,8 @@ struct PackPart {
 pub(super) struct PackParts {
     /// Parts by their numbers, for each pack and total number of parts.
     parts: BTreeMap<(FrameworkHash, u16), BTreeMap<u16, Vec<u8>>>,
+    /// Frameworks that an earlier run has checked. Their packs needn't be parsed again.
+    pub(super) checked: BTreeMap<FrameworkHash, Arc<Framework>>,
 }
 
 impl PackParts {
@@ -47,6 +49,11 @@ impl PackParts {
         }
         let canonical: Vec<u8> = parts.values().flatten().copied().collect();
         self.parts.remove(&key);
+        if let Some(it) =
+            self.checked.get(&part.pack).filter(|it| it.canonical_bytes() == canonical)
+        {
+            return Ok(Some(Arc::clone(it)));
+        }
         let framework = crypto.read_pack(&canonical).map_err(|problems| {
             let first = problems.first().map(ToString::to_string).unwrap_or_default();
             PackFlaw::Bad { problems: problems.len(), first }

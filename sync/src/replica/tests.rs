@@ -26,11 +26,11 @@ use crate::{
 };
 
 mod bundles;
-mod closed_reviews;
 mod erasure;
 mod guests;
 mod join_by_file;
 mod joining;
+mod lazy_lanes;
 mod quota;
 mod removal;
 mod several_devices;

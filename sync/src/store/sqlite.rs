@@ -74,6 +74,8 @@ impl SqliteStore {
 
     /// Opens the log at `path` for reading only. It must be there. Damaged records are left in it; they don't verify.
     pub fn open_read_only(path: &Path) -> Result<Self, StoreError> {
+        // A missing or unreadable file is an I/O error. SQLite's own error would be taken for `NotWritable`.
+        File::open(path)?;
         Self::check_integrity(file::open_read_only(path)?)
     }
 
@@ -112,8 +114,13 @@ impl SqliteStore {
     /// Reads some rows of the log at `path`, which may be open for writing. Nothing is checked.
     pub(crate) fn read_rows(path: &Path, rows: &[u64]) -> Result<Vec<StoredRecord>, StoreError> {
         let mut log = Self::new(file::open_read_only(path)?)?;
-        let records = rows.iter().map(|it| log.records_after(it.saturating_sub(1), 1));
-        Ok(records.collect::<Result<Vec<_>, _>>()?.concat())
+        // Outside a transaction, each query would take and release a lock.
+        log.execute_cached("BEGIN")?;
+        let mut records = Vec::with_capacity(rows.len());
+        for row in rows {
+            records.extend(log.records_after(row.saturating_sub(1), 1)?);
+        }
+        Ok(records)
     }
 
     /// Wraps `db` in a store, if `SQLite` finds its pages consistent.

@@ -24,10 +24,10 @@ use muster_sync::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
     replica::{
-        FoundingNames, JoinAnswer, JoinRequest, Replica, SavedReviews, WorkspaceFounding,
-        WriteError,
+        FoundingNames, JoinAnswer, JoinRequest, LazyLaneSource, Replica, SavedReviews,
+        WorkspaceFounding, WriteError,
     },
-    store::{EnvelopeStore, SqliteStore, StoredRecord},
+    store::{EnvelopeStore, SqliteStore},
     ticket::Ticket,
 };
 
@@ -93,21 +93,10 @@ fn store_in_memory(
 }
 
 /// Returns what a device keeps for its next start.
-fn save_reviews(
-    snapshot: &Workspace,
-    lanes: CompleteLanes,
-    records: Vec<StoredRecord>,
-) -> SavedReviews {
+fn save_reviews(snapshot: &Workspace, lanes: CompleteLanes, last_row: u64) -> SavedReviews {
     let bytes = snapshot.to_bytes().expect("a snapshot can be written");
     let workspace = Workspace::from_bytes(&bytes).expect("a snapshot can be read");
-    SavedReviews {
-        workspace: Arc::new(workspace),
-        lanes,
-        last_row: records.last().map_or(0, |it| it.row),
-        read_rows: Box::new(move |rows| {
-            Ok(records.iter().filter(|it| rows.contains(&it.row)).cloned().collect())
-        }),
-    }
+    SavedReviews { workspace: Arc::new(workspace), lanes, last_row }
 }
 
 impl World {
@@ -415,7 +404,7 @@ impl World {
         verified.clone()
     }
 
-    /// Restarts the device `name` with its store, which works again. Closed reviews are taken from what was shown last, unless
+    /// Restarts the device `name` with its store, which works again. Reviews are taken from what was shown last, unless
     /// the store has failed.
     ///
     /// # Panics
@@ -430,10 +419,16 @@ impl World {
         let mut store = replica.close();
         store.rollback().expect("a transaction can be rolled back");
         let records = store.records_after(0, usize::MAX).expect("the log can be read");
+        let last_row = records.last().map_or(0, |it| it.row);
+        // Every third start is one after a crash or an update, without a saved snapshot.
+        let snapshot = snapshot.filter(|_| last_row % 3 != 0);
         let saved =
-            snapshot.and_then(|(snapshot, lanes)| Some(save_reviews(&snapshot, lanes?, records)));
-        let crypto = Arc::clone(&self.crypto);
-        let opened = Replica::open_with(crypto, workspace, identity, store, saved);
+            snapshot.and_then(|(snapshot, lanes)| Some(save_reviews(&snapshot, lanes?, last_row)));
+        let read_rows = Box::new(move |rows: &[u64]| {
+            Ok(records.iter().filter(|it| rows.binary_search(&it.row).is_ok()).cloned().collect())
+        });
+        let (crypto, lazy) = (Arc::clone(&self.crypto), LazyLaneSource { read_rows, saved });
+        let opened = Replica::open_with(crypto, workspace, identity, store, Some(lazy));
         let replica = opened.expect("a stored workspace can be opened");
         let device = Device { name: device_name, replica, disk_fault, ahead };
         self.devices.insert(name.to_owned(), device);

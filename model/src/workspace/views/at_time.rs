@@ -44,7 +44,7 @@ impl WorkspaceViews {
             operation.or_else(|| changes.get(it)?.edit.as_ref().ok().map(|it| it.at))
         };
         let mut written_before = Vec::new();
-        for log in self.logs.in_order() {
+        for log in self.logs.chains() {
             let dated: Vec<(EnvelopeId, Timestamp)> =
                 log.into_iter().filter_map(|it| Some((it, time_of(&it)?))).collect();
             let count = count_until(dated.iter().map(|it| it.1), moment);

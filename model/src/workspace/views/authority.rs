@@ -10,7 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::DocumentChange;
+use super::{DocumentChange, log_order::LogOrder};
 use crate::{
     control::{
         fold::ControlState,
@@ -19,60 +19,6 @@ use crate::{
     ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId, StreamId},
     workspace::warning::ChangeRefusal,
 };
-
-/// Order of the envelopes of each device.
-#[derive(Debug, Clone, Default)]
-pub(super) struct DeviceLogs {
-    /// Author of each envelope, and the envelope that they wrote before it.
-    links: BTreeMap<EnvelopeId, (DeviceId, EnvelopeId)>,
-}
-
-impl DeviceLogs {
-    /// Notes that `author` wrote `envelope` directly after `previous`. Returns whether that is new.
-    pub(super) fn add_envelope(
-        &mut self,
-        author: DeviceId,
-        envelope: EnvelopeId,
-        previous: EnvelopeId,
-    ) -> bool {
-        self.links.insert(envelope, (author, previous)).is_none()
-    }
-
-    /// Returns the envelopes of each device, in order, as far as they are here. If a log forked, one branch follows the
-    /// other.
-    pub(super) fn in_order(&self) -> Vec<Vec<EnvelopeId>> {
-        let mut next: BTreeMap<EnvelopeId, Vec<EnvelopeId>> = BTreeMap::new();
-        for (envelope, (_, previous)) in &self.links {
-            next.entry(*previous).or_default().push(*envelope);
-        }
-        let is_first = |previous: &EnvelopeId| !self.links.contains_key(previous);
-        let firsts = self.links.iter().filter(|(_, (_, previous))| is_first(previous));
-        let log = |first: EnvelopeId| {
-            let (mut to_visit, mut log) = (vec![first], Vec::new());
-            while let Some(envelope) = to_visit.pop() {
-                log.push(envelope);
-                to_visit.extend(next.get(&envelope).into_iter().flatten().copied());
-            }
-            log
-        };
-        firsts.map(|(envelope, _)| log(*envelope)).collect()
-    }
-
-    /// Returns the log of `device` up to `heads`, as far as it is here.
-    pub(super) fn log_until(&self, device: DeviceId, heads: &[EnvelopeId]) -> BTreeSet<EnvelopeId> {
-        let mut out = BTreeSet::new();
-        let mut to_visit = heads.to_vec();
-        while let Some(id) = to_visit.pop() {
-            if let Some((author, previous)) = self.links.get(&id)
-                && *author == device
-                && out.insert(id)
-            {
-                to_visit.push(*previous);
-            }
-        }
-        out
-    }
-}
 
 /// Write permissions, derived from the control history.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -123,7 +69,7 @@ impl WriteRight {
         device: DeviceId,
         member: MemberId,
         control: &ControlState,
-        logs: &DeviceLogs,
+        logs: &LogOrder,
     ) -> Option<Self> {
         let roles = control.role_histories.get(&member)?;
         let later = roles
@@ -158,7 +104,7 @@ impl WriteRight {
 }
 
 impl WriteAuthority {
-    pub(super) fn new(control: &ControlState, logs: &DeviceLogs) -> Self {
+    pub(super) fn new(control: &ControlState, logs: &LogOrder) -> Self {
         let current = control.devices.iter().map(|(device, member)| (*device, *member));
         let former = control.former.iter().map(|(device, it)| (*device, it.member));
         let devices = current.chain(former).filter_map(|(device, member)| {

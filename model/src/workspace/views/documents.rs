@@ -4,8 +4,8 @@
 //! An expired change is still applied (*adopted*) if a reveal or closing pinned it, or if a valid change builds on it.
 //! Otherwise removing a member would alter finished results, or block other members' edits.
 //!
-//! A lane of a closed review is *complete* if every change that arrived for it was applied, and none of them had
-//! expired. The next start needn't read such a lane from the log: it is kept as a *lazy* lane, and loaded on demand.
+//! A lane is *complete* if every change that arrived for it was applied, and none of them had
+//! expired. Such a lane needn't stay in memory: it becomes a *lazy* lane, which is read from the log on demand.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,7 +16,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     DocumentChange,
-    authority::{DeviceLogs, StreamTarget, WriteAuthority, WriteVerdict},
+    authority::{StreamTarget, WriteAuthority, WriteVerdict},
+    log_order::LogOrder,
 };
 use crate::{
     control::fold::{ControlState, ReviewRecord},
@@ -50,11 +51,14 @@ pub struct CompleteLane {
     pub changes: usize,
 }
 
-/// A complete lane of a closed review. It stays in the log until something asks for its content.
+/// A complete lane. It stays in the log until something asks for its content.
 struct LazyLane {
     lane: CompleteLane,
     read_lane: ReadLane,
-    stream: OnceLock<DocumentStream>,
+    /// The counters of the [`DocumentStream`] that it replaces, so that caches stay valid.
+    revision: u64,
+    generation: u64,
+    stream: OnceLock<Box<DocumentStream>>,
 }
 
 #[derive(Default)]
@@ -267,24 +271,27 @@ impl DocumentStore {
         changes.iter().all(|it| self.authority.check_change(it) == WriteVerdict::Allowed)
     }
 
-    /// Adds complete lanes, which `read_lane` reads on demand.
-    pub(super) fn add_lazy_lanes(&mut self, lanes: CompleteLanes, read_lane: &ReadLane) {
-        self.lazy_lanes.extend(lanes.into_iter().map(|(id, lane)| {
+    /// Makes complete `lanes` lazy: their changes leave the memory, and `read_lane` reads them on demand.
+    pub(super) fn unload_lanes(&mut self, lanes: CompleteLanes, read_lane: &ReadLane) {
+        for (id, lane) in lanes {
+            let (revision, generation) = (self.revision(id), self.generation(id));
             let (read_lane, stream) = (Arc::clone(read_lane), OnceLock::new());
-            (id, LazyLane { lane, read_lane, stream })
-        }));
+            self.streams.remove(&id);
+            self.lazy_lanes.insert(id, LazyLane { lane, read_lane, revision, generation, stream });
+        }
     }
 
     /// Returns a lane or board with its changes.
     fn stream(&self, id: StreamId) -> Option<&DocumentStream> {
         let Some(lazy) = self.lazy_lanes.get(&id) else { return self.streams.get(&id) };
         Some(lazy.stream.get_or_init(|| {
-            let mut stream = DocumentStream::default();
+            let LazyLane { revision, generation, .. } = *lazy;
+            let mut stream = DocumentStream { revision, generation, ..DocumentStream::default() };
             for change in (lazy.read_lane)(id) {
                 stream.add_change(change);
             }
             stream.apply_pending(id, &self.authority);
-            stream
+            Box::new(stream)
         }))
     }
 
@@ -293,7 +300,7 @@ impl DocumentStore {
         // Fills the `OnceLock` of a lazy lane.
         self.stream(id);
         let loaded = self.lazy_lanes.remove(&id).and_then(|it| it.stream.into_inner());
-        self.streams.extend(loaded.map(|it| (id, it)));
+        self.streams.extend(loaded.map(|it| (id, *it)));
     }
 
     /// Returns the summary of the lane `id`; `None` if some of its changes are left out or adopted. `counted` are the
@@ -359,18 +366,23 @@ impl DocumentStore {
 
     /// Finds `heads` in a lane.
     pub(super) fn present_edits(&self, lane: StreamId, heads: &[EditId]) -> PresentEdits {
+        if self.lazy_lanes.get(&lane).is_some_and(|it| it.lane.heads == heads) {
+            return PresentEdits { heads: heads.to_vec(), is_partial: false };
+        }
         let nothing = || PresentEdits { heads: Vec::new(), is_partial: true };
         self.stream(lane).map_or_else(nothing, |it| it.find_edits(heads))
     }
 
     /// Returns a number that changes whenever the content of `stream` does.
     pub(super) fn revision(&self, stream: StreamId) -> u64 {
-        self.streams.get(&stream).map_or(0, |it| it.revision)
+        let lazy = || Some(self.lazy_lanes.get(&stream)?.revision);
+        self.streams.get(&stream).map(|it| it.revision).or_else(lazy).unwrap_or(0)
     }
 
     /// Returns a number that changes whenever something that was in the document of `stream` may not be there any more.
     pub(super) fn generation(&self, stream: StreamId) -> u64 {
-        self.streams.get(&stream).map_or(0, |it| it.generation)
+        let lazy = || Some(self.lazy_lanes.get(&stream)?.generation);
+        self.streams.get(&stream).map(|it| it.generation).or_else(lazy).unwrap_or(0)
     }
 
     /// Returns every change that has arrived, in a document or not.
@@ -412,7 +424,7 @@ impl DocumentStore {
     }
 
     /// Applies new write permissions. A document is built again only if they concern its changes.
-    pub(super) fn update_authority(&mut self, control: &ControlState, logs: &DeviceLogs) {
+    pub(super) fn update_authority(&mut self, control: &ControlState, logs: &LogOrder) {
         let updated = WriteAuthority::new(control, logs);
         if updated == self.authority {
             return;

@@ -50,6 +50,10 @@ impl LaneCacheKey {
             is_pinned: record.is_pinned(),
         }
     }
+
+    fn has_same_answers(&self, other: &Self) -> bool {
+        self.revision == other.revision && self.access == other.access
+    }
 }
 
 impl CachedLane {
@@ -78,8 +82,10 @@ impl CachedLane {
         }
         let lane_record = cache_key.record.as_deref();
         let is_sealed = cache_key.access == LaneAccess::Sealed;
-        let lane = source.documents.lane(record.id, member).filter(|_| !is_sealed);
-        let lane_heads = lane.map(|it| it.0.heads()).unwrap_or_default();
+        // Asking for the lane loads it if it is lazy. A submission or reveal alone doesn't need that.
+        let lane = || source.documents.lane(record.id, member).filter(|_| !is_sealed);
+        let stream = StreamId::lane(record.id, member);
+        let lane_heads = if is_sealed { Vec::new() } else { source.documents.heads(stream) };
         let counted_edits = if is_sealed {
             PresentEdits { heads: Vec::new(), is_partial: may_count(record, lane_record) }
         } else if record.is_pinned() {
@@ -88,12 +94,13 @@ impl CachedLane {
             PresentEdits { heads: lane_heads.clone(), is_partial: false }
         };
         let PresentEdits { heads, is_partial: is_incomplete } = counted_edits;
-        let answers = lane.map(|it| Arc::new(it.answers())).unwrap_or_default();
-        // Usually nothing was written after the edits that count.
-        let counted = match lane {
-            Some(lane) if heads != lane_heads => Arc::new(lane.answers_at(&heads)),
-            Some(_) | None => Arc::clone(&answers),
+        let answers = match previous.filter(|it| it.cache_key.has_same_answers(&cache_key)) {
+            Some(previous) => Arc::clone(&previous.view.answers),
+            None => lane().map(|it| Arc::new(it.answers())).unwrap_or_default(),
         };
+        // Usually nothing was written after the edits that count.
+        let earlier = (heads != lane_heads).then(lane).flatten().map(|it| it.answers_at(&heads));
+        let counted = earlier.map_or_else(|| Arc::clone(&answers), Arc::new);
         let late_questions =
             if is_incomplete { BTreeSet::new() } else { late_changes(&answers, &counted) };
         let not_received = (is_incomplete && !is_sealed).then_some(ReviewAlarm::NotReceived);

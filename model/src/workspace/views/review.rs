@@ -28,8 +28,7 @@ use crate::{
     setting::{ReviewSettings, Setting},
     time::Date,
     workspace::{
-        BoardView, LaneAccess, LaneView, Review, ReviewState, Workspace, agreement_basis,
-        collect_answers,
+        BoardView, LaneAccess, LaneView, Review, Workspace, agreement_basis, collect_answers,
     },
 };
 
@@ -194,10 +193,10 @@ impl ReviewCache {
         lanes.map(|(member, lane)| (*member, lane.heads.clone())).collect()
     }
 
-    /// Returns the lanes of closed reviews in which every change was applied. The next start can load them on demand.
+    /// Returns the lanes in which every change was applied. They can be loaded on demand.
     pub(super) fn complete_lanes(&self, documents: &DocumentStore) -> CompleteLanes {
         let mut found = CompleteLanes::new();
-        for cached in self.reviews.values().filter(|it| it.review.state == ReviewState::Closed) {
+        for cached in self.reviews.values() {
             for (member, lane) in cached.lanes.iter().filter(|(_, it)| !it.is_incomplete) {
                 let id = StreamId::lane(cached.review.id, *member);
                 let complete = documents.complete_lane(id, lane.heads.clone());
@@ -207,7 +206,7 @@ impl ReviewCache {
         found
     }
 
-    /// Fills the cache with the closed reviews of `saved`, which was computed from the same envelopes. The views of
+    /// Fills the cache with the reviews of `saved`, which was computed from the same envelopes. The views of
     /// `lanes` are taken from `saved` too, so their changes needn't be loaded.
     pub(super) fn restore_reviews(
         &mut self,
@@ -215,7 +214,7 @@ impl ReviewCache {
         saved: &Workspace,
         lanes: &CompleteLanes,
     ) {
-        for review in saved.reviews.values().filter(|it| it.state == ReviewState::Closed) {
+        for review in saved.reviews.values() {
             let Some(record) = source.control.reviews.get(&review.id) else { continue };
             let people = source.documents.lane_members(record);
             let restore_lane = |member: &MemberId| {

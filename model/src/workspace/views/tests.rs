@@ -229,14 +229,9 @@ impl World {
         self
     }
 
-    /// Returns each change with its author and the change that the author wrote before.
-    fn links(&self) -> Vec<(DeviceId, EnvelopeId, EnvelopeId)> {
-        let mut last: BTreeMap<DeviceId, EnvelopeId> = BTreeMap::new();
-        let link = |it: &DocumentChange| {
-            let before = last.insert(it.author, it.envelope);
-            (it.author, it.envelope, before.unwrap_or(EnvelopeId::from_bytes([0; 32])))
-        };
-        self.changes.iter().map(link).collect()
+    /// Returns the place of each change in its author's log.
+    fn links(&self) -> Vec<LogLink> {
+        link_in_order(self.changes.iter().map(|it| (it.author, it.envelope)))
     }
 
     /// Returns the views of `who` after everything arrived in order.
@@ -244,12 +239,22 @@ impl World {
         let mut views = WorkspaceViews::new(workspace(), device(who), Arc::new(is_proof_valid));
         self.control.iter().cloned().for_each(|it| views.add_operation(it));
         self.frameworks.iter().cloned().for_each(|it| views.add_framework(it));
-        for (author, envelope, before) in self.links() {
-            views.add_log_link(author, envelope, before);
-        }
+        self.links().into_iter().for_each(|it| views.add_log_link(it));
         views.add_changes(self.changes.clone());
         views
     }
+}
+
+/// Chains `envelopes` into one log for each author.
+fn link_in_order(envelopes: impl Iterator<Item = (DeviceId, EnvelopeId)>) -> Vec<LogLink> {
+    let mut ends: BTreeMap<DeviceId, (u32, EnvelopeId)> = BTreeMap::new();
+    let mut links = Vec::new();
+    for (author, envelope) in envelopes {
+        let end = ends.entry(author).or_insert((0, EnvelopeId::from_bytes([0; 32])));
+        links.push(LogLink { author, seq: end.0 + 1, envelope, previous: end.1 });
+        *end = (end.0 + 1, envelope);
+    }
+    links
 }
 
 /// The `readable` callback of a device that has the key of every lane.

@@ -13,8 +13,8 @@ use crate::{
     wire::{MAX_IDS, MessagePart},
 };
 
-/// Most ids in the queue. The next round finds those beyond the limit.
-const MAX_QUEUED: usize = 1 << 17;
+/// Most ids in the queue: enough for a new member after ten reviews of 50 people. The next round finds the others.
+const MAX_QUEUED: usize = 1 << 19;
 /// Fewest ids in a request, if as many are missing.
 const MIN_BATCH: usize = 64;
 /// Limit of requested but undelivered ids at the end of a round. Above it they are all forgotten, to bound memory.

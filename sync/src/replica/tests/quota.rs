@@ -46,6 +46,53 @@ fn a_device_that_writes_too_much_is_stopped_and_the_others_go_on() {
     answer_all(&mut ana, review_id, 3);
 }
 
+/// Returns Ana's device, on which she and Ben have written more than `UNKNOWN_QUOTA` each, and the device of Cleo, who
+/// was admitted afterwards and has received nothing yet.
+fn admitted_late() -> (Replica, Replica) {
+    let mut ana = new_workspace();
+    let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+    let people: Vec<MemberId> = ana.snapshot().members.keys().copied().collect();
+    let review_id = open_review(&mut ana, Secrecy::Open, &people);
+    sync(&mut ana, &mut ben);
+    for n in 0..10 {
+        answer_all(&mut ana, review_id, n % 4 + 1);
+        answer_all(&mut ben, review_id, n % 4 + 1);
+    }
+    sync(&mut ana, &mut ben);
+    let identity = join(&mut ana, "Cleo", 3, JoinAs::NewMember).identity().clone();
+    let store = Box::new(SqliteStore::in_memory().unwrap());
+    let mut cleo = Replica::open(ana.workspace(), identity, store).unwrap();
+    cleo.state.quota = quota(u64::MAX, UNKNOWN_QUOTA);
+    (ana, cleo)
+}
+
+/// Enough for the control history of [`admitted_late`].
+const UNKNOWN_QUOTA: u64 = 20_000;
+
+#[test]
+fn the_control_history_admits_a_device_before_any_answer_has_arrived() {
+    let (mut ana, mut cleo) = admitted_late();
+    let control = ana.index().all_ids().filter_map(|(id, is_control)| is_control.then_some(id));
+    let control: Vec<_> = control.collect();
+    let (records, _) = ana.read_records(&control, usize::MAX).unwrap();
+    cleo.accept_records(&records).unwrap();
+    assert_eq!(cleo.snapshot().members.len(), 3);
+    assert!(cleo.snapshot().me.is_some());
+}
+
+#[test]
+fn a_new_member_takes_a_bundle_that_is_larger_than_the_quota_of_unknown_devices() {
+    let (mut ana, mut cleo) = admitted_late();
+    let (bundle, _) = ana.pack_bundle(None, None, NOW, &[]).unwrap();
+    // A large bundle is imported in parts.
+    for part in cleo.open_bundle(&bundle, None).unwrap().records.chunks(3) {
+        assert_eq!(cleo.import_records(part).unwrap().refused, []);
+    }
+    assert!(cleo.state.quota.used.values().sum::<u64>() > 2 * UNKNOWN_QUOTA);
+    let [ana, cleo] = [ana.snapshot(), cleo.snapshot()];
+    assert_eq!(only_review(&cleo).fingerprint, only_review(&ana).fingerprint);
+}
+
 const ANA: DeviceId = DeviceId::from_bytes([1; 32]);
 
 #[test]

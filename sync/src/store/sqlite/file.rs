@@ -2,6 +2,10 @@
 //!
 //! **Invariant:** a new log is built in a temporary file and renamed only when it is complete. Nothing here deletes a
 //! log.
+//!
+//! While this process has a log open, only `SQLite` may open that file. On Unix, closing any other handle of it drops
+//! the locks of the process. Another process would then take itself for the last user, and delete the write-ahead log.
+//! Source: <https://www.sqlite.org/howtocorrupt.html>, section 2.2.
 
 use std::{
     fs::{self, File, OpenOptions, TryLockError},
@@ -118,9 +122,8 @@ pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
     Ok(db)
 }
 
-/// Opens a log for reading, even in a folder that can't be written.
+/// Opens a log for reading, even in a folder that can't be written. This process may have it open already.
 pub(super) fn open_read_only(path: &Path) -> Result<Connection, StoreError> {
-    File::open(path)?;
     let db = connect_file(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
     match check_format(path, &db) {
         // Even for reading, SQLite creates companion files, which fails on a read-only or full disk. `immutable=1`

@@ -576,3 +576,20 @@ fn erased_content_is_in_no_byte_of_the_file() {
     assert_eq!(remaining_count(), 0);
     assert_eq!(all_records(&mut temp.open()).len(), written.len());
 }
+
+/// Without its lock, an open log would lose its write-ahead log as soon as another process closes the same file.
+#[cfg(target_os = "linux")]
+#[test]
+fn reading_through_a_second_connection_keeps_the_lock_of_the_first() {
+    use std::os::unix::fs::MetadataExt as _;
+
+    let temp = TempLog::new();
+    let mut store = temp.open();
+    store.append_envelopes(&envelopes(&[40]).1).unwrap();
+    let inode = format!(":{} ", fs::metadata(temp.log()).unwrap().ino());
+    let is_locked = || fs::read_to_string("/proc/locks").unwrap().contains(&inode);
+    assert!(is_locked());
+    assert_eq!(SqliteStore::last_row(&temp.log()).unwrap(), 1);
+    assert_eq!(SqliteStore::read_rows(&temp.log(), &[1]).unwrap().len(), 1);
+    assert!(is_locked());
+}

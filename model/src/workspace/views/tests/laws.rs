@@ -17,14 +17,14 @@ enum Incoming {
     Control(Box<ControlEntry>),
     Change(DocumentChange),
     Pack(Box<Framework>),
-    Link(DeviceId, EnvelopeId, EnvelopeId),
+    Link(LogLink),
 }
 
 fn add_incoming(views: &mut WorkspaceViews, it: Incoming) {
     match it {
         Incoming::Control(entry) => views.add_operation(*entry),
         Incoming::Pack(pack) => views.add_framework(*pack),
-        Incoming::Link(author, envelope, before) => views.add_log_link(author, envelope, before),
+        Incoming::Link(link) => views.add_log_link(link),
         Incoming::Change(it) => views.add_changes(vec![it]),
     }
 }
@@ -87,7 +87,7 @@ fn incoming(world: &World) -> Vec<Incoming> {
     let control = world.control.iter().cloned().map(|it| Incoming::Control(Box::new(it)));
     let changes = world.changes.iter().cloned().map(Incoming::Change);
     let frameworks = world.frameworks.iter().cloned().map(|it| Incoming::Pack(Box::new(it)));
-    let links = world.links().into_iter().map(|(who, it, before)| Incoming::Link(who, it, before));
+    let links = world.links().into_iter().map(Incoming::Link);
     control.chain(changes).chain(frameworks).chain(links).collect()
 }
 

@@ -321,11 +321,9 @@ fn a_snapshot_at_an_earlier_time_contains_only_changes_written_by_then() {
         world.add_envelope(device("ben"), StreamId::lane(review, owner), &prepared.unwrap());
     }
     let mut views = world.views("ben");
-    let mut last: BTreeMap<DeviceId, EnvelopeId> = BTreeMap::new();
     world.control.sort_by_key(|it| it.body.at);
-    for it in &world.control {
-        let before = last.insert(it.author, it.id).unwrap_or(EnvelopeId::from_bytes([0; 32]));
-        views.add_log_link(it.author, it.id, before);
+    for link in link_in_order(world.control.iter().map(|it| (it.author, it.id))) {
+        views.add_log_link(link);
     }
     let now = views.snapshot(&has_every_key);
     let at = |moment: u64| views.at_time(Timestamp(moment)).snapshot(&has_every_key);

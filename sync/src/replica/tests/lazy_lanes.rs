@@ -1,15 +1,21 @@
-//! Tests of closed reviews that are restored from the saved snapshot of an earlier run. `complete_lanes` lists the
-//! lanes that the next start needn't load.
+//! Tests of lanes that are read on demand, with and without the saved snapshot of an earlier run.
 
-use std::sync::Arc;
+use std::sync::{
+    Arc,
+    atomic::{AtomicUsize, Ordering},
+};
 
 use muster_model::ids::StreamId;
 
 use super::*;
-use crate::{crypto_provider::SystemCrypto, envelope::EnvelopeKind, replica::SavedReviews};
+use crate::{
+    crypto_provider::SystemCrypto,
+    envelope::EnvelopeKind,
+    replica::{LazyLaneSource, SavedReviews},
+};
 
-/// Ana's and Ben's devices with a closed review that both answered.
-fn closed_review() -> (Replica, Replica, ReviewId) {
+/// Ana's and Ben's devices with an open review that both answered.
+fn answered_review() -> (Replica, Replica, ReviewId) {
     let mut ana = new_workspace();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let people: Vec<MemberId> = ana.snapshot().members.keys().copied().collect();
@@ -18,6 +24,12 @@ fn closed_review() -> (Replica, Replica, ReviewId) {
     answer_all(&mut ana, id, 3);
     answer_all(&mut ben, id, 1);
     sync(&mut ana, &mut ben);
+    (ana, ben, id)
+}
+
+/// Like [`answered_review`], but closed.
+fn closed_review() -> (Replica, Replica, ReviewId) {
+    let (mut ana, mut ben, id) = answered_review();
     ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
     sync(&mut ana, &mut ben);
     (ana, ben, id)
@@ -30,22 +42,33 @@ fn save_reviews(replica: &mut Replica, title: &str) -> SavedReviews {
     for review in workspace.reviews.values_mut() {
         Arc::make_mut(review).title = title.to_owned();
     }
-    let records = replica.store.records_after(0, usize::MAX).unwrap();
-    let last_row = records.last().unwrap().row;
-    SavedReviews {
-        workspace: Arc::new(workspace),
-        lanes: replica.complete_lanes().unwrap(),
-        last_row,
-        read_rows: Box::new(move |rows| {
-            Ok(records.iter().filter(|it| rows.contains(&it.row)).cloned().collect())
-        }),
-    }
+    let last_row = replica.store.records_after(0, usize::MAX).unwrap().last().unwrap().row;
+    let lanes = replica.complete_lanes().unwrap();
+    SavedReviews { workspace: Arc::new(workspace), lanes, last_row }
 }
 
 fn reopen(replica: Replica, saved: SavedReviews) -> Replica {
+    reopen_counting(replica, Some(saved), usize::MAX).0
+}
+
+/// Opens `replica` again. Also returns the number of lanes and boards that it has read; reads after the first `limit`
+/// find nothing.
+fn reopen_counting(
+    mut replica: Replica,
+    saved: Option<SavedReviews>,
+    limit: usize,
+) -> (Replica, impl Fn() -> usize) {
+    let records = replica.store.records_after(0, usize::MAX).unwrap();
+    let reads = Arc::new(AtomicUsize::new(0));
+    let counter = Arc::clone(&reads);
+    let read_rows = Box::new(move |rows: &[u64]| {
+        let is_allowed = counter.fetch_add(1, Ordering::Relaxed) < limit;
+        Ok(records.iter().filter(|it| is_allowed && rows.contains(&it.row)).cloned().collect())
+    });
     let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-    let crypto = Arc::new(SystemCrypto);
-    Replica::open_with(crypto, workspace, identity, replica.close(), Some(saved)).unwrap()
+    let (crypto, lazy) = (Arc::new(SystemCrypto), LazyLaneSource { read_rows, saved });
+    let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(lazy));
+    (opened.unwrap(), move || reads.load(Ordering::Relaxed))
 }
 
 fn first_question() -> NodeId {
@@ -69,6 +92,33 @@ fn lanes_of_a_closed_review_are_read_when_their_history_is_needed() {
 }
 
 #[test]
+fn without_a_saved_snapshot_the_lanes_of_a_closed_review_are_unloaded_after_the_start() {
+    let (mut ana, _, id) = closed_review();
+    let (shown, history) = (ana.snapshot(), ana.history(id, &first_question(), None));
+    let (mut ana, reads) = reopen_counting(ana, None, usize::MAX);
+    assert_eq!(ana.snapshot(), shown);
+    let edit = Edit::SetTeam { member: member_id(&mut ana), team: "IT".to_owned() };
+    ana.commit_edit(edit, NOW).unwrap();
+    ana.snapshot();
+    assert_eq!(reads(), 2, "each lane was read once, and the result needs it no more");
+    assert_eq!(ana.history(id, &first_question(), None), history);
+    assert_eq!(reads(), 4, "the history reads both lanes again");
+}
+
+#[test]
+fn an_answer_loads_only_its_own_lane_and_closing_the_review_loads_none() {
+    let (mut ana, mut ben, id) = answered_review();
+    let saved = save_reviews(&mut ana, "2026 H2");
+    let (mut ana, reads) = reopen_counting(ana, Some(saved), usize::MAX);
+    answer_all(&mut ana, id, 2);
+    ana.commit_edit(Edit::CloseReview(id), NOW).unwrap();
+    let shown = ana.snapshot();
+    assert_eq!(reads(), 1);
+    sync(&mut ana, &mut ben);
+    assert_eq!(only_review(&shown).fingerprint, only_review(&ben.snapshot()).fingerprint);
+}
+
+#[test]
 fn a_saved_review_is_ignored_if_the_log_has_changed() {
     let (mut ana, _, _) = closed_review();
     let saved = save_reviews(&mut ana, "saved");
@@ -81,9 +131,8 @@ fn a_saved_review_is_ignored_if_the_log_has_changed() {
 #[test]
 fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
     let (mut ana, _, id) = closed_review();
-    let mut saved = save_reviews(&mut ana, "2026 H2");
-    saved.read_rows = Box::new(|_| Ok(Vec::new()));
-    let mut ana = reopen(ana, saved);
+    let saved = save_reviews(&mut ana, "2026 H2");
+    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
     assert!(ana.complete_lanes().is_some());
     assert_eq!(ana.history(id, &first_question(), None).lanes, []);
     assert!(ana.complete_lanes().is_none());
