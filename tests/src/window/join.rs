@@ -230,3 +230,16 @@ fn joining_fits_a_small_window() {
         assert_fits(&window);
     }
 }
+
+#[test]
+fn enter_checks_a_ticket_and_then_asks_for_the_name() {
+    let (mut window, fake_node) = open_join_page(NodeState::default());
+    window.event(egui::Event::Paste(ticket(other_workspace()).to_string()));
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
+    assert_eq!(fake_node.requested().len(), 1, "the ticket is checked");
+    let preview = CommandReply::Preview(invite_preview());
+    reply(&mut window, &fake_node, RequestPurpose::PreviewTicket, Ok(preview));
+    let mut name = window.query_all_by_label("Your name");
+    assert!(name.any(|it| it.accesskit_node().is_focused()));
+}

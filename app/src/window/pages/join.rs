@@ -167,6 +167,7 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, preview:
         text::small(ui, preview.compare_note);
     });
     ui.add_space(theme::M);
+    form::begin(ui, "names");
     draw_names(ui, &mut cx.drafts.join);
     if let Some(advice) = &preview.problem {
         ui.add_space(theme::XS);
@@ -191,7 +192,6 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, preview:
 
 /// Draws the fields for the names of person and device that other members will see.
 fn draw_names(ui: &mut Ui, draft: &mut JoinDraft) {
-    form::begin(ui, "names");
     ui.columns(2, |columns| {
         if let [left, right] = columns {
             field::field(left, tr!("join-me"), tr!("join-me-hint"), &mut draft.me);
@@ -208,7 +208,7 @@ fn draw_by_file(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage, ticket
         |_| {},
         |ui| {
             text::small(ui, tr!("join-file-about"));
-            // The preview already has these fields.
+            // The preview already has these fields. Here they leave the focus with the ticket, so that Enter checks it.
             if !matches!(stage, JoinStage::Previewed(..)) {
                 draw_names(ui, &mut cx.drafts.join);
             }
