@@ -56,11 +56,11 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: |
-          RUSTFLAGS="-C target-feature=+crt-static" cargo build --release --locked -p muster
+          RUSTFLAGS="-C target-feature=+crt-static" cargo build --release --locked -p muster -p muster-pdf --features muster-pdf/program
           mkdir -p dist muster
           python .ci/licences muster x86_64-pc-windows-msvc
           mv muster/sbom.cdx.json dist/muster-windows.cdx.json
-          cp target/release/muster.exe README.md LICENSE-* muster
+          cp target/release/muster{,-pdf}.exe README.md LICENSE-* muster
           magick assets/desktop/muster-256.png -define icon:auto-resize=256,48,32,16 muster/muster.ico
           choco install innosetup -y --no-progress
           "/c/Program Files (x86)/Inno Setup 6/ISCC.exe" "-DVersion=${GITHUB_REF_NAME#v}" .github/muster.iss
@@ -75,16 +75,18 @@ jobs:
       - uses: actions/checkout@v4
       - run: |
           rustup target add aarch64-apple-darwin x86_64-apple-darwin
-          cargo build --release --locked -p muster --target aarch64-apple-darwin --target x86_64-apple-darwin
+          cargo build --release --locked -p muster -p muster-pdf --features muster-pdf/program --target aarch64-apple-darwin --target x86_64-apple-darwin
           app=Muster.app/Contents
           mkdir -p $app/MacOS $app/Resources muster.iconset dist
-          lipo -create target/{aarch64,x86_64}-apple-darwin/release/muster -output $app/MacOS/muster
+          for it in muster muster-pdf; do
+            lipo -create target/{aarch64,x86_64}-apple-darwin/release/$it -output $app/MacOS/$it
+          done
           python3 .ci/licences $app/Resources aarch64-apple-darwin
           mv $app/Resources/sbom.cdx.json dist/muster-macos.cdx.json
           for size in 128 256; do cp assets/desktop/muster-$size.png muster.iconset/icon_${size}x$size.png; done
           iconutil -c icns muster.iconset -o $app/Resources/muster.icns
           sed "s/@VERSION@/${GITHUB_REF_NAME#v}/" .github/Info.plist > $app/Info.plist
-          codesign --force --sign - Muster.app
+          codesign --force --deep --sign - Muster.app
           ditto -c -k --keepParent Muster.app dist/muster-macos-universal.zip
       - uses: actions/upload-artifact@v4
         with: { name: macos, path: dist/* }

@@ -63,7 +63,7 @@ fn measure(size: ReviewSize) {
     let workspace = workspace(&framework, size.people);
     let review = workspace.reviews.values().next().unwrap();
     let source = ReportSource { workspace: &workspace, review, framework: &framework };
-    for format in ReportFormat::ALL {
+    for format in ReportFormat::available() {
         let start = Instant::now();
         let result = report::make_report(source, &ReportOptions::default(), format);
         let (name, duration) = (format.name(), start.elapsed());

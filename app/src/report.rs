@@ -22,7 +22,6 @@ mod json;
 pub mod logo;
 mod markdown;
 pub mod options;
-#[cfg(feature = "pdf")]
 mod pdf;
 mod pseudonyms;
 pub mod signed_json;
@@ -55,8 +54,8 @@ use crate::text::{
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.advice().headline)]
 pub enum ReportError {
-    /// The format isn't included in this build.
-    NotBuilt(&'static str),
+    /// The program `muster-pdf` isn't installed.
+    NoPdfProgram,
     /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
     NoSections(&'static str),
     /// The library for the format failed.
@@ -167,36 +166,15 @@ fn write_report(
             (slides::write_slides(&deck, &template)?, counts)
         }
         ReportFormat::Pdf => {
-            write_pdf(&compose::compose_document(&facts, options), options.template.as_deref())?
+            let document = compose::compose_document(&facts, options);
+            let pdf = pdf::write_pdf(&document, options.template.as_deref())?;
+            let pages = Some(pdf.pages);
+            (pdf.bytes.into_vec(), ReportCounts { pages, ..ReportCounts::of_document(&document) })
         }
     };
     let found = FoundCounts::read(&bytes, format)?;
     found.compare(expected)?;
     Ok(FinishedReport { bytes, counts: expected, doubtful: facts.doubtful })
-}
-
-/// Fonts of PDF files and charts, the same as in the window.
-#[cfg(feature = "pdf")]
-const FONTS: [&[u8]; 2] = [
-    include_bytes!("../../assets/fonts/Inter-Regular.ttf"),
-    include_bytes!("../../assets/fonts/Inter-SemiBold.ttf"),
-];
-
-#[cfg(feature = "pdf")]
-fn write_pdf(
-    document: &Document,
-    template: Option<&template::ReportTemplate>,
-) -> Result<(Vec<u8>, ReportCounts), ReportError> {
-    let (bytes, pages) = pdf::write_pdf(document, template)?;
-    Ok((bytes, ReportCounts { pages: Some(pages), ..ReportCounts::of_document(document) }))
-}
-
-#[cfg(not(feature = "pdf"))]
-fn write_pdf(
-    _document: &Document,
-    _template: Option<&template::ReportTemplate>,
-) -> Result<(Vec<u8>, ReportCounts), ReportError> {
-    Err(ReportError::NotBuilt(ReportFormat::Pdf.name()))
 }
 
 /// Makes the document without a file, for a preview.

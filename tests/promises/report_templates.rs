@@ -77,6 +77,7 @@ fn a_style_sheet_changes_only_the_layout_of_an_html_report() {
 }
 
 #[test]
+#[ignore = "needs the program muster-pdf: run .ci/pdf"]
 fn a_template_changes_only_the_layout_of_a_pdf_report() {
     let test = TemplateTest::new();
     let default = test.report(&ReportOptions::default(), ReportFormat::Pdf).unwrap();
@@ -93,6 +94,7 @@ fn a_template_changes_only_the_layout_of_a_pdf_report() {
 }
 
 #[test]
+#[ignore = "needs the program muster-pdf: run .ci/pdf"]
 fn an_invalid_template_is_refused_with_a_reason() {
     let test = TemplateTest::new();
     let invalid = TYPST.replace("#let accent", "#let accent =\n#let accent");
@@ -106,6 +108,7 @@ fn an_invalid_template_is_refused_with_a_reason() {
 }
 
 #[test]
+#[ignore = "needs the program muster-pdf: run .ci/pdf"]
 fn a_template_can_neither_read_other_files_nor_omit_content() {
     let test = TemplateTest::new();
     let error = test.pdf_error(&format!("#read(\"/etc/hostname\")\n{TYPST}"));

@@ -15,8 +15,8 @@ use std::{
 
 use muster::{
     report::{
-        self, EmptySections, FinishedReport, PeopleNaming, ReportExtent, ReportFormat,
-        ReportOptions, ReportSection, ReportSource,
+        self, EmptySections, FinishedReport, PeopleNaming, ReportFormat, ReportOptions,
+        ReportSection, ReportSource,
         signed_json::{self, ReportCheckError},
     },
     text::{i18n::Locale, workspace_language::translate_workspace},
@@ -350,7 +350,7 @@ fn an_anonymous_report_contains_no_form_of_any_name() {
         // The text of a PDF is compressed, so its source is checked below. One PDF is enough to check its metadata.
         let is_second_pdf =
             |it: &ReportFormat| naming == PeopleNaming::Roles && *it == ReportFormat::Pdf;
-        for format in ReportFormat::ALL.into_iter().filter(|it| !is_second_pdf(it)) {
+        for format in ReportFormat::available().into_iter().filter(|it| !is_second_pdf(it)) {
             let text = sample.report_text(FOUNDER, naming, format).to_lowercase();
             for needle in ["quenby", "ashgrove", "ludovic", "fernhill", "elmwick"] {
                 assert!(!text.contains(needle), "{} by {naming:?} names {needle}", format.name());
@@ -525,13 +525,6 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
     }
     let page = report_text(&snapshot, sample.review, &german, ReportFormat::Html);
     assert!(page.contains("<html lang=\"de\">"));
-    let pages = make_report(&snapshot, sample.review, &german, ReportFormat::Pdf);
-    assert!(pages.counts.pages.is_some_and(|it| it > 1));
-    let summary = ReportOptions { extent: ReportExtent::Summary, ..german.clone() };
-    assert_eq!(
-        make_report(&snapshot, sample.review, &summary, ReportFormat::Pdf).counts.pages,
-        Some(1)
-    );
     // Formats for programs are the same in every language.
     for format in [ReportFormat::Json, ReportFormat::Csv] {
         let english = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
@@ -544,14 +537,9 @@ fn a_german_report_translates_all_texts_except_those_of_people() {
 }
 
 #[test]
-fn the_summary_is_one_page_and_sections_can_be_chosen() {
+fn sections_can_be_chosen() {
     let mut sample = full_review();
     let snapshot = sample.snapshot(FOUNDER);
-    let options = ReportOptions { extent: ReportExtent::Summary, ..ReportOptions::default() };
-    assert_eq!(
-        make_report(&snapshot, sample.review, &options, ReportFormat::Pdf).counts.pages,
-        Some(1)
-    );
     let sections = [ReportSection::Agreed].into_iter().collect();
     let options = ReportOptions { sections, ..ReportOptions::default() };
     let text = report_text(&snapshot, sample.review, &options, ReportFormat::Markdown);

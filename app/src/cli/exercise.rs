@@ -321,7 +321,7 @@ impl ExerciseSession<'_> {
         let tried = self.tried_answers(exercise);
         let found = questions.iter().map(|it| self.find_tried(&tried, it));
         let confirmed: Vec<&TriedAnswer> = found.collect::<Result<_, _>>()?;
-        let bytes = self.write_record(exercise, RecordFormat::ATTACHED, language)?;
+        let bytes = self.write_record(exercise, RecordFormat::for_attachments(), language)?;
         let (workspace, day) = (self.context.workspace().id, exercise.day());
         for edit in exercise::confirm_answers(review.id, exercise, &confirmed) {
             self.session.edit(workspace, edit).await?;

@@ -121,8 +121,8 @@ const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing he
 
 /// Check this installation, and say what to do about each problem
 ///
-/// Besides the workspaces, it checks the display, file dialogs, fonts, the keychain and the network. The command
-/// changes and sends nothing.
+/// Besides the workspaces, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
+/// command changes and sends nothing.
 #[derive(Debug, clap::Args)]
 pub(super) struct DoctorCommand;
 

@@ -80,9 +80,9 @@ fn summary(asked: &AskedQuestions, read: &ParsedReply) -> String {
 
 #[test]
 fn a_quoted_request_contains_no_answers_and_no_unread_lines() {
-    for framework in framework::shipped_frameworks() {
-        let asked = question_text::prepare_questions(&framework);
-        for language in [Locale::English, Locale::German] {
+    let check = |language: Locale| {
+        for framework in framework::shipped_frameworks() {
+            let asked = question_text::prepare_questions(&framework);
             let text = request_text(&framework, language, &[]);
             let is_short = framework.questions().len() < 60;
             let narrow: &[(&str, usize)] =
@@ -96,7 +96,11 @@ fn a_quoted_request_contains_no_answers_and_no_unread_lines() {
                 }
             }
         }
-    }
+    };
+    std::thread::scope(|scope| {
+        scope.spawn(|| check(Locale::German));
+        check(Locale::English);
+    });
 }
 
 #[test]

@@ -7,9 +7,7 @@ impl ReportError {
     /// Explains the error. Nothing was written.
     pub fn advice(&self) -> Advice {
         let remedy = match self {
-            Self::NotBuilt(_) => {
-                tr!("advice-report-other-or-print")
-            }
+            Self::NoPdfProgram => tr!("advice-report-install-pdf"),
             Self::NoSections(_) => tr!("advice-report-no-sections"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
@@ -23,7 +21,7 @@ impl ReportError {
     /// Describes the error. The sentence has no full stop.
     fn headline(&self) -> String {
         match self {
-            Self::NotBuilt(format) => tr!("advice-headline-report-not-built", form = *format),
+            Self::NoPdfProgram => tr!("advice-headline-report-no-pdf-program").to_owned(),
             Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)

@@ -265,20 +265,7 @@ fn count_docx(bytes: &[u8]) -> Result<ReportCounts, ReportError> {
     })
 }
 
-#[cfg(feature = "pdf")]
 fn count_pdf(bytes: &[u8]) -> Result<ReportCounts, ReportError> {
-    let file = hayro_syntax::Pdf::new(bytes.to_vec());
-    let file = file.map_err(|err| unreadable(format!("{err:?}")))?;
-    Ok(ReportCounts {
-        parts: None,
-        questions: None,
-        answers: None,
-        rows: None,
-        pages: Some(file.pages().len()),
-    })
-}
-
-#[cfg(not(feature = "pdf"))]
-fn count_pdf(_bytes: &[u8]) -> Result<ReportCounts, ReportError> {
-    Err(ReportError::NotBuilt(ReportFormat::Pdf.name()))
+    let pages = Some(muster_pdf::count_pages(bytes).map_err(unreadable)?);
+    Ok(ReportCounts { parts: None, questions: None, answers: None, rows: None, pages })
 }

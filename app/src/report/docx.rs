@@ -226,9 +226,12 @@ impl DocxWriter {
             Block::Facts(all) => self.facts(all),
             Block::Tier(tier) => self.tier(tier),
             Block::Table(table) => self.table(table),
-            Block::Chart(scene) => match picture::draw_png(scene) {
-                Some((png, (width, height))) => self.push_picture(png, width, height),
-                None => self.push_styled("More", &scene.describe()),
+            Block::Chart(scene) => match muster_pdf::draw_png(scene.svg()) {
+                Ok(png) => self.push_picture(png.bytes.into_vec(), png.size.0, png.size.1),
+                Err(err) => {
+                    tracing::info!(%err, "a chart is described in words");
+                    self.push_styled("More", &scene.describe());
+                }
             },
             Block::Card(card) => self.card(card),
             Block::Signatures(all) => self.signatures(all),

@@ -27,8 +27,10 @@ pub enum RecordFormat {
 }
 
 impl RecordFormat {
-    /// Format of records that are attached to answers: PDF if this build has it.
-    pub const ATTACHED: Self = if cfg!(feature = "pdf") { Self::Pdf } else { Self::Markdown };
+    /// Returns the format of records that are attached to answers: PDF if it is available.
+    pub fn for_attachments() -> Self {
+        if super::ReportFormat::Pdf.is_available() { Self::Pdf } else { Self::Markdown }
+    }
 
     /// Returns the extension of its files.
     fn extension(self) -> &'static str {
@@ -43,7 +45,7 @@ impl RecordFormat {
 /// Writes a record as a file.
 pub fn write_record(record: &Document, format: RecordFormat) -> Result<Vec<u8>, ReportError> {
     match format {
-        RecordFormat::Pdf => Ok(super::write_pdf(record, None)?.0),
+        RecordFormat::Pdf => Ok(super::pdf::write_pdf(record, None)?.bytes.into_vec()),
         RecordFormat::Markdown => Ok(markdown::write_markdown(record)),
     }
 }
@@ -68,7 +70,7 @@ pub fn attached_record(
 
 /// Returns the name of a file with the record of `exercise`.
 pub fn record_file_name(exercise: Exercise<'_>) -> String {
-    format!("{}.{}", exercise::record_name(exercise), RecordFormat::ATTACHED.extension())
+    format!("{}.{}", exercise::record_name(exercise), RecordFormat::for_attachments().extension())
 }
 
 /// Composes the record of `exercise`.

@@ -191,7 +191,7 @@ impl FinalExport<'_> {
     ) -> Result<[(&'static str, Vec<u8>); 2], FinalExportError> {
         let options =
             ReportOptions { language: i18n::current_locale(), ..ReportOptions::default() };
-        let format = if cfg!(feature = "pdf") { ReportFormat::Pdf } else { ReportFormat::Html };
+        let format = ReportFormat::for_printing();
         let readable = report::make_report(source, &options, format)?.bytes;
         let data = report::make_report(source, &options, ReportFormat::Json)?.bytes;
         let signed = sign_report(self.node, self.workspace, &data).await?;

@@ -247,6 +247,21 @@ impl ReportFormat {
         Self::Markdown,
     ];
 
+    /// Returns whether this installation can write it. PDF needs the program `muster-pdf`.
+    pub fn is_available(self) -> bool {
+        self != Self::Pdf || muster_pdf::find_program().is_some()
+    }
+
+    /// Returns the formats that this installation can write.
+    pub fn available() -> Vec<Self> {
+        Self::ALL.into_iter().filter(|it| it.is_available()).collect()
+    }
+
+    /// Returns PDF if it is available, otherwise HTML.
+    pub fn for_printing() -> Self {
+        if Self::Pdf.is_available() { Self::Pdf } else { Self::Html }
+    }
+
     /// Returns its name for people.
     pub fn name(self) -> &'static str {
         match self {

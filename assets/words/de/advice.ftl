@@ -1,6 +1,6 @@
 # Rat: was geschehen ist, und was nun zu tun ist.
 
-advice-report-other-or-print = Anderes Format wählen; HTML druckt jeder Browser als PDF
+advice-report-install-pdf = Das Paket von Muster installieren oder das Programm im Quellordner mit `cargo pdf` bauen. Jeder Browser kann auch einen HTML-Bericht als PDF drucken
 advice-report-other = Anderes Format wählen und dies melden
 advice-report-no-sections = Für einen Teil des Berichts PDF, HTML, Word, Markdown oder Excel wählen, oder alles schreiben
 advice-report-template =
@@ -178,7 +178,7 @@ advice-headline-plan-comment = Ein Kommentar hat ein paar Worte, und höchstens 
 advice-headline-plan-no-action = Eine solche Maßnahme gibt es nicht
 advice-headline-plan-no-place = Im Rahmenwerk gibt es „{ $id }“ nicht
 
-advice-headline-report-not-built = Dieses Programm schreibt keine Berichte als { $form }
+advice-headline-report-no-pdf-program = Für PDF wird das Programm muster-pdf gebraucht; es liegt nicht neben muster
 advice-headline-report-no-sections = { $form }: Der Inhalt lässt sich nicht auf diese Abschnitte beschränken
 advice-headline-report-form = Der Bericht lässt sich nicht als { $form } schreiben; auf Englisch: { $why }
 advice-headline-report-template = Die Vorlage lässt sich nicht verwenden; auf Englisch: { $why }

@@ -1,6 +1,6 @@
 # Advice: what happened, and what to do now. The command line says the same, in English.
 
-advice-report-other-or-print = Choose another format; HTML can be printed to PDF by any browser
+advice-report-install-pdf = Install Muster's package, or build the program with `cargo pdf` in the source folder. Any browser can also print an HTML report to PDF
 advice-report-other = Choose another format, and report this problem
 advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a partial report, or export the whole report
 advice-report-template =
@@ -172,7 +172,7 @@ advice-headline-plan-comment = A comment can't be empty, and can have at most { 
 advice-headline-plan-no-action = There is no such action
 advice-headline-plan-no-place = The framework has no “{ $id }”
 
-advice-headline-report-not-built = This build of Muster does not support { $form } reports
+advice-headline-report-no-pdf-program = PDF needs the program muster-pdf, which was not found beside muster
 advice-headline-report-no-sections = { $form }: its content can’t be limited to these sections
 advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }

@@ -10,6 +10,7 @@ use muster::report::{
     ReportSource,
     actions::{self, PlanFormat},
 };
+use muster::text::i18n::Locale;
 use muster_model::{control::op::Secrecy, edit::Edit, import::sheet, time::Timestamp};
 use muster_world::World;
 
@@ -25,7 +26,7 @@ fn every_format_can_hold_a_text_of_any_length() {
     // Commands refuse a text this long, so it is put into the snapshot directly.
     let long = format!("{} the end", "ä".repeat(40_000));
     review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
-    for format in ReportFormat::ALL {
+    for format in ReportFormat::available() {
         let report_file = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
         let text = readable_text(&report_file, format);
         let is_handled = match format {
@@ -45,7 +46,7 @@ fn every_format_can_hold_a_text_of_any_length() {
 #[test]
 fn the_same_review_gives_the_same_bytes() {
     let mut sample = full_review();
-    for format in ReportFormat::ALL {
+    for format in ReportFormat::available() {
         let first = sample.report_by(FOUNDER, PeopleNaming::Names, format);
         let again = sample.report_by(FOUNDER, PeopleNaming::Names, format);
         assert!(first == again, "{} differs", format.name());
@@ -144,11 +145,25 @@ fn a_name_with_characters_that_the_font_lacks_is_accepted() {
     let answers = vec![(node_id("staffing.capacity"), Some(answer(level("level1"), "")))];
     drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
     let snapshot = world.snapshot(name);
-    for format in ReportFormat::ALL {
+    for format in ReportFormat::available() {
         let report = make_report(&snapshot, review, &ReportOptions::default(), format);
         assert!(!report.bytes.is_empty());
     }
     let options = ReportOptions { naming: PeopleNaming::Anonymous, ..ReportOptions::default() };
     let text = report_text(&snapshot, review, &options, ReportFormat::Html);
     assert!(!text.contains("李娜"));
+}
+
+#[test]
+#[ignore = "needs the program muster-pdf: run .ci/pdf"]
+fn as_pdf_the_summary_is_one_page_in_every_language() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let pages = |language: Locale, extent: ReportExtent| {
+        let options = ReportOptions { language, extent, ..ReportOptions::default() };
+        make_report(&snapshot, sample.review, &options, ReportFormat::Pdf).counts.pages
+    };
+    assert!(pages(Locale::German, ReportExtent::Full) > Some(1));
+    assert_eq!(pages(Locale::German, ReportExtent::Summary), Some(1));
+    assert_eq!(pages(Locale::English, ReportExtent::Summary), Some(1));
 }

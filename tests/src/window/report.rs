@@ -12,7 +12,7 @@ use muster_sync::node::state::NodeState;
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS},
-    open_sized, press, shows, shows_text,
+    open_sized, press, press_anywhere, shows, shows_text,
     test_review::TestReview,
     wait_for,
 };
@@ -36,7 +36,7 @@ fn the_content_of_a_report_is_listed_before_it_is_written() {
     assert!(shows(&window, "The review is not signed off yet"));
     let answers = window.get_by_label("All answers");
     assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::True));
-    press(&mut window, "All answers");
+    press_anywhere(&mut window, "All answers");
     let answers = window.get_by_label("All answers");
     assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::False));
     press(&mut window, "One page for the board");

@@ -8,6 +8,7 @@ use egui_kittest::{
     kittest::{NodeT as _, Queryable as _},
 };
 use muster::{
+    report::ReportFormat,
     text::screen::Screen,
     window::{app::App, pages::files},
 };
@@ -330,7 +331,8 @@ fn three_members_complete_two_reviews_in_their_windows() {
     plan_action(&team);
     team.sign_off([("Mara", "read with all three"), ("Jonas", "with my dissent")]);
     let first_reports = team.data_folders.path().join("before");
-    team.save_reports(&first_reports, &FORMATS);
+    let is_offered = |it: &&str| *it != "PDF" || ReportFormat::Pdf.is_available();
+    team.save_reports(&first_reports, &FORMATS.into_iter().filter(is_offered).collect::<Vec<_>>());
 
     open_next_review(&team);
     confirm_answers(&team);

@@ -1,5 +1,9 @@
-//! Checks of what Muster uses on this computer: display, file dialogs, fonts, keychain and network. Muster also works
-//! without them, so none of the findings is an error.
+//! Checks of what Muster uses on this computer: display, file dialogs, fonts, PDF, keychain and network. Muster also
+//! works without them, so none of the findings is an error.
+
+use std::collections::BTreeSet;
+
+use muster_pdf::FontSource;
 
 use super::{HealthFinding, good_finding};
 use crate::{
@@ -14,7 +18,7 @@ pub(super) fn check_environment() -> Vec<HealthFinding> {
     if demo::has_display() {
         findings.push(check_file_dialogs());
     }
-    findings.extend([check_fonts(), check_keychain(), check_network()]);
+    findings.extend([check_fonts(), check_pdf(), check_keychain(), check_network()]);
     findings
 }
 
@@ -46,6 +50,16 @@ fn check_fonts() -> HealthFinding {
     good_finding("fonts", text).with_remedy(
         "If you need these scripts, install a font such as Noto and start Muster again",
     )
+}
+
+fn check_pdf() -> HealthFinding {
+    match muster_pdf::find_glyphs(BTreeSet::new(), FontSource::Shipped) {
+        Ok(_) => good_finding("PDF", "muster-pdf is installed, reports can be written as PDF"),
+        Err(err) => {
+            good_finding("PDF", format!("{err}, so reports lack PDF and Word lacks charts"))
+                .with_remedy("Install Muster's package, or run `cargo pdf` in the source folder")
+        }
+    }
 }
 
 fn check_keychain() -> HealthFinding {

@@ -1,6 +1,4 @@
-//! Charts and logos as bitmaps, for formats without vector graphics.
-
-use crate::charts::ChartScene;
+//! The size of a logo, read from its file.
 
 /// Returns the width and height of a PNG or JPEG in pixels, if they can be read.
 pub(super) fn picture_size(bytes: &[u8]) -> Option<(u32, u32)> {
@@ -23,32 +21,5 @@ pub(super) fn picture_size(bytes: &[u8]) -> Option<(u32, u32)> {
         }
         at += 2 + usize::try_from(read_u16(at + 2)?).ok()?;
     }
-    None
-}
-
-/// Draws `scene` as a PNG with double resolution, and returns its size on the page in pixels.
-#[cfg(feature = "pdf")]
-pub(super) fn draw_png(scene: &ChartScene) -> Option<(Vec<u8>, (u32, u32))> {
-    use resvg::{
-        tiny_skia::{Pixmap, Transform},
-        usvg::{Options, Tree},
-    };
-
-    let mut options = Options { font_family: "Inter".to_owned(), ..Options::default() };
-    for font in crate::report::FONTS {
-        options.fontdb_mut().load_font_data(font.to_vec());
-    }
-    let tree = Tree::from_str(&scene.svg(), &options).ok()?;
-    let size = tree.size().to_int_size();
-    let double_size = size.scale_by(2.0)?;
-    let mut pixels = Pixmap::new(double_size.width(), double_size.height())?;
-    resvg::render(&tree, Transform::from_scale(2.0, 2.0), &mut pixels.as_mut());
-    let png = pixels.encode_png().ok()?;
-    Some((png, (size.width(), size.height())))
-}
-
-/// Returns `None`: without the `pdf` feature there is no renderer, and charts are described in text.
-#[cfg(not(feature = "pdf"))]
-pub(super) fn draw_png(_scene: &ChartScene) -> Option<(Vec<u8>, (u32, u32))> {
     None
 }

@@ -193,7 +193,7 @@ fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
         tr!("report-form"),
         |_| {},
         |ui| {
-            let formats = data::available_formats();
+            let formats = ReportFormat::available();
             let names: Vec<&str> = formats.iter().map(|it| data::format_name(*it)).collect();
             let chosen = formats.iter().position(|it| *it == options.format);
             let pressed = picker::segmented(ui, tr!("report-form-name"), &names, chosen);
@@ -201,6 +201,9 @@ fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
                 options.format = *format;
             }
             text::muted(ui, data::format_purpose(options.format));
+            if !formats.contains(&ReportFormat::Pdf) {
+                text::muted(ui, tr!("advice-headline-report-no-pdf-program"));
+            }
             if options.format.has_sections() {
                 ui.add_space(theme::XS);
                 let chosen = usize::from(options.extent == ReportExtent::Summary);

@@ -1,6 +1,6 @@
 //! Recognition of the columns in a sheet of answers by their various names.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::LazyLock};
 
 use super::{COLUMNS, EXPORTED, RESPONDENT, REVIEW, SheetProblem, cell};
 use crate::import::{
@@ -63,8 +63,11 @@ pub(super) struct SheetHeader {
 
 /// Returns the column of [`COLUMNS`] that a heading refers to.
 fn find_column(name: &str) -> Option<&'static str> {
+    static BY_PLAIN_NAME: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
+        COLUMNS.into_iter().chain(ORIGIN_COLUMNS).map(|it| (plain_header(it), it)).collect()
+    });
     let name = plain_header(name);
-    let column = COLUMNS.into_iter().chain(ORIGIN_COLUMNS).find(|it| plain_header(it) == name);
+    let column = BY_PLAIN_NAME.get(&name).copied();
     let by_other_name = || {
         let found = OTHER_NAMES.iter().find(|(_, others)| others.contains(&name.as_str()));
         found.map(|(column, _)| *column)

@@ -280,7 +280,7 @@ fn save_record(
 fn record_writer(record: Document) -> impl FnOnce() -> Result<Vec<u8>, String> + Send {
     let locale = i18n::current_locale();
     move || {
-        let write = || write_record(&record, RecordFormat::ATTACHED);
+        let write = || write_record(&record, RecordFormat::for_attachments());
         i18n::with_locale(locale, write).map_err(|err| err.advice().headline)
     }
 }

@@ -40,7 +40,7 @@ pub struct ReportForm {
 impl Default for ReportForm {
     fn default() -> Self {
         let ReportOptions { naming, extent, sections, .. } = ReportOptions::default();
-        let format = if cfg!(feature = "pdf") { ReportFormat::Pdf } else { ReportFormat::Html };
+        let format = ReportFormat::for_printing();
         Self { format, naming, extent, sections, logo: None, slide_template: None, language: None }
     }
 }
@@ -96,12 +96,6 @@ impl ReportForm {
         };
         format!("{kind}-{title}.{}", self.format.extension())
     }
-}
-
-/// Returns the formats that this build can write.
-pub fn available_formats() -> Vec<ReportFormat> {
-    let is_available = |it: &ReportFormat| cfg!(feature = "pdf") || *it != ReportFormat::Pdf;
-    ReportFormat::ALL.into_iter().filter(is_available).collect()
 }
 
 /// Describes the content of a finished report. It was counted by reading the file again.

@@ -1,23 +1,53 @@
-//! Fonts of this computer for characters that the shipped fonts lack. They are read only when a report needs
-//! them.
+//! The shipped fonts, and fonts of this computer for characters that the shipped ones lack.
 
 use std::collections::BTreeSet;
 
+use muster_pdf::FontSource;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Style};
 use typst::{
     foundations::Bytes,
     text::{Font, FontInfo},
 };
 
-/// Returns the fonts installed on this computer.
-pub(super) fn installed_fonts() -> Database {
-    let mut fonts = Database::new();
-    fonts.load_system_fonts();
-    fonts
+/// Fonts of PDF files and charts, the same as in the window.
+pub(crate) const SHIPPED_FILES: [&[u8]; 2] = [
+    include_bytes!("../../../../assets/fonts/Inter-Regular.ttf"),
+    include_bytes!("../../../../assets/fonts/Inter-SemiBold.ttf"),
+];
+
+pub(crate) fn shipped_fonts() -> Vec<Font> {
+    SHIPPED_FILES.into_iter().filter_map(|it| Font::new(Bytes::new(it), 0)).collect()
+}
+
+/// Returns fonts of this computer that show `characters`, as far as there are any.
+pub(crate) fn installed_fonts(characters: BTreeSet<char>) -> Vec<Font> {
+    if characters.is_empty() {
+        return Vec::new();
+    }
+    let mut installed = Database::new();
+    installed.load_system_fonts();
+    covering_fonts(characters, &installed)
+}
+
+/// Returns those of `characters` that the fonts of `source` can show.
+pub(crate) fn find_glyphs(mut characters: BTreeSet<char>, source: FontSource) -> BTreeSet<char> {
+    let covers = |font: &Font, character: char| font.info().coverage.contains(character.into());
+    match source {
+        // A character may be set in either weight.
+        FontSource::Shipped => {
+            let fonts = shipped_fonts();
+            characters.retain(|it| fonts.iter().all(|font| covers(font, *it)));
+        }
+        FontSource::Installed => {
+            let fonts = installed_fonts(characters.clone());
+            characters.retain(|it| fonts.iter().any(|font| covers(font, *it)));
+        }
+    }
+    characters
 }
 
 /// Returns a small set of `installed` fonts that covers the characters in `missing`, as far as any font has them.
-pub(super) fn covering_fonts(mut missing: BTreeSet<char>, installed: &Database) -> Vec<Font> {
+fn covering_fonts(mut missing: BTreeSet<char>, installed: &Database) -> Vec<Font> {
     let mut faces: Vec<&FaceInfo> = installed.faces().collect();
     // Plain text fonts first. Sorting by name gives the same choice each time.
     faces.sort_by_key(|it| {
@@ -51,14 +81,13 @@ pub(super) fn covering_fonts(mut missing: BTreeSet<char>, installed: &Database) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::report::FONTS;
 
     #[test]
     fn one_installed_font_is_chosen_for_a_missing_character() {
         let missing = BTreeSet::from(['ł', '\u{10FFFD}']);
         assert!(covering_fonts(missing.clone(), &Database::new()).is_empty());
         let mut installed = Database::new();
-        for font in FONTS {
+        for font in SHIPPED_FILES {
             installed.load_font_data(font.to_vec());
         }
         let chosen = covering_fonts(missing, &installed);

@@ -1,0 +1,66 @@
+//! The program `muster-pdf`. It answers one request of `muster`; the library of this package describes how.
+
+// Windows would otherwise open a console for each request.
+#![cfg_attr(windows, windows_subsystem = "windows")]
+
+mod fonts;
+mod typeset;
+
+use std::{
+    error::Error,
+    io::{self, Read as _, Write as _},
+    process::ExitCode,
+};
+
+use muster_pdf::{ByteBuf, DrawnPng, PdfError, PdfRequest, VERSION_ARGUMENT};
+use resvg::{
+    tiny_skia::{Pixmap, Transform},
+    usvg::{Options, Tree},
+};
+
+fn main() -> ExitCode {
+    let Err(err) = answer_request() else { return ExitCode::SUCCESS };
+    drop(writeln!(io::stderr(), "{err}"));
+    ExitCode::FAILURE
+}
+
+fn answer_request() -> Result<(), Box<dyn Error>> {
+    if std::env::args_os().nth(1).is_none_or(|it| it != VERSION_ARGUMENT) {
+        let version = env!("CARGO_PKG_VERSION");
+        return Err(
+            format!("Only Muster {version} can use this program: see `muster report`.").into()
+        );
+    }
+    let mut input = Vec::new();
+    io::stdin().read_to_end(&mut input)?;
+    let reply = match postcard::from_bytes(&input)? {
+        PdfRequest::FindGlyphs(characters, source) => {
+            postcard::to_stdvec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
+        }
+        PdfRequest::Typeset(job) => postcard::to_stdvec(&typeset::typeset(&job)),
+        PdfRequest::CountPages(pdf) => postcard::to_stdvec(&count_pages(pdf)),
+        PdfRequest::DrawPng(svg) => postcard::to_stdvec(&draw_png(&svg)),
+    };
+    let mut output = io::stdout();
+    output.write_all(&reply?)?;
+    Ok(output.flush()?)
+}
+
+fn count_pages(pdf: ByteBuf) -> Result<usize, PdfError> {
+    let file = hayro_syntax::Pdf::new(pdf.into_vec());
+    Ok(file.map_err(|err| PdfError::Failed(format!("{err:?}")))?.pages().len())
+}
+
+fn draw_png(svg: &str) -> Result<DrawnPng, PdfError> {
+    let mut options = Options { font_family: "Inter".to_owned(), ..Options::default() };
+    for font in fonts::SHIPPED_FILES {
+        options.fontdb_mut().load_font_data(font.to_vec());
+    }
+    let tree = Tree::from_str(svg, &options).map_err(|err| PdfError::Failed(err.to_string()))?;
+    let size = tree.size().to_int_size();
+    let pixels = size.scale_by(2.0).and_then(|it| Pixmap::new(it.width(), it.height()));
+    let mut pixels = pixels.ok_or_else(|| PdfError::Failed("a chart is too large".to_owned()))?;
+    resvg::render(&tree, Transform::from_scale(2.0, 2.0), &mut pixels.as_mut());
+    let png = pixels.encode_png().map_err(|err| PdfError::Failed(err.to_string()))?;
+    Ok(DrawnPng { bytes: png.into(), size: (size.width(), size.height()) })
+}
