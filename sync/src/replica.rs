@@ -229,7 +229,7 @@ impl Replica {
     /// Reads new records of the log and writes nothing.
     fn read_new_records(&mut self) -> Result<(), StoreError> {
         self.read_log()?;
-        self.drop_ungranted_keys()
+        self.rebuild_if_invalid()
     }
 
     fn read_log(&mut self) -> Result<(), StoreError> {
@@ -279,9 +279,11 @@ impl Replica {
 
     /// Rebuilds the state if a lane key here came from an operation that has since lost its effect, for example because
     /// its author had been removed. Content that was read with that key is sealed again.
-    fn drop_ungranted_keys(&mut self) -> Result<(), StoreError> {
+    ///
+    /// Also rebuilds it if a lane could not be loaded, because that lane looks empty.
+    fn rebuild_if_invalid(&mut self) -> Result<(), StoreError> {
         let DerivedState { keys, views, .. } = &mut self.state;
-        if keys.has_lost_grant(views, self.identity.device_id()) {
+        if keys.has_lost_grant(views, self.identity.device_id()) || self.state.lacks_lane() {
             self.rebuild_state()
         } else {
             Ok(())

@@ -36,7 +36,7 @@ use self::{
 };
 use crate::{
     control::{
-        fold::{ControlState, JoinClaim, RejectReason, fold_history},
+        fold::{ControlState, JoinClaim, RejectReason, ReviewRecord, fold_history},
         op::{ControlEntry, CountedHeads, Secrecy},
     },
     document::{Board, DocumentEdit, EditError, Lane, SharedDocument},
@@ -308,13 +308,25 @@ impl WorkspaceViews {
             (true, _) => BTreeMap::new(),
             (false, Secrecy::Open) => {
                 let people = self.documents.lane_members(record);
-                people.into_iter().map(|it| (it, self.lane_heads(review, it))).collect()
+                people.into_iter().map(|it| (it, self.heads_with_awaited(record, it))).collect()
             }
             (false, Secrecy::Blind | Secrecy::Strict) => self.heads_to_pin(review),
         };
         let lanes = lanes.into_iter().filter(|(_, heads)| !heads.is_empty()).collect();
         let board = self.documents.heads(StreamId::board(record.assessment));
         CountedHeads { lanes, board }
+    }
+
+    /// Returns the heads of a lane, and those submitted heads whose edits haven't arrived yet.
+    fn heads_with_awaited(&self, record: &ReviewRecord, member: MemberId) -> Vec<EditId> {
+        let mut heads = self.lane_heads(record.id, member);
+        let submitted = record.lanes.get(&member).and_then(|it| it.last_submission());
+        let mut awaited = submitted.map(|(_, heads)| heads).unwrap_or_default();
+        let stream = StreamId::lane(record.id, member);
+        awaited.retain(|it| self.documents.present_edits(stream, &[*it]).is_partial);
+        heads.extend(awaited);
+        heads.sort_unstable();
+        heads
     }
 
     /// Returns every answer ever given to `question` in the lanes that this device has, and every agreed answer.

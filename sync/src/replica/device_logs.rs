@@ -68,6 +68,8 @@ impl LogWriter<'_> {
 pub(super) struct DeviceLogs {
     /// Envelopes that nothing follows in their author's log: one, or one for each branch of a fork.
     branch_ends: BTreeMap<DeviceId, BTreeSet<LogHead>>,
+    /// Latest envelope of the control history in each log, accepted or not.
+    last_control: BTreeMap<DeviceId, LogHead>,
     /// Envelopes whose predecessor is missing, by that predecessor.
     waiting: BTreeMap<EnvelopeId, BTreeMap<EnvelopeId, VerifiedEnvelope>>,
 }
@@ -80,6 +82,11 @@ impl DeviceLogs {
         envelope: VerifiedEnvelope,
         views: &mut WorkspaceViews,
     ) -> Vec<VerifiedEnvelope> {
+        let EnvelopeHeader { author, seq, kind, .. } = *envelope.header();
+        if kind.is_control() {
+            let last = self.last_control.entry(author).or_insert(LogHead::EMPTY);
+            *last = LogHead { seq, id: envelope.id() }.max(*last);
+        }
         let mut accepted = Vec::new();
         let mut to_visit = vec![envelope];
         while let Some(envelope) = to_visit.pop() {
@@ -110,8 +117,17 @@ impl DeviceLogs {
         ends.and_then(BTreeSet::last).copied().unwrap_or(LogHead::EMPTY)
     }
 
+    /// Returns the ends of `device`'s log. An operation behind a gap is one too: its hash vouches for the missing
+    /// envelopes, so they count with it.
     pub(super) fn branch_ends(&self, device: DeviceId) -> Vec<EnvelopeId> {
-        self.branch_ends.get(&device).into_iter().flatten().map(|it| it.id).collect()
+        let accepted = self.branch_ends.get(&device).into_iter().flatten();
+        let behind_gap = self.last_control.get(&device).filter(|_| self.has_gap(device));
+        accepted.chain(behind_gap).map(|it| it.id).collect()
+    }
+
+    /// Returns whether envelopes are missing that `device` wrote before its latest operation or key.
+    pub(super) fn has_gap(&self, device: DeviceId) -> bool {
+        self.last_control.get(&device).is_some_and(|it| it.seq > self.log_head(device).seq)
     }
 
     /// Returns how many envelopes wait for their predecessor.

@@ -54,7 +54,7 @@ impl Replica {
             self.apply_envelope(envelope);
         }
         self.process_pending();
-        self.drop_ungranted_keys()?;
+        self.rebuild_if_invalid()?;
         self.erase_destroyed()?;
         Ok(results)
     }

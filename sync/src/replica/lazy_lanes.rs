@@ -104,6 +104,11 @@ impl StreamReader {
 }
 
 impl DerivedState {
+    /// Returns whether a lane could not be loaded. Nothing may be written on this state.
+    pub(super) fn lacks_lane(&self) -> bool {
+        self.has_lazy_read_failed.load(Ordering::Relaxed)
+    }
+
     /// Returns the rows of the envelope's lane or board, during the first pass and if the envelope has a payload. The
     /// caller adds the envelope's row to them, instead of decrypting the envelope.
     pub(super) fn deferred_rows_of(
@@ -130,7 +135,7 @@ impl Replica {
     /// Returns the complete lanes, as of the last snapshot. `None` if a lane could not be read on
     /// demand in this run, so that the snapshot may lack answers.
     pub fn complete_lanes(&self) -> Option<CompleteLanes> {
-        if self.state.has_lazy_read_failed.load(Ordering::Relaxed) {
+        if self.state.lacks_lane() {
             return None;
         }
         let mut lanes = self.state.views.complete_lanes();

@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     control::{
-        fold::ReviewRecord,
+        fold::{LaneSubmission, ReviewRecord},
         op::{ControlOp as Op, Role},
     },
     ids::{EditId, KeyId, MemberId, ReviewId},
@@ -82,11 +82,18 @@ impl Replica {
         if !is_open || !review.has_lane(me) || lane.last_submission().is_none() {
             return false;
         }
-        let is_submitted =
-            |head: &EditId| lane.submissions.iter().any(|it| it.heads.contains(head));
-        let has_new_answers = !self.state.views.lane_heads(review.id, me).iter().all(is_submitted);
-        let replaces_lost_answers =
-            !lane.unreadable.is_empty() && !self.keeps_earlier(review.id, me);
+        // While submitted edits are missing here, they may well contain a head of an earlier submission.
+        let lacks_submitted = || self.keeps_earlier(review.id, me);
+        let names = |all: &[LaneSubmission], head| all.iter().any(|it| it.heads.contains(&head));
+        let is_submitted = |head: EditId| {
+            names(lane.latest_submissions(), head)
+                || names(&lane.submissions, head) && lacks_submitted()
+        };
+        // A submission can arrive before its edits. The heads here are then outdated, and not new.
+        let is_incomplete = |it: &LaneSubmission| self.state.device_logs.has_gap(it.device);
+        let has_new_answers = !lane.latest_submissions().iter().any(is_incomplete)
+            && !self.state.views.lane_heads(review.id, me).into_iter().all(is_submitted);
+        let replaces_lost_answers = !lane.unreadable.is_empty() && !lacks_submitted();
         has_new_answers || replaces_lost_answers
     }
 

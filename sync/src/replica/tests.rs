@@ -27,6 +27,7 @@ use crate::{
 
 mod bundles;
 mod erasure;
+mod gaps;
 mod guests;
 mod join_by_file;
 mod joining;

@@ -100,6 +100,10 @@ impl Replica {
         }
         let count_before = self.state.index.count();
         let done = work(self).and_then(|done| {
+            if self.state.lacks_lane() {
+                let why = std::io::Error::other("earlier answers could not be read");
+                return Err(StoreError::Io(why).into());
+            }
             self.store.commit()?;
             Ok(done)
         });

@@ -139,6 +139,18 @@ fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
 }
 
 #[test]
+fn no_answer_is_written_into_a_lane_that_could_not_be_read() {
+    let (mut ana, _, id) = answered_review();
+    let saved = save_reviews(&mut ana, "2026 H2");
+    let shown = ana.snapshot();
+    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
+    let edit = Edit::Answer { review: id, answers: vec![(first_question(), None)] };
+    assert!(ana.commit_edit(edit.clone(), NOW).is_err());
+    assert_eq!(ana.snapshot(), shown, "the log was read again");
+    ana.commit_edit(edit, NOW).unwrap();
+}
+
+#[test]
 fn a_restored_review_handles_late_answers_and_removals_like_a_computed_one() {
     let (mut ana, mut ben, id) = closed_review();
     let saved = save_reviews(&mut ana, "2026 H2");

@@ -72,10 +72,7 @@ const UNKNOWN_QUOTA: u64 = 20_000;
 #[test]
 fn the_control_history_admits_a_device_before_any_answer_has_arrived() {
     let (mut ana, mut cleo) = admitted_late();
-    let control = ana.index().all_ids().filter_map(|(id, is_control)| is_control.then_some(id));
-    let control: Vec<_> = control.collect();
-    let (records, _) = ana.read_records(&control, usize::MAX).unwrap();
-    cleo.accept_records(&records).unwrap();
+    gaps::send_control(&mut ana, &mut cleo);
     assert_eq!(cleo.snapshot().members.len(), 3);
     assert!(cleo.snapshot().me.is_some());
 }
