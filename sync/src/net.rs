@@ -225,10 +225,8 @@ impl NetworkEndpoint {
             return Err(NetError::TooLong);
         }
         let target = self.endpoint_addr(address)?;
-        timeout(JOIN_TIMEOUT, self.send_request(target, request))
-            .await
-            .ok()
-            .ok_or(NetError::TimedOut)?
+        let reply = timeout(JOIN_TIMEOUT, self.send_request(target, request)).await;
+        reply.ok().ok_or(NetError::TimedOut)?
     }
 
     async fn send_request(

@@ -190,8 +190,7 @@ impl SyncSession {
         if self.is_closed {
             return out;
         }
-        let result = self.process_input(index, now, input, &mut out);
-        match result {
+        match self.process_input(index, now, input, &mut out) {
             Ok(()) => self.advance(index, now, &mut out),
             Err(reason) => {
                 self.is_closed = true;
@@ -241,10 +240,8 @@ impl SyncSession {
                 // The peer sent these envelopes, so they needn't be pushed to it.
                 self.sender.skip_pushing(&ids);
                 self.requests.records_stored(&ids, bytes, invalid)?;
-                out.push(SessionAction::Send(SyncMessage::Ack {
-                    bytes,
-                    state: self.replica_state(index),
-                }));
+                let state = self.replica_state(index);
+                out.push(SessionAction::Send(SyncMessage::Ack { bytes, state }));
             }
             SessionInput::NewEnvelopes(ids) => {
                 // Nothing is queued before the first round has begun, because that round will find these envelopes

@@ -24,25 +24,19 @@ impl WorkspaceFiles {
             self.local_files().iter().filter(|(id, _)| need.is_none_or(|it| it.lacks_file(id)));
         let mut lacking: Vec<_> = lacking.map(|(id, len)| (*len, *id)).collect();
         lacking.sort_unstable();
-        let mut out = PackedFiles::default();
+        let mut files = Vec::new();
         let mut room = MAX_BYTES;
-        for (len, id) in lacking {
-            let Some(rest) = room.checked_sub(len) else {
-                out.left_out = out.left_out.saturating_add(1);
-                continue;
-            };
+        for &(len, id) in &lacking {
+            let Some(rest) = room.checked_sub(len) else { continue };
             match self.export_file(id) {
                 Ok(file) => {
                     room = rest;
-                    out.files.push(file);
+                    files.push(file);
                 }
-                Err(err) => {
-                    tracing::warn!(%err, "a file could not be packed");
-                    out.left_out = out.left_out.saturating_add(1);
-                }
+                Err(err) => tracing::warn!(%err, "a file could not be packed"),
             }
         }
-        out
+        PackedFiles { left_out: lacking.len().saturating_sub(files.len()), files }
     }
 
     pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {

@@ -12,7 +12,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs::{self, DirEntry, File, OpenOptions},
+    fs::{self, File, OpenOptions},
     io::{self, Read as _, Seek as _, SeekFrom, Write as _},
     path::{Path, PathBuf},
 };
@@ -119,19 +119,10 @@ impl FileStore {
         PieceHashes::from_hashes(id, len, hashes).ok_or(FileError::Damaged)
     }
 
-    /// Returns the entries of the folder; none if it isn't there yet.
-    fn entries(&self) -> io::Result<Vec<DirEntry>> {
-        match fs::read_dir(&self.folder) {
-            Ok(entries) => entries.collect(),
-            Err(err) if err.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-            Err(err) => Err(err),
-        }
-    }
-
     /// Lists the complete and the damaged files.
     pub fn list_files(&self) -> Result<StoredFiles, FileError> {
         let mut files = StoredFiles::default();
-        for entry in self.entries()? {
+        for entry in folder::list_entries(&self.folder)? {
             let name = entry.file_name();
             let name = name.to_str().unwrap_or_default();
             if let Ok(id) = name.parse() {
@@ -235,7 +226,7 @@ impl FileStore {
 
     /// Deletes all files, also partial and damaged ones, except those for which `keep` returns `true`.
     pub fn delete_others(&self, keep: &dyn Fn(&FileId) -> bool) -> Result<(), FileError> {
-        for entry in self.entries()? {
+        for entry in folder::list_entries(&self.folder)? {
             // Complete, partial and damaged files are all named by their id, the last two with an extension.
             let name = entry.file_name();
             let id = name.to_str().and_then(|it| it.split('.').next()?.parse::<FileId>().ok());

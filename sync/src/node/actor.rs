@@ -243,7 +243,7 @@ impl NodeActor {
     fn publish_state(&mut self) {
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
         let cached = self.cached_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
-        let current = self.open_workspaces.iter().map(|(id, it)| (*id, it.synced_workspace()));
+        let current = self.open_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let workspaces = cached.chain(current).collect();
         let state = NodeState {
             workspaces,

@@ -129,8 +129,8 @@ pub(super) struct OpenWorkspace {
     /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
     exchanges: Arc<Vec<ExchangeRecord>>,
-    /// State to publish.
-    synced: Arc<SyncedWorkspace>,
+    /// State to publish, as of the last [`Self::process_changes`].
+    pub(super) synced: Arc<SyncedWorkspace>,
     /// Reason why the workspace can't be written, if so.
     read_only: Option<String>,
     repair_notice: Option<String>,
@@ -189,11 +189,6 @@ impl OpenWorkspace {
         self.replica.workspace()
     }
 
-    /// Returns the state to publish, as of the last [`Self::process_changes`].
-    pub(super) fn synced_workspace(&self) -> Arc<SyncedWorkspace> {
-        Arc::clone(&self.synced)
-    }
-
     /// Replaces the current snapshot by the cached `snapshot` if they are equal. The window compares snapshots by
     /// pointer, so this keeps the results that it has already computed.
     pub(super) fn reuse_snapshot(&mut self, snapshot: &Arc<Workspace>) {
@@ -247,16 +242,16 @@ impl OpenWorkspace {
         local_values::write_value(&mut self.replica, SETTINGS, &self.settings)
     }
 
-    /// Adopts the mode and relay that another process stored. Returns whether they had changed.
-    fn follow_settings(&mut self) -> Result<bool, CommandError> {
+    /// Adopts the mode and relay that another process stored, and updates the network if they had changed.
+    async fn follow_settings(&mut self) -> Result<(), CommandError> {
         let stored: Option<NetworkSettings> =
             local_values::read_value(&mut self.replica, SETTINGS)?;
         let Some(stored) = stored.filter(|it| it.chosen != self.settings.chosen) else {
-            return Ok(false);
+            return Ok(());
         };
         self.mode = stored.mode_for_run(self.context.options.mode);
         self.settings = stored;
-        Ok(true)
+        self.update_network().await
     }
 
     fn network_policy(&self) -> NetworkPolicy {
@@ -331,26 +326,18 @@ impl OpenWorkspace {
     /// Reads envelopes that another process on this data directory wrote, and applies the network settings that it
     /// changed.
     pub(super) async fn read_external_changes(&mut self) {
-        let changed = self.replica.has_external_changes().and_then(|changed| {
-            if changed {
-                self.replica.refresh()?;
-            }
-            Ok(changed)
-        });
-        match changed {
+        let refreshed = match self.replica.has_external_changes() {
             Ok(false) => return,
-            Ok(true) => {}
-            Err(err) => return self.stop_writing(&err),
+            Ok(true) => self.replica.refresh(),
+            Err(err) => Err(err),
+        };
+        if let Err(err) = refreshed {
+            return self.stop_writing(&err);
         }
         self.has_changed = true;
         self.read_exchanges();
         self.files.refresh();
-        let followed = match self.follow_settings() {
-            Ok(true) => self.update_network().await,
-            Ok(false) => Ok(()),
-            Err(err) => Err(err),
-        };
-        if let Err(err) = followed {
+        if let Err(err) = self.follow_settings().await {
             self.warn(self.context.describe_error(&err));
         }
     }
@@ -424,7 +411,9 @@ impl OpenWorkspace {
     /// Returns the snapshot to cache for the next start. `None` if the next start has to read the log anyway: it was
     /// repaired, is read-only, protected or unreadable, or another process changed it.
     pub(super) fn prepare_snapshot(&mut self) -> Option<PendingSnapshot> {
-        if self.read_only.is_some() || self.repair_notice.is_some() || self.is_protected() {
+        // A protected key file doesn't load without its passphrase, and nothing may be shown before that is entered.
+        let is_protected = || Identity::load(&self.dir.key_path()).is_err();
+        if self.read_only.is_some() || self.repair_notice.is_some() || is_protected() {
             return None;
         }
         let last_row = SqliteStore::last_row(&self.dir.log_path()).ok()?;
@@ -439,12 +428,6 @@ impl OpenWorkspace {
         synced.sync.mode = self.settings.mode;
         synced.sync.network_problem = None;
         Some(PendingSnapshot { synced, key: self.replica.identity().local_key(), lanes, last_row })
-    }
-
-    /// Returns whether the key file can't be loaded without a passphrase. Then no snapshot is cached, because nothing
-    /// may be shown before the passphrase is entered.
-    fn is_protected(&self) -> bool {
-        Identity::load(&self.dir.key_path()).is_err()
     }
 
     /// Returns the status of every file that an answer refers to.

@@ -19,54 +19,41 @@ pub(super) struct OpenedReplica {
 }
 
 /// Opens the workspace in `dir` with the keys in `identity`. `saved` holds the reviews of the last run's snapshot,
-/// which then needn't be decrypted again.
+/// which then needn't be decrypted again. A damaged log is repaired, and one that can't be written is opened read-only.
 pub(super) fn open_workspace(
     dir: &WorkspaceDir,
     identity: Identity,
     saved: Option<SavedReviews>,
 ) -> Result<OpenedReplica, CommandError> {
-    let OpenedStore { store, repair_notice, read_only } = open_store(dir)?;
+    let log = dir.log_path();
+    let (mut repair_notice, mut read_only) = (None, None);
+    let store = match SqliteStore::open_existing(&log) {
+        Ok(store) => store,
+        Err(StoreError::Damaged { .. }) => {
+            repair_notice = Some(repair_log(dir)?);
+            SqliteStore::open(&log)?
+        }
+        Err(StoreError::NotWritable) => {
+            read_only = Some("the folder of this workspace can't be written to".to_owned());
+            SqliteStore::open_read_only(&log)?
+        }
+        Err(err @ StoreError::Full) => {
+            read_only = Some(err.to_string());
+            SqliteStore::open_read_only(&log)?
+        }
+        Err(err @ StoreError::Io(_)) => {
+            read_only = Some(err.to_string());
+            SqliteStore::open_read_only(&log).map_err(|_unreadable| err)?
+        }
+        Err(err) => return Err(err.into()),
+    };
     let store = Box::new(store.with_local_key(identity.local_key()));
     // `saved` refers to row numbers, which a repair changes.
     let saved = saved.filter(|_| repair_notice.is_none());
-    let log = dir.log_path();
     let read_rows = Box::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
     let source = LazyLaneSource { read_rows, saved };
     let replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
     Ok(OpenedReplica { replica, repair_notice, read_only })
-}
-
-/// The opened log of a workspace. `repair_notice` and `read_only` are as in [`OpenedReplica`].
-struct OpenedStore {
-    store: SqliteStore,
-    repair_notice: Option<String>,
-    read_only: Option<String>,
-}
-
-/// Opens the log. A damaged one is repaired, and one that can't be written is opened read-only.
-fn open_store(dir: &WorkspaceDir) -> Result<OpenedStore, CommandError> {
-    match SqliteStore::open_existing(&dir.log_path()) {
-        Ok(store) => Ok(OpenedStore { store, repair_notice: None, read_only: None }),
-        Err(StoreError::Damaged { .. }) => {
-            let repair_notice = Some(repair_log(dir)?);
-            let store = SqliteStore::open(&dir.log_path())?;
-            Ok(OpenedStore { store, repair_notice, read_only: None })
-        }
-        Err(StoreError::NotWritable) => {
-            open_read_only(dir, "the folder of this workspace can't be written to".to_owned())
-        }
-        Err(err @ StoreError::Full) => open_read_only(dir, err.to_string()),
-        Err(err @ StoreError::Io(_)) => {
-            let reason = err.to_string();
-            open_read_only(dir, reason).map_err(|_unreadable| err.into())
-        }
-        Err(err) => Err(err.into()),
-    }
-}
-
-fn open_read_only(dir: &WorkspaceDir, reason: String) -> Result<OpenedStore, CommandError> {
-    let store = SqliteStore::open_read_only(&dir.log_path())?;
-    Ok(OpenedStore { store, repair_notice: None, read_only: Some(reason) })
 }
 
 /// Replaces a damaged log by one with its readable records, and returns a notice for the user. The damaged file is

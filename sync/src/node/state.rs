@@ -27,12 +27,9 @@ pub struct NodeState {
 impl NodeState {
     /// Returns whether nothing changed since `previous`. Workspaces are compared by pointer.
     pub(super) fn is_same(&self, previous: &Self) -> bool {
+        let mut pairs = self.workspaces.values().zip(previous.workspaces.values());
         self.workspaces.keys().eq(previous.workspaces.keys())
-            && self
-                .workspaces
-                .values()
-                .zip(previous.workspaces.values())
-                .all(|(a, b)| Arc::ptr_eq(a, b))
+            && pairs.all(|(a, b)| Arc::ptr_eq(a, b))
             && self.unopened == previous.unopened
             && self.loading_count == previous.loading_count
     }

@@ -29,14 +29,9 @@ impl WorkspaceDir {
 
     /// Returns every folder that holds a workspace, in the order of their names. A missing data directory has none.
     pub(super) fn list_all(data_dir: &Path) -> io::Result<Vec<Self>> {
-        let entries = match fs::read_dir(data_dir.join("workspaces")) {
-            Ok(entries) => entries,
-            Err(err) if err.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-            Err(err) => return Err(err),
-        };
         let mut dirs = Vec::new();
-        for entry in entries {
-            let id = entry?.file_name().to_str().and_then(|it| it.parse().ok());
+        for entry in folder::list_entries(&data_dir.join("workspaces"))? {
+            let id = entry.file_name().to_str().and_then(|it| it.parse().ok());
             dirs.extend(id.map(|id| Self::new(data_dir, id)).filter(Self::exists));
         }
         dirs.sort_by_key(|it| it.workspace);

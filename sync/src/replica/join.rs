@@ -149,8 +149,7 @@ impl Replica {
         self.check_ticket(request)?;
         // A repeated request of an admitted device succeeds, even though it has used up the invitation.
         if control.devices.contains_key(&request.card.device) {
-            let genesis = self.genesis_record()?;
-            return Ok(JoinAnswer::Admitted { genesis });
+            return Ok(JoinAnswer::Admitted { genesis: self.genesis_record()? });
         }
         check_usable(&invite, now)?;
         if request.is_preview {

@@ -1,7 +1,7 @@
 //! Files and folders that only their owner can read, and files that appear whole or not at all.
 
 use std::{
-    fs::{self, DirBuilder, File, OpenOptions},
+    fs::{self, DirBuilder, DirEntry, File, OpenOptions},
     io::{self, Write as _},
     path::Path,
 };
@@ -47,6 +47,14 @@ fn replace_file(
         remove_if_exists(&new)?;
     }
     written
+}
+
+/// Returns the entries of the folder `path`; none if it isn't there yet.
+pub(crate) fn list_entries(path: &Path) -> io::Result<Vec<DirEntry>> {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.collect(),
+        Err(err) => ignore_missing(err).map(|()| Vec::new()),
+    }
 }
 
 pub(crate) fn remove_if_exists(path: &Path) -> io::Result<()> {

@@ -170,21 +170,6 @@ impl SqliteStore {
         !self.db.is_autocommit()
     }
 
-    fn insert_envelopes(&self, envelopes: &[VerifiedEnvelope]) -> Result<Vec<bool>, StoreError> {
-        let sql = "INSERT INTO envelope (id, mark, record) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO NOTHING";
-        let mut insert = self.db.prepare_cached(sql)?;
-        let insert_one = |envelope: &VerifiedEnvelope| {
-            let record = envelope.record();
-            let mark = self.key.as_ref().map(|key| key.record_mark(envelope.workspace(), record));
-            let is_new = insert.execute(params![envelope.id().as_bytes(), mark, record])? == 1;
-            if is_new {
-                copies::write_copy(&self.db, envelope.id())?;
-            }
-            Ok(is_new)
-        };
-        envelopes.iter().map(insert_one).collect()
-    }
-
     /// Runs `work` in the current transaction, or in one of its own. `misuse_text` is the error text if the transaction
     /// has already failed.
     fn in_transaction<T>(
@@ -208,17 +193,6 @@ impl SqliteStore {
                 Err(err)
             }
         }
-    }
-
-    fn update_envelopes(&self, envelopes: &[VerifiedEnvelope]) -> Result<(), StoreError> {
-        let sql = "UPDATE envelope SET mark = ?2, record = ?3 WHERE id = ?1";
-        let mut update = self.db.prepare_cached(sql)?;
-        envelopes.iter().try_for_each(|envelope| {
-            let record = envelope.record();
-            let mark = self.key.as_ref().map(|key| key.record_mark(envelope.workspace(), record));
-            update.execute(params![envelope.id().as_bytes(), mark, record])?;
-            copies::write_copy(&self.db, envelope.id())
-        })
     }
 }
 
@@ -258,14 +232,34 @@ impl EnvelopeStore for SqliteStore {
         &mut self,
         envelopes: &[VerifiedEnvelope],
     ) -> Result<Vec<bool>, StoreError> {
-        self.in_transaction("append after an append had failed", |it| {
-            it.insert_envelopes(envelopes)
+        let sql = "INSERT INTO envelope (id, mark, record) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO NOTHING";
+        self.in_transaction("append after an append had failed", |store| {
+            let mut insert = store.db.prepare_cached(sql)?;
+            let insert_one = |envelope: &VerifiedEnvelope| {
+                let record = envelope.record();
+                let mark =
+                    store.key.as_ref().map(|key| key.record_mark(envelope.workspace(), record));
+                let is_new = insert.execute(params![envelope.id().as_bytes(), mark, record])? == 1;
+                if is_new {
+                    copies::write_copy(&store.db, envelope.id())?;
+                }
+                Ok(is_new)
+            };
+            envelopes.iter().map(insert_one).collect()
         })
     }
 
     fn replace_envelopes(&mut self, envelopes: &[VerifiedEnvelope]) -> Result<(), StoreError> {
-        self.in_transaction("replace after an append had failed", |it| {
-            it.update_envelopes(envelopes)
+        let sql = "UPDATE envelope SET mark = ?2, record = ?3 WHERE id = ?1";
+        self.in_transaction("replace after an append had failed", |store| {
+            let mut update = store.db.prepare_cached(sql)?;
+            envelopes.iter().try_for_each(|envelope| {
+                let record = envelope.record();
+                let mark =
+                    store.key.as_ref().map(|key| key.record_mark(envelope.workspace(), record));
+                update.execute(params![envelope.id().as_bytes(), mark, record])?;
+                copies::write_copy(&store.db, envelope.id())
+            })
         })
     }
 
@@ -278,12 +272,7 @@ impl EnvelopeStore for SqliteStore {
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let sql = "SELECT row, record, mark FROM envelope WHERE row > ?1 ORDER BY row LIMIT ?2";
         let mut query = self.db.prepare_cached(sql)?;
-        let mut rows = query.query(params![row, limit])?;
-        let mut found = Vec::new();
-        while let Some(row) = rows.next()? {
-            found.push(read_row(row)?);
-        }
-        Ok(found)
+        query.query_and_then(params![row, limit], read_row)?.collect()
     }
 
     fn read_record(&mut self, id: EnvelopeId) -> Result<Option<Vec<u8>>, StoreError> {

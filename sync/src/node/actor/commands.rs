@@ -185,8 +185,7 @@ impl NodeActor {
                 return self.import_bundle(&bytes, passphrase.as_ref(), mode);
             }
             Command::Unlock { workspace, passphrase } => {
-                self.unlock(workspace, &passphrase).await?;
-                CommandReply::Done
+                return self.unlock(workspace, &passphrase).await;
             }
             Command::Protect { workspace, passphrase } => {
                 let open = self.open_workspace(workspace)?;
@@ -222,8 +221,7 @@ impl NodeActor {
                 CommandReply::Done
             }
             Command::RemoveWorkspace { workspace } => {
-                self.remove_workspace(workspace).await?;
-                CommandReply::Done
+                return self.remove_workspace(workspace).await;
             }
             // Not reached: `execute_command` and `run` handle these.
             Command::PreviewTicket { .. }
@@ -311,13 +309,9 @@ impl NodeActor {
         Ok(CommandReply::Ticket(ticket))
     }
 
-    async fn unlock(
-        &mut self,
-        id: WorkspaceId,
-        passphrase: &Passphrase,
-    ) -> Result<(), CommandError> {
+    async fn unlock(&mut self, id: WorkspaceId, passphrase: &Passphrase) -> CommandResult {
         if !self.failed_to_open.iter().any(|it| it.locked == Some(id)) {
-            return self.open_workspace(id).map(drop);
+            return self.open_workspace(id).map(|_| CommandReply::Done);
         }
         let dir = WorkspaceDir::new(&self.context.options.data_dir, id);
         let identity = Identity::load_protected(&dir.key_path(), passphrase)?;
@@ -326,7 +320,7 @@ impl NodeActor {
         self.failed_to_open.retain(|it| it.locked != Some(id));
         self.remove_joining_keys();
         self.start_networks().await;
-        Ok(())
+        Ok(CommandReply::Done)
     }
 
     /// Returns the folder and the key for the draft of a workspace.
@@ -338,12 +332,13 @@ impl NodeActor {
         Ok((cached.dir.clone(), cached.key.clone()))
     }
 
-    async fn remove_workspace(&mut self, id: WorkspaceId) -> Result<(), CommandError> {
+    async fn remove_workspace(&mut self, id: WorkspaceId) -> CommandResult {
         let mut open = self.open_workspaces.remove(&id).ok_or(CommandError::NoWorkspace)?;
         open.stop_network().await;
         let dir: WorkspaceDir = open.dir.clone();
         drop(open);
         dir.delete_folder()
-            .map_err(|source| CommandError::DataDir { path: dir.folder().to_owned(), source })
+            .map_err(|source| CommandError::DataDir { path: dir.folder().to_owned(), source })?;
+        Ok(CommandReply::Done)
     }
 }

@@ -170,7 +170,7 @@ impl OpenWorkspace {
     }
 
     /// Removes a connection that ended, and tells the peer why if this side closes it.
-    pub(super) fn remove_connection(&mut self, link_id: LinkId, end: &ConnectionEnd) {
+    fn remove_connection(&mut self, link_id: LinkId, end: &ConnectionEnd) {
         let Some(mut link) = self.links.remove(&link_id) else { return };
         let endpoint = link.endpoint;
         self.log_finished(&mut link, end);

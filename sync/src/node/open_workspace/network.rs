@@ -22,7 +22,6 @@ use crate::{
         clock,
         command::{CommandError, DeviceAddress, NetworkMode},
         context::{NetworkEvent, NodeContext},
-        exchanges::ConnectionEnd,
         gossip, randomness,
         state::NodeEvent,
     },
@@ -120,7 +119,7 @@ impl OpenWorkspace {
         self.has_changed = true;
         let round_trip = self.round_trip();
         for link in self.links.keys().copied().collect::<Vec<_>>() {
-            self.remove_connection(link, &ConnectionEnd::Ours(DisconnectReason::Leaving));
+            self.disconnect(link, DisconnectReason::Leaving);
         }
         network.net.close(round_trip).await;
     }

@@ -96,11 +96,12 @@ impl OpenWorkspace {
             return None;
         }
         let now = self.context.now();
+        let peers = self.network.as_ref().map(|it| &it.peers);
         self.pending_replies.send_due(SyncProgress {
             now,
             idle: self.files.is_idle() && self.links.values().all(PeerLink::is_idle),
             expects_connection: self.expects_connection(now),
-            has_pending_dials: self.has_pending_dials(now),
+            has_pending_dials: peers.is_some_and(|it| it.has_pending_dial(now, Duration::MAX)),
             is_admitted: self.workspace.me.is_some(),
             workspace: self.id(),
             round_trip: self.round_trip(),
@@ -127,11 +128,6 @@ impl OpenWorkspace {
                 .iter()
                 .any(|it| network.peers.is_dial_pending(now, it, Duration::MAX))
         }
-    }
-
-    /// Returns whether a known device is neither connected nor has failed to connect, however long its dial has taken.
-    fn has_pending_dials(&self, now: Duration) -> bool {
-        self.network.as_ref().is_some_and(|it| it.peers.has_pending_dial(now, Duration::MAX))
     }
 
     /// Returns the endpoints of all members' devices that were ever reached, the last reached first.

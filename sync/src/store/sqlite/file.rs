@@ -74,14 +74,8 @@ pub(super) fn fill_log(
     content: impl FnOnce(&mut SqliteStore) -> Result<(), StoreError>,
 ) -> Result<PathBuf, StoreError> {
     let new = prepare_file(path)?;
-    let filled = fill_new(&new, content);
-    match filled {
-        Ok(()) => Ok(new),
-        Err(err) => {
-            remove_temporary(&new);
-            Err(err)
-        }
-    }
+    fill_new(&new, content).inspect_err(|_| remove_temporary(&new))?;
+    Ok(new)
 }
 
 fn fill_new(
@@ -102,9 +96,8 @@ fn fill_new(
 }
 
 pub(super) fn open_log(path: &Path) -> Result<Connection, StoreError> {
-    for file in
-        std::iter::once(path.to_owned()).chain(COMPANION_FILES.map(|it| companion_path(path, it)))
-    {
+    let companions = COMPANION_FILES.map(|it| companion_path(path, it));
+    for file in std::iter::once(path.to_owned()).chain(companions) {
         let tightened =
             File::open(&file).and_then(|open| folder::restrict_permissions(&file, &open));
         if let Err(err) = tightened.or_else(folder::ignore_missing) {

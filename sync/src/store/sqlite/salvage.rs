@@ -59,10 +59,9 @@ pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, St
                 .iter()
                 .all(|extension| !file::companion_path(it, extension).exists())
     };
-    let names =
+    let mut names =
         (1_u32..10_000).map(|number| file::companion_path(path, &format!(".damaged-{number}")));
-    let aside = names.into_iter().find(is_free);
-    let aside = aside.ok_or_else(|| io::Error::from(ErrorKind::AlreadyExists))?;
+    let aside = names.find(is_free).ok_or_else(|| io::Error::from(ErrorKind::AlreadyExists))?;
 
     // The damaged file is linked or copied instead of renamed, so that `path` exists at every moment.
     if fs::hard_link(path, &aside).is_err() && path.exists() {
