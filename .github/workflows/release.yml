@@ -1,6 +1,6 @@
 # Packages for a tag such as v0.1.0, as a draft that a maintainer publishes.
 #
-# Tried: `.ci/release` on Debian with a stand-in program. Not tried, for want of such machines: everything for
+# Tried: `.ci/release` on Debian. Not tried, for want of such machines: everything for
 # Windows, macOS and Flatpak. Not signed: Windows and macOS warn before the first start. On macOS a double-clicked file
 # only starts Muster, because the system hands files over by an event that the window library doesn't pass on.
 name: release
