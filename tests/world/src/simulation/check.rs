@@ -2,7 +2,7 @@
 //!
 //! The note of every answer begins with `needle-AUTHOR-`, so that checks can search a snapshot for leaked answers.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     control::op::{Role, Secrecy},
@@ -43,8 +43,13 @@ pub(super) fn difference(a: &Workspace, b: &Workspace) -> Option<String> {
 }
 
 /// Returns the snapshot without warnings, which differ between devices.
-pub(super) fn without_warnings(snapshot: &Workspace) -> Workspace {
+fn without_warnings(snapshot: &Workspace) -> Workspace {
     Workspace { warnings: Vec::new(), expired: Vec::new(), ..snapshot.clone() }
+}
+
+/// Returns the part of the snapshot that all devices agree on. Each device reports only its own member's sealed answers.
+fn shared_part(snapshot: &Workspace) -> Workspace {
+    Workspace { own_sealed_answers: BTreeMap::new(), ..without_warnings(snapshot) }
 }
 
 impl Simulation {
@@ -344,8 +349,7 @@ impl Simulation {
             let mine = without_viewer(snapshot.clone());
             if is_visible_to_all
                 && !removed.contains(&name)
-                && let Some(details) =
-                    difference(&without_warnings(&first), &without_warnings(&mine))
+                && let Some(details) = difference(&shared_part(&first), &shared_part(&mine))
             {
                 return Err(format!("{name} does not show what ana shows: {details}"));
             }
