@@ -232,6 +232,11 @@ impl VerifiedEnvelope {
         self.sealed.is_bare()
     }
 
+    /// Returns whether it belongs to a lane or board and has its content.
+    pub(crate) fn has_edit(&self) -> bool {
+        self.header().kind.may_be_bare() && !self.is_bare()
+    }
+
     /// Returns the envelope without its content, or unchanged if its kind can't lose it.
     #[must_use]
     pub fn without_payload(&self) -> Self {

@@ -88,6 +88,8 @@ pub struct Replica {
     crypto: Arc<dyn CryptoProvider>,
     /// The log.
     store: Box<dyn EnvelopeStore>,
+    /// Without it, all lanes stay in memory.
+    lazy: Option<LazyLaneSource>,
     state: DerivedState,
     /// Counter that increases whenever the snapshot may have changed.
     revision: u64,
@@ -110,8 +112,12 @@ struct DerivedState {
     /// Envelopes whose keys aren't here, by key.
     sealed: BTreeMap<KeyId, Vec<VerifiedEnvelope>>,
     packs: PackParts,
-    /// Rows of each lane and board, during the first pass over the log; see [`lazy_lanes`].
-    deferred_rows: Option<BTreeMap<StreamId, Vec<u64>>>,
+    /// Rows of the edits of each lane and board, up to `last_row`.
+    stream_rows: BTreeMap<StreamId, Vec<u64>>,
+    /// Set during the first pass over the log, which decrypts no edits; see [`lazy_lanes`].
+    is_first_pass: bool,
+    /// Number of edits that were applied since lanes were last unloaded.
+    loaded_edits: usize,
     /// Set if loading a lane on demand failed. The snapshot then lacks answers, and must not be cached.
     has_lazy_read_failed: Arc<AtomicBool>,
     /// Edits of lanes and boards that aren't applied yet.
@@ -143,7 +149,9 @@ impl DerivedState {
             keys: KeyDistribution::new(workspace),
             sealed: BTreeMap::new(),
             packs: PackParts::default(),
-            deferred_rows: None,
+            stream_rows: BTreeMap::new(),
+            is_first_pass: false,
+            loaded_edits: 0,
             has_lazy_read_failed: Arc::default(),
             pending_edits: Vec::new(),
             views,
@@ -182,14 +190,13 @@ impl Replica {
             identity,
             crypto,
             store,
+            lazy,
             state,
             revision: 0,
             new_envelopes: Vec::new(),
             last_received: ReceivedState::default(),
         };
-        if let Some(source) = lazy {
-            replica.read_log_by_review(source)?;
-        }
+        replica.read_log_in_two_passes()?;
         replica.refresh()?;
         replica.note_received_history();
         replica.wipe_erased()?;
@@ -242,8 +249,9 @@ impl Replica {
             for (stored, verified) in page.iter().zip(verified) {
                 match verified {
                     Ok(envelope) => {
-                        if let Some(rows) = self.state.deferred_rows_of(&envelope) {
-                            rows.push(stored.row);
+                        if envelope.has_edit() {
+                            let rows = self.state.stream_rows.entry(envelope.header().stream);
+                            rows.or_default().push(stored.row);
                         }
                         self.apply_envelope(envelope);
                     }
@@ -358,7 +366,7 @@ impl Replica {
 
     /// Opens an envelope, or keeps it until its key comes.
     fn open_envelope(&mut self, envelope: VerifiedEnvelope) {
-        if envelope.is_bare() || self.state.deferred_rows_of(&envelope).is_some() {
+        if envelope.is_bare() || self.state.is_first_pass && envelope.has_edit() {
             return;
         }
         let key = envelope.header().key;
@@ -437,7 +445,7 @@ impl Replica {
     /// Applies pending edits to lanes and boards. A board edit waits until the control history names the key that
     /// sealed it. Only then will all members get that key, and so see the same board.
     fn apply_edits(&mut self) {
-        let DerivedState { pending_edits, views, .. } = &mut self.state;
+        let DerivedState { pending_edits, views, loaded_edits, .. } = &mut self.state;
         if pending_edits.is_empty() {
             return;
         }
@@ -450,6 +458,7 @@ impl Replica {
             pending_edits.extract_if(.., is_ready).map(|(_, change)| change).collect();
         // At the start this list held every edit of the log; release that memory.
         pending_edits.shrink_to_fit();
+        *loaded_edits = loaded_edits.saturating_add(ready.len());
         views.add_changes(ready);
     }
 

@@ -1,6 +1,6 @@
 //! Opening of workspaces from their folders, with repair of damaged logs.
 
-use std::fs;
+use std::{fs, sync::Arc};
 
 use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{
@@ -50,8 +50,8 @@ pub(super) fn open_workspace(
     let store = Box::new(store.with_local_key(identity.local_key()));
     // `saved` refers to row numbers, which a repair changes.
     let saved = saved.filter(|_| repair_notice.is_none());
-    let read_rows = Box::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
-    let source = LazyLaneSource { read_rows, saved };
+    let read_rows = Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
+    let source = LazyLaneSource { read_rows, saved, max_loaded_edits: 5_000 };
     let replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
     Ok(OpenedReplica { replica, repair_notice, read_only })
 }

@@ -54,6 +54,7 @@ impl Replica {
             self.apply_envelope(envelope);
         }
         self.process_pending();
+        self.unload_lanes_if_many()?;
         self.rebuild_if_invalid()?;
         self.erase_destroyed()?;
         Ok(results)

@@ -1,10 +1,11 @@
-//! Reading of the log at the start, so that lanes are in memory only when they are needed.
+//! Lanes that are in memory only while they are needed.
 //!
-//! The first pass over the log applies the control history, and only notes the rows of each lane and board. The second
-//! reads the documents, one review at a time. A lane is *complete* if all its envelopes are applied. When a review is
-//! computed, its complete lanes are unloaded. They are read again when they change or their history is needed.
+//! A lane is *complete* if all its envelopes are applied. Whenever many edits were applied, the reviews are computed and
+//! their complete lanes are unloaded. A lane is read from the log again when it changes or its history is needed.
 //!
-//! If the snapshot of the last run is still valid, the reviews are taken from it, and complete lanes aren't read at all.
+//! At the start, a first pass over the log applies the control history, and only notes the rows of each lane and board.
+//! The second reads the documents, a few at a time. If the snapshot of the last run is still valid, the reviews are taken
+//! from it, and complete lanes aren't read at all.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -22,6 +23,7 @@ use muster_model::{
         views::{CompleteLanes, DocumentChange, ReadLane},
     },
 };
+use rayon::prelude::*;
 
 use super::{DerivedState, Replica, map_records};
 use crate::{
@@ -32,17 +34,19 @@ use crate::{
     store::{EnvelopeStore, StoreError, StoredRecord},
 };
 
-/// Number of edits that are collected before they are applied: some lanes, which are built in parallel.
-const MAX_PENDING: usize = 6_000;
+/// Number of lanes that are read and built in parallel at the start.
+const LANES_AT_ONCE: usize = 10;
 
 /// Function that reads the given rows of the log, through a database connection of its own. The rows are ascending.
-pub type ReadRows = Box<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
+pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> + Send + Sync>;
 
 /// The places from which lanes and their reviews are read.
 #[expect(missing_debug_implementations, reason = "a function has no useful form")]
 pub struct LazyLaneSource {
     pub read_rows: ReadRows,
     pub saved: Option<SavedReviews>,
+    /// Number of applied edits above which complete lanes are unloaded. An edit takes about 2 KB.
+    pub max_loaded_edits: usize,
 }
 
 /// Saved snapshot of an earlier run.
@@ -55,51 +59,48 @@ pub struct SavedReviews {
     pub last_row: u64,
 }
 
-/// Reads the envelopes that a lane or board had at the start.
+/// Reads the envelopes that a lane or board had when the reader was made.
 struct StreamReader {
     workspace: WorkspaceId,
     local_key: LocalKey,
+    keyring: KeyRing,
     rows: BTreeMap<StreamId, Vec<u64>>,
     read_rows: ReadRows,
 }
 
-impl StreamReader {
-    fn rows_of(&self, stream: StreamId) -> &[u64] {
-        self.rows.get(&stream).map(Vec::as_slice).unwrap_or_default()
-    }
+/// An envelope with its edit, if it can be decrypted.
+type OpenedEnvelope = (VerifiedEnvelope, Option<DocumentChange>);
 
-    /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was in the first pass.
-    fn read_stream(&self, stream: StreamId) -> Result<Vec<VerifiedEnvelope>, StoreError> {
-        let rows = self.rows_of(stream);
-        let records = (self.read_rows)(rows)?;
-        let verified = map_records(&records, |it| it.verify(self.workspace, &self.local_key));
-        let envelopes: Vec<VerifiedEnvelope> =
-            verified.into_iter().flatten().filter(|it| it.header().stream == stream).collect();
-        if envelopes.len() < rows.len() {
+impl StreamReader {
+    /// Returns the envelopes of `stream`. Fails if one of them is no longer as it was when its row was noted.
+    fn read_stream(&self, stream: StreamId) -> Result<Vec<OpenedEnvelope>, StoreError> {
+        let open = |record: &StoredRecord| {
+            let envelope = record.verify(self.workspace, &self.local_key).ok()?;
+            let EnvelopeHeader { author, key, stream: found, .. } = *envelope.header();
+            let payload = self.keyring.get(&key).and_then(|it| envelope.open_payload(it).ok());
+            let decode = |it| DocumentChange::decode(envelope.id(), author, stream, Some(key), it);
+            let change = payload.as_deref().map(decode);
+            (found == stream).then_some((envelope, change))
+        };
+        let rows = self.rows.get(&stream).map(Vec::as_slice).unwrap_or_default();
+        let opened: Vec<_> =
+            map_records(&(self.read_rows)(rows)?, open).into_iter().flatten().collect();
+        if opened.len() < rows.len() {
             return Err(StoreError::Damaged { what: "an envelope is missing".to_owned() });
         }
-        Ok(envelopes)
+        Ok(opened)
     }
 
-    /// Returns the changes of a complete lane. If any can't be read, `has_failed` is set.
-    fn read_lane(
-        &self,
-        lane: StreamId,
-        keyring: &KeyRing,
-        has_failed: &AtomicBool,
-    ) -> Vec<DocumentChange> {
-        let decode = |envelope: &VerifiedEnvelope| {
-            let EnvelopeHeader { author, key, .. } = *envelope.header();
-            let payload = decrypt(envelope, keyring)?;
-            Some(DocumentChange::decode(envelope.id(), author, lane, Some(key), &payload))
-        };
-        let envelopes = self.read_stream(lane).unwrap_or_default();
-        let changes: Vec<_> = map_records(&envelopes, decode).into_iter().flatten().collect();
-        if changes.len() < self.rows_of(lane).len() {
-            tracing::warn!("the answers of a lane can't be read from the log");
-            has_failed.store(true, Ordering::Relaxed);
-        }
-        changes
+    /// Returns the function that reads complete lanes on demand. If it can't read all changes, it sets `has_failed`.
+    fn into_lane_loader(self, has_failed: Arc<AtomicBool>) -> ReadLane {
+        Arc::new(move |lane| {
+            let opened = self.read_stream(lane).ok();
+            opened.and_then(|all| all.into_iter().map(|it| it.1).collect()).unwrap_or_else(|| {
+                tracing::warn!("the answers of a lane can't be read from the log");
+                has_failed.store(true, Ordering::Relaxed);
+                Vec::new()
+            })
+        })
     }
 }
 
@@ -107,17 +108,6 @@ impl DerivedState {
     /// Returns whether a lane could not be loaded. Nothing may be written on this state.
     pub(super) fn lacks_lane(&self) -> bool {
         self.has_lazy_read_failed.load(Ordering::Relaxed)
-    }
-
-    /// Returns the rows of the envelope's lane or board, during the first pass and if the envelope has a payload. The
-    /// caller adds the envelope's row to them, instead of decrypting the envelope.
-    pub(super) fn deferred_rows_of(
-        &mut self,
-        envelope: &VerifiedEnvelope,
-    ) -> Option<&mut Vec<u64>> {
-        let is_edit = envelope.header().kind.may_be_bare() && !envelope.is_bare();
-        let rows = self.deferred_rows.as_mut().filter(|_| is_edit)?;
-        Some(rows.entry(envelope.header().stream).or_default())
     }
 }
 
@@ -145,77 +135,89 @@ impl Replica {
     }
 
     /// Reads the log in the two passes that the module documentation describes.
-    pub(super) fn read_log_by_review(&mut self, source: LazyLaneSource) -> Result<(), StoreError> {
-        let LazyLaneSource { read_rows, saved } = source;
+    pub(super) fn read_log_in_two_passes(&mut self) -> Result<(), StoreError> {
+        let saved = self.lazy.as_mut().and_then(|it| it.saved.take());
         if let Some(saved) = &saved {
             self.state.packs.checked.clone_from(&saved.workspace.frameworks);
         }
-        self.state.deferred_rows = Some(BTreeMap::new());
+        self.state.is_first_pass = self.lazy.is_some();
         self.read_log()?;
-        let rows = self.state.deferred_rows.take().unwrap_or_default();
-        let mut unread: BTreeSet<StreamId> = rows.keys().copied().collect();
-        let (workspace, local_key) = (self.workspace, self.identity.local_key());
-        let reader = Arc::new(StreamReader { workspace, local_key, rows, read_rows });
-        let read_lane = self.lane_loader(Arc::clone(&reader));
+        self.state.is_first_pass = false;
+        let Some(reader) = self.stream_reader() else { return Ok(()) };
+        let mut unread: BTreeSet<StreamId> = reader.rows.keys().copied().collect();
 
         if let Some(saved) = saved.filter(|it| it.last_row == self.state.last_row) {
             unread.retain(|it| !saved.lanes.contains_key(it));
-            self.apply_streams(&reader, unread)?;
+            self.apply_streams(&reader, &Vec::from_iter(unread))?;
+            let read_lane = reader.into_lane_loader(Arc::clone(&self.state.has_lazy_read_failed));
             let is_readable = self.lanes_with_keys();
             let views = &mut self.state.views;
             views.restore_reviews(&saved.workspace, &saved.lanes, &read_lane, &is_readable);
             return Ok(());
         }
-        let reviews: Vec<_> = self.control().reviews.values().map(|it| streams_of(it)).collect();
-        for streams in reviews {
-            self.apply_streams(&reader, streams.into_iter().filter(|it| unread.remove(it)))?;
-            // The snapshot computes the review, which then stays cached.
-            drop(self.snapshot());
-            let lanes = self.complete_lanes().unwrap_or_default();
+        // In the order of the reviews, so that few of them have to be computed again after each step.
+        let of_reviews = self.control().reviews.values().flat_map(|it| streams_of(it));
+        let mut streams: Vec<StreamId> = of_reviews.filter(|it| unread.remove(it)).collect();
+        streams.extend(unread);
+        for some in streams.chunks(LANES_AT_ONCE) {
+            self.apply_streams(&reader, some)?;
+            self.unload_lanes_if_many()?;
+        }
+        Ok(())
+    }
+
+    /// Unloads the complete lanes if more than [`LazyLaneSource::max_loaded_edits`] edits were applied since the last
+    /// time. Must not be called during a transaction.
+    pub(super) fn unload_lanes_if_many(&mut self) -> Result<(), StoreError> {
+        if self.lazy.as_ref().is_none_or(|it| self.state.loaded_edits <= it.max_loaded_edits) {
+            return Ok(());
+        }
+        // This notes the rows of the envelopes that were stored in this run.
+        self.read_log()?;
+        // The snapshot computes the reviews, which then stay cached.
+        drop(self.snapshot());
+        if let Some((mut lanes, reader)) = self.complete_lanes().zip(self.stream_reader()) {
+            lanes.retain(|id, it| reader.rows.get(id).map(Vec::len) == Some(it.changes));
+            let read_lane = reader.into_lane_loader(Arc::clone(&self.state.has_lazy_read_failed));
             self.state.views.unload_lanes(lanes, &read_lane);
         }
-        self.apply_streams(&reader, unread)
+        self.state.loaded_edits = 0;
+        Ok(())
     }
 
-    /// Returns the function that reads complete lanes on demand. They were decrypted before, so today's keys suffice.
-    fn lane_loader(&self, reader: Arc<StreamReader>) -> ReadLane {
-        let keyring = self.state.keys.keyring.clone();
-        let has_failed = Arc::clone(&self.state.has_lazy_read_failed);
-        Arc::new(move |lane| reader.read_lane(lane, &keyring, &has_failed))
+    fn stream_reader(&self) -> Option<StreamReader> {
+        Some(StreamReader {
+            read_rows: Arc::clone(&self.lazy.as_ref()?.read_rows),
+            workspace: self.workspace,
+            local_key: self.identity.local_key(),
+            keyring: self.state.keys.keyring.clone(),
+            rows: self.state.stream_rows.clone(),
+        })
     }
 
-    /// Decrypts and applies the envelopes of `streams` that the first pass left out.
+    /// Applies the envelopes of `streams` that the first pass left out.
     fn apply_streams(
         &mut self,
         reader: &StreamReader,
-        streams: impl IntoIterator<Item = StreamId>,
+        streams: &[StreamId],
     ) -> Result<(), StoreError> {
-        for stream in streams {
-            let mut envelopes = reader.read_stream(stream)?;
+        let read: Result<Vec<_>, _> =
+            streams.par_iter().map(|it| reader.read_stream(*it)).collect();
+        for (envelope, change) in read?.into_iter().flatten() {
+            let EnvelopeHeader { author, seq, kind, .. } = *envelope.header();
             // An envelope that waits for its predecessor is opened when that one arrives.
-            envelopes.retain(|it| {
-                self.state.views.has_log_link(it.header().author, it.header().seq, it.id())
-            });
-            let keyring = &self.state.keys.keyring;
-            let payloads = map_records(&envelopes, |it| decrypt(it, keyring));
-            for (envelope, payload) in envelopes.into_iter().zip(payloads) {
-                match payload {
-                    Some(payload) => self.apply_payload(&envelope, &payload),
-                    // This keeps it until its key comes, or reports it.
-                    None => self.open_envelope(envelope),
-                }
+            if !self.state.views.has_log_link(author, seq, envelope.id()) {
+                continue;
             }
-            if self.state.pending_edits.len() > MAX_PENDING {
-                self.apply_edits();
+            match change {
+                Some(change) => self.state.pending_edits.push((kind, change)),
+                // This keeps it until its key comes, or reports it.
+                None => self.open_envelope(envelope),
             }
         }
         self.process_pending();
         Ok(())
     }
-}
-
-fn decrypt(envelope: &VerifiedEnvelope, keyring: &KeyRing) -> Option<Vec<u8>> {
-    envelope.open_payload(keyring.get(&envelope.header().key)?).ok()
 }
 
 /// Returns the board and the lanes that `review` is computed from.

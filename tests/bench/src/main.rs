@@ -94,6 +94,10 @@ fn print_muster(size: Size) {
     );
     print_row("memory with the result shown, MB", of_starts(&cached_starts, |it| it.memory_shown));
     print_row("memory with the log read, MB", of_starts(&cached_starts, |it| it.memory_open));
+    print_row(
+        "memory after a start without the snapshot, MB",
+        of_starts(&cold_starts, |it| it.memory_open),
+    );
     let pairs: Vec<PairMeasurement> =
         (0..PAIR_RUNS).map(|run| run_in_child_process(&["pair", &path(run)])).collect();
     let of_pairs = |value: fn(&PairMeasurement) -> f64| pairs.iter().map(value).collect();
@@ -102,6 +106,7 @@ fn print_muster(size: Size) {
     print_row("an answer until a peer shows it, median, ms", of_pairs(|it| it.seen.median));
     print_row("an answer until a peer shows it, p95, ms", of_pairs(|it| it.seen.p95));
     print_row("a new member joins and sees the result, ms", of_pairs(|it| it.joined));
+    print_row("memory of both devices after the joining, MB", of_pairs(|it| it.memory_joined));
     print_row("reconnecting with nothing new, ms", of_pairs(|it| it.reconnected));
     let [first, second] = workspace.exchange();
     let megabytes = |bytes: usize| bytes as f64 / 1e6;

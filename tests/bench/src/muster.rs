@@ -65,6 +65,8 @@ measurement!(StartMeasurement);
 pub struct PairMeasurement {
     /// From the ticket until the new member sees the same result.
     pub joined: f64,
+    /// Megabytes of the process with both devices at that moment.
+    pub memory_joined: f64,
     /// From an answer until it is on disk.
     pub saved: Distribution,
     /// From an answer until the other device shows it.
@@ -156,6 +158,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         let pair = Pair { founder, member, workspace: workspace.id, review };
         drop(workspace);
         let joined = pair.join().await;
+        let memory_joined = memory_mb();
         let survey = Survey::new();
         let (mut saved, mut seen) = (Vec::new(), Vec::new());
         for number in 0..TIMED_ANSWERS {
@@ -174,6 +177,7 @@ pub fn measure_pair(data_dir: &Path) -> PairMeasurement {
         };
         PairMeasurement {
             joined: milliseconds(joined),
+            memory_joined,
             saved: sample(saved).into(),
             seen: sample(seen).into(),
             reconnected: sample(reconnected).percentile(50),

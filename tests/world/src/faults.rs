@@ -3,10 +3,12 @@
 //! All calls are counted, and the chosen one fails. Everything that was reported as stored before must still be there
 //! afterwards.
 
+#![expect(clippy::disallowed_types, reason = "the mutex stands for a file with two connections")]
+
 use std::{
     fmt,
     sync::{
-        Arc,
+        Arc, Mutex, PoisonError,
         atomic::{AtomicBool, AtomicU8, AtomicU64, Ordering::SeqCst},
     },
 };
@@ -14,6 +16,7 @@ use std::{
 use muster_model::ids::EnvelopeId;
 use muster_sync::{
     envelope::VerifiedEnvelope,
+    replica::ReadRows,
     store::{EnvelopeStore, StoreError, StoredRecord},
 };
 
@@ -109,7 +112,7 @@ impl FaultTrigger {
 
 /// A store whose calls fail when its trigger says so.
 pub struct FaultyStore {
-    inner: Box<dyn EnvelopeStore>,
+    inner: Arc<Mutex<Box<dyn EnvelopeStore>>>,
     trigger: FaultTrigger,
     is_in_transaction: bool,
 }
@@ -123,7 +126,17 @@ impl fmt::Debug for FaultyStore {
 impl FaultyStore {
     /// Wraps `inner`, so that `trigger` decides which of its calls fail.
     pub fn new(inner: Box<dyn EnvelopeStore>, trigger: FaultTrigger) -> Self {
-        Self { inner, trigger, is_in_transaction: false }
+        Self { inner: Arc::new(Mutex::new(inner)), trigger, is_in_transaction: false }
+    }
+
+    /// Returns a function that reads rows of this store, as a second database connection does. Its calls never fail.
+    pub(crate) fn row_reader(&self) -> ReadRows {
+        let inner = Arc::clone(&self.inner);
+        Arc::new(move |rows| {
+            let mut inner = inner.lock().unwrap_or_else(PoisonError::into_inner);
+            let pages = rows.iter().map(|row| inner.records_after(row.saturating_sub(1), 1));
+            Ok(pages.collect::<Result<Vec<_>, _>>()?.concat())
+        })
     }
 
     /// Runs `work`, unless the call is to fail. `half_work` is what a half-done call does.
@@ -132,11 +145,12 @@ impl FaultyStore {
         work: impl FnOnce(&mut dyn EnvelopeStore) -> Result<T, StoreError>,
         half_work: impl FnOnce(&mut dyn EnvelopeStore) -> Result<(), StoreError>,
     ) -> Result<T, StoreError> {
+        let mut inner = self.inner.lock().unwrap_or_else(PoisonError::into_inner);
         match self.trigger.next_call() {
-            None => work(&mut *self.inner),
+            None => work(&mut **inner),
             Some(Fault::NotDone | Fault::PowerLost) => Err(StoreError::Full),
             Some(Fault::HalfDone) => {
-                half_work(&mut *self.inner)?;
+                half_work(&mut **inner)?;
                 Err(StoreError::Io(std::io::Error::other("the call was cut off")))
             }
         }

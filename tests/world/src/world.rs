@@ -8,7 +8,7 @@
 mod exchange;
 mod story;
 
-use std::{collections::BTreeMap, ops::Range, sync::Arc};
+use std::{collections::BTreeMap, fmt, ops::Range, sync::Arc};
 
 use muster_model::{
     answer::{Answer, AnswerValue},
@@ -24,7 +24,7 @@ use muster_sync::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
     replica::{
-        FoundingNames, JoinAnswer, JoinRequest, LazyLaneSource, Replica, SavedReviews,
+        FoundingNames, JoinAnswer, JoinRequest, LazyLaneSource, ReadRows, Replica, SavedReviews,
         WorkspaceFounding, WriteError,
     },
     store::{EnvelopeStore, SqliteStore},
@@ -48,15 +48,22 @@ const SEQ_BYTES: Range<usize> = 45..49;
 pub const NOW: Timestamp = Timestamp(1_795_000_000_000);
 
 /// Device of a member.
-#[derive(Debug)]
 pub struct Device {
     /// Name in scripts and test failures.
     pub name: String,
     pub replica: Replica,
     /// Makes a chosen call of its store fail.
     pub disk_fault: FaultTrigger,
+    /// Reads lanes from its store.
+    read_rows: ReadRows,
     /// Milliseconds by which its clock is ahead.
     ahead: u64,
+}
+
+impl fmt::Debug for Device {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Device").field("name", &self.name).finish_non_exhaustive()
+    }
 }
 
 /// Devices of one workspace, with a simulated clock.
@@ -84,12 +91,12 @@ fn identity(number: u32) -> Identity {
 fn store_in_memory(
     identity: &Identity,
     envelopes: &[VerifiedEnvelope],
-) -> (Box<dyn EnvelopeStore>, FaultTrigger) {
+) -> (FaultyStore, FaultTrigger) {
     let store = SqliteStore::in_memory().expect("a store in memory can be created");
     let mut store = store.with_local_key(identity.local_key());
     store.append_envelopes(envelopes).expect("an empty store accepts envelopes");
     let disk_fault = FaultTrigger::default();
-    (Box::new(FaultyStore::new(Box::new(store), disk_fault.clone())), disk_fault)
+    (FaultyStore::new(Box::new(store), disk_fault.clone()), disk_fault)
 }
 
 /// Returns what a device keeps for its next start.
@@ -140,11 +147,12 @@ impl World {
         let founding = WorkspaceFounding::prepare_with(&*crypto, &identity, &names, NOW);
         let founding = founding.expect("a workspace can be founded");
         let (store, disk_fault) = store_in_memory(&identity, &founding.envelopes);
+        let (read_rows, store) = (store.row_reader(), Box::new(store));
         let replica =
             Replica::open_with(Arc::clone(&crypto), founding.workspace, identity, store, None);
         let replica = replica.expect("a new workspace can be opened");
         let name = founder.to_owned();
-        let device = Device { name, replica, disk_fault, ahead: 0 };
+        let device = Device { name, replica, disk_fault, read_rows, ahead: 0 };
         Self {
             devices: BTreeMap::from([(founder.to_owned(), device)]),
             framework,
@@ -260,10 +268,11 @@ impl World {
             .and_then(|it| it.verify_with(&*crypto, ticket.workspace));
         let (store, disk_fault) =
             store_in_memory(&identity, &[genesis.expect("the genesis is valid")]);
+        let (read_rows, store) = (store.row_reader(), Box::new(store));
         let replica = Replica::open_with(crypto, ticket.workspace, identity, store, None);
         let mut replica = replica.expect("a new member can open the workspace");
         exchange(&mut replica, host, Interruption::Never);
-        let device = Device { name: name.to_owned(), replica, disk_fault, ahead: 0 };
+        let device = Device { name: name.to_owned(), replica, disk_fault, read_rows, ahead: 0 };
         self.devices.insert(name.to_owned(), device);
     }
 
@@ -411,7 +420,7 @@ impl World {
     /// If that fails.
     pub fn reopen(&mut self, name: &str) {
         let Some(device) = self.devices.remove(name) else { return };
-        let Device { name: device_name, mut replica, disk_fault, ahead } = device;
+        let Device { name: device_name, mut replica, disk_fault, read_rows, ahead } = device;
         let (workspace, identity) = (replica.workspace(), replica.identity().clone());
         let has_failed = disk_fault.has_fired();
         disk_fault.cancel();
@@ -424,13 +433,13 @@ impl World {
         let snapshot = snapshot.filter(|_| last_row % 3 != 0);
         let saved =
             snapshot.and_then(|(snapshot, lanes)| Some(save_reviews(&snapshot, lanes?, last_row)));
-        let read_rows = Box::new(move |rows: &[u64]| {
-            Ok(records.iter().filter(|it| rows.binary_search(&it.row).is_ok()).cloned().collect())
-        });
-        let (crypto, lazy) = (Arc::clone(&self.crypto), LazyLaneSource { read_rows, saved });
+        // Lanes are unloaded after a few edits, not after thousands.
+        let max_loaded_edits = records.len() % 4;
+        let lazy = LazyLaneSource { read_rows: Arc::clone(&read_rows), saved, max_loaded_edits };
+        let crypto = Arc::clone(&self.crypto);
         let opened = Replica::open_with(crypto, workspace, identity, store, Some(lazy));
         let replica = opened.expect("a stored workspace can be opened");
-        let device = Device { name: device_name, replica, disk_fault, ahead };
+        let device = Device { name: device_name, replica, disk_fault, read_rows, ahead };
         self.devices.insert(name.to_owned(), device);
     }
 
@@ -446,16 +455,17 @@ impl World {
         let disk_fault = FaultTrigger::default();
         let mut store = FaultyStore::new(store, disk_fault.clone());
         store.append_envelopes(&verified).expect("an empty store accepts envelopes");
-        self.start(name, Box::new(store), disk_fault);
+        self.start(name, store, disk_fault);
     }
 
     /// Opens the workspace of the device `name` again from `store`.
-    fn start(&mut self, name: &str, store: Box<dyn EnvelopeStore>, disk_fault: FaultTrigger) {
+    fn start(&mut self, name: &str, store: FaultyStore, disk_fault: FaultTrigger) {
         let crypto = Arc::clone(&self.crypto);
         let device = self.device(name);
         let workspace = device.replica.workspace();
         let identity = device.replica.identity().clone();
-        device.replica = Replica::open_with(crypto, workspace, identity, store, None)
+        device.read_rows = store.row_reader();
+        device.replica = Replica::open_with(crypto, workspace, identity, Box::new(store), None)
             .expect("a stored workspace can be opened");
         device.disk_fault = disk_fault;
     }

@@ -61,12 +61,13 @@ fn reopen_counting(
     let records = replica.store.records_after(0, usize::MAX).unwrap();
     let reads = Arc::new(AtomicUsize::new(0));
     let counter = Arc::clone(&reads);
-    let read_rows = Box::new(move |rows: &[u64]| {
+    let read_rows = Arc::new(move |rows: &[u64]| {
         let is_allowed = counter.fetch_add(1, Ordering::Relaxed) < limit;
         Ok(records.iter().filter(|it| is_allowed && rows.contains(&it.row)).cloned().collect())
     });
     let (workspace, identity) = (replica.workspace(), replica.identity().clone());
-    let (crypto, lazy) = (Arc::new(SystemCrypto), LazyLaneSource { read_rows, saved });
+    let (crypto, lazy) =
+        (Arc::new(SystemCrypto), LazyLaneSource { read_rows, saved, max_loaded_edits: 0 });
     let opened = Replica::open_with(crypto, workspace, identity, replica.close(), Some(lazy));
     (opened.unwrap(), move || reads.load(Ordering::Relaxed))
 }
@@ -103,6 +104,38 @@ fn without_a_saved_snapshot_the_lanes_of_a_closed_review_are_unloaded_after_the_
     assert_eq!(reads(), 2, "each lane was read once, and the result needs it no more");
     assert_eq!(ana.history(id, &first_question(), None), history);
     assert_eq!(reads(), 4, "the history reads both lanes again");
+}
+
+#[test]
+fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
+    let (mut ana, mut ben, id) = answered_review();
+    let folder = tempfile::tempdir().unwrap();
+    let log = folder.path().join("log.sqlite");
+    let store = Box::new(SqliteStore::open(&log).unwrap());
+    let reads = Arc::new(AtomicUsize::new(0));
+    let counter = Arc::clone(&reads);
+    let read_rows = Arc::new(move |rows: &[u64]| {
+        counter.fetch_add(1, Ordering::Relaxed);
+        SqliteStore::read_rows(&log, rows)
+    });
+    let lazy = LazyLaneSource { read_rows, saved: None, max_loaded_edits: 0 };
+    let mut copy =
+        Replica::open_lazily(ana.workspace(), ana.identity().clone(), store, lazy).unwrap();
+
+    send_records(&mut ana, &mut copy);
+    assert_eq!(copy.snapshot(), ana.snapshot());
+    assert_eq!(reads.load(Ordering::Relaxed), 0);
+    answer_all(&mut ben, id, 2);
+    send_records(&mut ben, &mut ana);
+    send_records(&mut ben, &mut copy);
+    assert_eq!(copy.snapshot(), ana.snapshot());
+    assert_eq!(
+        reads.load(Ordering::Relaxed),
+        1,
+        "Ben's lane was unloaded before his new answers came"
+    );
+    assert_eq!(copy.history(id, &first_question(), None), ana.history(id, &first_question(), None));
+    assert_eq!(reads.load(Ordering::Relaxed), 3, "both lanes were unloaded afterwards");
 }
 
 #[test]
