@@ -94,6 +94,8 @@ pub struct FinishedReport {
     pub counts: ReportCounts,
     /// Words that may identify a person but weren't replaced, in a report without names. The user should check them.
     pub doubtful: Vec<String>,
+    /// Reason why a Word file describes its charts in words instead of showing them.
+    pub chart_error: Option<String>,
 }
 
 /// Input of a report.
@@ -139,6 +141,7 @@ fn write_report(
         return Err(ReportError::NoSections(format.name()));
     }
     let facts = ReportFacts::new(source, options.naming);
+    let mut chart_error = None;
     let (bytes, expected) = match format {
         ReportFormat::Json => (json::write_json(&facts)?, ReportCounts::of_facts(&facts)),
         ReportFormat::Csv => (csv::write_csv(&facts), ReportCounts::of_rows(&facts)),
@@ -156,7 +159,9 @@ fn write_report(
         }
         ReportFormat::Docx => {
             let document = compose::compose_document(&facts, options);
-            (docx::write_docx(&document)?, ReportCounts::of_word_document(&document))
+            let bytes;
+            (bytes, chart_error) = docx::write_docx(&document)?;
+            (bytes, ReportCounts::of_word_document(&document))
         }
         ReportFormat::Pptx => {
             let deck = compose::compose_slides(&facts);
@@ -174,7 +179,7 @@ fn write_report(
     };
     let found = FoundCounts::read(&bytes, format)?;
     found.compare(expected)?;
-    Ok(FinishedReport { bytes, counts: expected, doubtful: facts.doubtful })
+    Ok(FinishedReport { bytes, counts: expected, doubtful: facts.doubtful, chart_error })
 }
 
 /// Makes the document without a file, for a preview.

@@ -9,9 +9,12 @@
 use std::{
     collections::BTreeSet,
     env,
-    io::{self, Write as _},
-    path::PathBuf,
+    io::{self, Read, Write as _},
+    path::{Path, PathBuf},
     process::{Command, Output, Stdio},
+    sync::mpsc,
+    thread,
+    time::Duration,
 };
 
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -19,6 +22,13 @@ pub use serde_bytes::ByteBuf;
 
 /// The program's only argument. It refuses requests of another version.
 pub const VERSION_ARGUMENT: &str = concat!("--for-muster-", env!("CARGO_PKG_VERSION"));
+
+/// Environment variable with the path of the program, if it isn't beside `muster`.
+const PATH_VARIABLE: &str = "MUSTER_PDF";
+/// Time limit for typesetting. A report of 600 pages takes four seconds, but a user's template can compute without end.
+const TYPESET_LIMIT: Duration = Duration::from_mins(5);
+/// Time limit for all other calls.
+const SHORT_LIMIT: Duration = Duration::from_secs(30);
 
 /// Failure of a call.
 #[derive(Debug, thiserror::Error, Serialize, Deserialize)]
@@ -80,11 +90,15 @@ pub struct DrawnPng {
     pub size: (u32, u32),
 }
 
-/// Returns the path of the program, if it is installed: the value of `MUSTER_PDF`, or beside the running program.
+/// Returns the path of the program: the value of `MUSTER_PDF`, or else the file beside the running program if it exists.
 pub fn find_program() -> Option<PathBuf> {
     let name = format!("muster-pdf{}", env::consts::EXE_SUFFIX);
-    let beside = || Some(env::current_exe().ok()?.with_file_name(name));
-    env::var_os("MUSTER_PDF").map(PathBuf::from).or_else(beside).filter(|it| it.is_file())
+    let beside = || Some(env::current_exe().ok()?.with_file_name(name)).filter(|it| it.is_file());
+    path_from_environment().or_else(beside)
+}
+
+fn path_from_environment() -> Option<PathBuf> {
+    env::var_os(PATH_VARIABLE).filter(|it| !it.is_empty()).map(PathBuf::from)
 }
 
 /// Returns those of `characters` that the fonts of `source` can show.
@@ -112,23 +126,87 @@ pub fn draw_png(svg: String) -> Result<DrawnPng, PdfError> {
 
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
     let program = find_program().ok_or(PdfError::NotInstalled)?;
-    let failed = |why: &dyn std::fmt::Display| {
-        PdfError::Failed(format!("{} failed: {why}", program.display()))
-    };
-    let input = postcard::to_stdvec(request).map_err(|err| failed(&err))?;
-    let output = run_with_input(Command::new(&program).arg(VERSION_ARGUMENT), &input);
-    let Output { status, stdout, stderr } = output.map_err(|err| failed(&err))?;
-    if !status.success() {
-        let message = String::from_utf8_lossy(&stderr);
-        return Err(failed(&format!("{} ({status})", message.trim()).trim()));
-    }
-    postcard::from_bytes(&stdout).map_err(|err| failed(&err))?
+    let limit = if matches!(request, PdfRequest::Typeset(_)) { TYPESET_LIMIT } else { SHORT_LIMIT };
+    send_request(&program, request, limit).map_err(|why| {
+        let origin = path_from_environment().map(|_| format!(" (set by {PATH_VARIABLE})"));
+        PdfError::Failed(format!("{}{} {why}", program.display(), origin.unwrap_or_default()))
+    })?
 }
 
-fn run_with_input(command: &mut Command, input: &[u8]) -> io::Result<Output> {
+/// Returns the reply of `program`. An error completes a sentence that begins with the program's name.
+fn send_request<T: DeserializeOwned>(
+    program: &Path,
+    request: &PdfRequest,
+    limit: Duration,
+) -> Result<T, String> {
+    let input = postcard::to_stdvec(request).map_err(|err| format!("can't be called: {err}"))?;
+    let output = run_with_input(Command::new(program).arg(VERSION_ARGUMENT), input, limit);
+    let Output { status, stdout, stderr } = output
+        .map_err(|err| format!("can't be started: {err}"))?
+        .ok_or_else(|| format!("was stopped after {} seconds without a result", limit.as_secs()))?;
+    if !status.success() {
+        let message = String::from_utf8_lossy(&stderr);
+        return Err(format!("failed ({status}) {}", message.trim()).trim_end().to_owned());
+    }
+    postcard::from_bytes(&stdout).map_err(|_err| "did not reply like muster-pdf".to_owned())
+}
+
+/// Runs `command`. Returns `None` if it was killed because its output didn't end within `limit`.
+fn run_with_input(
+    command: &mut Command,
+    input: Vec<u8>,
+    limit: Duration,
+) -> io::Result<Option<Output>> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn()?;
-    // The program reads all input before it writes. If it ends early, its own message says more than the broken pipe.
-    drop(child.stdin.take().map(|mut it| it.write_all(input)));
-    child.wait_with_output()
+    let stdin = child.stdin.take();
+    // If the program ends early, its own message says more than the broken pipe.
+    in_thread(move || stdin.map(|mut it| it.write_all(&input)))?;
+    let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
+    let stdout = in_thread(move || read_pipe(stdout))?;
+    let stderr = in_thread(move || read_pipe(stderr))?;
+    let Ok(stdout) = stdout.recv_timeout(limit) else {
+        child.kill()?;
+        return child.wait().map(|_| None);
+    };
+    let (stdout, status) = (stdout?, child.wait()?);
+    let stderr = stderr.recv_timeout(limit).ok().transpose()?.unwrap_or_default();
+    Ok(Some(Output { status, stdout, stderr }))
+}
+
+/// Starts `work` in a thread of its own, which sends the result.
+fn in_thread<T: Send + 'static>(
+    work: impl FnOnce() -> T + Send + 'static,
+) -> io::Result<mpsc::Receiver<T>> {
+    let (sender, receiver) = mpsc::sync_channel(1);
+    thread::Builder::new().name("muster-pdf pipe".to_owned()).spawn(move || sender.send(work()))?;
+    Ok(receiver)
+}
+
+fn read_pipe(pipe: Option<impl Read>) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    pipe.map_or(Ok(0), |mut it| it.read_to_end(&mut bytes))?;
+    Ok(bytes)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_program_that_neither_reads_nor_replies_is_stopped() {
+        let more_than_a_pipe_holds = vec![0; 1 << 20];
+        let limit = Duration::from_millis(50);
+        let output = run_with_input(Command::new("sleep").arg("60"), more_than_a_pipe_holds, limit);
+        assert_eq!(output.unwrap(), None);
+    }
+
+    #[test]
+    fn a_wrong_program_is_described() {
+        let request = PdfRequest::DrawPng(String::new());
+        let error = |path| send_request::<u8>(Path::new(path), &request, SHORT_LIMIT).unwrap_err();
+        assert_eq!(error("true"), "did not reply like muster-pdf");
+        assert_eq!(error("false"), "failed (exit status: 1)");
+        assert!(error("/no/such/program").starts_with("can't be started: "));
+    }
 }

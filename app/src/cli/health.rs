@@ -2,7 +2,7 @@
 
 mod environment;
 
-use std::{io::Write as _, path::Path};
+use std::{io::Write as _, path::Path, sync::Arc};
 
 use muster_model::workspace::Workspace;
 use muster_sync::{
@@ -21,7 +21,13 @@ use super::{
     session::{CliSession, unexpected_reply},
     words,
 };
-use crate::text::{advice::Advice, explain, i18n::tr};
+use crate::{
+    report::{
+        self, ReportError, ReportFormat, ReportOptions, ReportSource, template::ReportTemplate,
+        template_folder,
+    },
+    text::{advice::Advice, explain, i18n::tr},
+};
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
 ///
@@ -165,6 +171,7 @@ impl DoctorCommand {
                     // The node may show a cached snapshot. This reads the log on disk.
                     session.call_node(NodeCommand::Refresh).await?;
                     findings.extend(check_workspaces(&session));
+                    findings.extend(check_template(&session));
                     findings.extend(session.removal_warning().map(|it| {
                         bad_finding("removed", it).with_remedy("Ask an owner for a new ticket")
                     }));
@@ -184,6 +191,35 @@ impl DoctorCommand {
         );
         print_findings(&findings, &data_dir, out)
     }
+}
+
+/// Checks the report template in the data directory, if there is one. With a review, trial reports are made too.
+fn check_template(session: &CliSession) -> Option<HealthFinding> {
+    let subject = "report template";
+    let folder = template_folder::default_folder(session.data_dir());
+    let error = match template_folder::read_default(session.data_dir()) {
+        Ok(template) => try_template(session, template?)
+            .map(|why| format!("{} can't be used: {why}", folder.display())),
+        Err(err) => Some(err.to_string()),
+    };
+    Some(match error {
+        Some(text) => bad_finding(subject, text).with_remedy("Correct it, or delete the folder"),
+        None => good_finding(subject, format!("reports use {}", folder.display())),
+    })
+}
+
+/// Returns the first error that `template` causes in a report about the current review.
+fn try_template(session: &CliSession, template: ReportTemplate) -> Option<String> {
+    let context = session.context().ok()?;
+    let (review, framework) = (&context.review, &context.framework);
+    let source = ReportSource { workspace: context.workspace(), review, framework };
+    let template = Arc::new(template);
+    let options = ReportOptions { template: Some(Arc::clone(&template)), ..Default::default() };
+    let mut formats = ReportFormat::ALL.into_iter().filter(|it| template.applies_to(*it));
+    formats.find_map(|format| match report::make_report(source, &options, format) {
+        Err(ReportError::Template(why)) => Some(why),
+        Ok(_) | Err(_) => None,
+    })
 }
 
 fn print_findings(

@@ -23,12 +23,12 @@ use crate::{
     text::{explain, news},
 };
 
-/// Show the events of the workspace, or every answer ever given to a question
+/// Show the events of the workspace, or all answers to a question in a review
 ///
 /// Events are in causal order. Their times are those of the devices on which they were recorded.
 #[derive(Debug, clap::Args)]
 pub(super) struct HistoryCommand {
-    /// Show all answers ever given to this question and agreed on, as far as this device can read them
+    /// Show all answers to this question in the review, replaced and agreed ones too, as far as this device can read them
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
     /// Read other people's answers even if this review is blind and you haven't submitted yours yet

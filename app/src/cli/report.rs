@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     report::{
-        self, EmptySections, PeopleNaming, ReportExtent, ReportFormat, ReportOptions,
+        self, EmptySections, PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions,
         ReportSection,
         final_export::{self, FinalExportError},
         logo::Logo,
@@ -134,7 +134,10 @@ impl ReportCommand {
             framework: &context.framework,
         };
         let finished = report::make_report(source, &options, format)
-            .map_err(|err| Failure::Failed(err.advice()))?;
+            .map_err(|err| self.explain_error(session, err))?;
+        if let Some(why) = &finished.chart_error {
+            out.note(tr!("report-charts-in-words", why = why))?;
+        }
         let is_signed = format == ReportFormat::Json && options.naming != PeopleNaming::Anonymous;
         let bytes = if is_signed {
             sign_report(session, context.workspace(), &finished.bytes).await?
@@ -170,6 +173,14 @@ impl ReportCommand {
             "file": file.display().to_string(), "extension": format.extension(), "bytes": bytes.len(),
             "parts": finished.counts.parts, "questions": finished.counts.questions, "answers": finished.counts.answers,
         }))
+    }
+
+    /// Explains why the report failed. An error in a template names the template's path.
+    fn explain_error(&self, session: &CliSession, err: ReportError) -> Failure {
+        let ReportError::Template(why) = err else { return Failure::Failed(err.advice()) };
+        let default = || template_folder::default_folder(session.data_dir());
+        let path = self.template.clone().unwrap_or_else(default);
+        Failure::Failed(ReportError::Template(format!("{}: {why}", path.display())).advice())
     }
 
     /// Reads the given template, or the one in the data directory.

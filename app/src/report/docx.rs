@@ -18,7 +18,7 @@ use super::{
     },
     html::level_colors,
 };
-use crate::text::i18n::tr;
+use crate::{charts::ChartScene, text::i18n::tr};
 
 /// Style of an answer. The verification of the file counts paragraphs of this style.
 pub(super) const ANSWER_STYLE: &str = "Answer";
@@ -44,9 +44,10 @@ const MAX_LOGO_WIDTH: u32 = 600;
 /// Maximum number of answers that are kept on one page with their question.
 const MAX_ANSWERS_ON_ONE_PAGE: usize = 8;
 
-/// Writes `document`.
-pub(super) fn write_docx(document: &Document) -> Result<Vec<u8>, ReportError> {
-    let mut writer = DocxWriter { docx: empty_document(document), paragraphs: 0, pictures: 0 };
+/// Writes `document`. Also returns the reason if charts are described in words, because they could not be drawn.
+pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>), ReportError> {
+    let docx = empty_document(document);
+    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, chart_error: None };
     writer.title_block(document);
     for it in &document.sections {
         if !document.one_page {
@@ -61,7 +62,7 @@ pub(super) fn write_docx(document: &Document) -> Result<Vec<u8>, ReportError> {
     repeat_headers(&mut built.document);
     let packed = built.pack(&mut out);
     packed.map_err(|err| ReportError::Format { format: "Word document", why: err.to_string() })?;
-    Ok(out.into_inner())
+    Ok((out.into_inner(), writer.chart_error))
 }
 
 /// Height of a table's header row, in points. [`repeat_headers`] recognises the row by it.
@@ -151,6 +152,8 @@ struct DocxWriter {
     paragraphs: u32,
     /// Number of pictures so far.
     pictures: u32,
+    /// Reason why a chart could not be drawn. Later charts aren't tried.
+    chart_error: Option<String>,
 }
 
 impl DocxWriter {
@@ -226,16 +229,20 @@ impl DocxWriter {
             Block::Facts(all) => self.facts(all),
             Block::Tier(tier) => self.tier(tier),
             Block::Table(table) => self.table(table),
-            Block::Chart(scene) => match muster_pdf::draw_png(scene.svg()) {
-                Ok(png) => self.push_picture(png.bytes.into_vec(), png.size.0, png.size.1),
-                Err(err) => {
-                    tracing::info!(%err, "a chart is described in words");
-                    self.push_styled("More", &scene.describe());
-                }
-            },
+            Block::Chart(scene) => self.chart(scene),
             Block::Card(card) => self.card(card),
             Block::Signatures(all) => self.signatures(all),
         }
+    }
+
+    fn chart(&mut self, scene: &ChartScene) {
+        if self.chart_error.is_none() {
+            match muster_pdf::draw_png(scene.svg()) {
+                Ok(png) => return self.push_picture(png.bytes.into_vec(), png.size.0, png.size.1),
+                Err(err) => self.chart_error = Some(err.to_string()),
+            }
+        }
+        self.push_styled("More", &scene.describe());
     }
 
     fn facts(&mut self, all: &[(String, String)]) {

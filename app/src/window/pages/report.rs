@@ -173,6 +173,10 @@ fn draw_export_state(ui: &mut Ui, draft: &ReportDraft, intents: &mut Intents) {
                 sentence.push(' ');
                 sentence.push_str(&tr!("report-doubtful", words = report.doubtful.join(", ")));
             }
+            if let Some(why) = &report.chart_error {
+                sentence.push(' ');
+                sentence.push_str(&tr!("report-charts-in-words", why = why));
+            }
             let headline = tr!("report-saved", path = path.display().to_string());
             feedback::done_card(ui, &headline, &sentence, |ui| {
                 files::draw_saved_file_actions(ui, intents, path);
@@ -202,7 +206,7 @@ fn draw_format_choice(ui: &mut Ui, options: &mut ReportForm) {
             }
             text::muted(ui, data::format_purpose(options.format));
             if !formats.contains(&ReportFormat::Pdf) {
-                text::muted(ui, tr!("advice-headline-report-no-pdf-program"));
+                text::muted(ui, tr!("report-no-pdf-program"));
             }
             if options.format.has_sections() {
                 ui.add_space(theme::XS);
