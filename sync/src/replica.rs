@@ -456,7 +456,7 @@ impl Replica {
         };
         let ready: Vec<DocumentChange> =
             pending_edits.extract_if(.., is_ready).map(|(_, change)| change).collect();
-        // At the start this list held every edit of the log; release that memory.
+        // After a rebuild this list held every edit of the log; release that memory.
         pending_edits.shrink_to_fit();
         *loaded_edits = loaded_edits.saturating_add(ready.len());
         views.add_changes(ready);
@@ -489,13 +489,9 @@ impl Replica {
             out.push(Warning::UnusableKey { key, from: by.iter().copied().collect() });
         }
         out.extend(device_logs.forked_devices().map(Warning::ForkedLog));
-        if device_logs.waiting_count() > 0 {
-            out.push(Warning::EnvelopesWait(device_logs.waiting_count()));
-        }
-        match erasures.missing_payloads().count() {
-            0 => {}
-            count => out.push(Warning::MissingContent(count)),
-        }
+        let (waiting, missing) = (device_logs.waiting_count(), erasures.missing_payloads().count());
+        out.extend((waiting > 0).then_some(Warning::EnvelopesWait(waiting)));
+        out.extend((missing > 0).then_some(Warning::MissingContent(missing)));
         out
     }
 

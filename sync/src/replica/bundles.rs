@@ -172,6 +172,7 @@ impl Replica {
 
     /// Imports records from a bundle. They are verified like those from a peer.
     pub fn import_records(&mut self, records: &[Vec<u8>]) -> Result<BundleSummary, StoreError> {
+        self.read_new_records()?;
         let before = self.snapshot();
         let (known, unread) = (self.count_complete(), self.count_unread());
         let mut refused = Vec::new();

@@ -47,7 +47,7 @@ impl PackParts {
         if parts.len() < usize::from(part.total) {
             return Ok(None);
         }
-        let canonical: Vec<u8> = parts.values().flatten().copied().collect();
+        let canonical = parts.values().map(Vec::as_slice).collect::<Vec<_>>().concat();
         self.parts.remove(&key);
         if let Some(it) =
             self.checked.get(&part.pack).filter(|it| it.canonical_bytes() == canonical)

@@ -54,9 +54,9 @@ impl Replica {
             self.apply_envelope(envelope);
         }
         self.process_pending();
-        self.unload_lanes_if_many()?;
+        let unloaded = self.unload_lanes_if_many();
         self.rebuild_if_invalid()?;
         self.erase_destroyed()?;
-        Ok(results)
+        unloaded.map(|()| results)
     }
 }

@@ -122,6 +122,12 @@ impl Replica {
         Self::open_with(Arc::new(SystemCrypto), workspace, identity, store, Some(source))
     }
 
+    /// Returns the result of `read`. If a lane could not be loaded for it, the state is rebuilt and `read` is repeated.
+    pub fn read_fully<T>(&mut self, read: impl Fn(&mut Self) -> T) -> Result<T, StoreError> {
+        let found = read(self);
+        if self.state.lacks_lane() { self.rebuild_state().map(|()| read(self)) } else { Ok(found) }
+    }
+
     /// Returns the complete lanes, as of the last snapshot. `None` if a lane could not be read on
     /// demand in this run, so that the snapshot may lack answers.
     pub fn complete_lanes(&self) -> Option<CompleteLanes> {

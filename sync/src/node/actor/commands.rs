@@ -149,23 +149,23 @@ impl NodeActor {
             }
             Command::History { workspace, review, question, of } => {
                 let replica = &mut self.open_workspace(workspace)?.replica;
-                CommandReply::History(replica.history(review, &question, of))
+                CommandReply::History(replica.read_fully(|it| it.history(review, &question, of))?)
             }
             Command::GuestHistory { workspace } => {
-                let replica = &self.open_workspace(workspace)?.replica;
-                CommandReply::GuestHistory(Arc::new(replica.guest_history()))
+                let replica = &mut self.open_workspace(workspace)?.replica;
+                CommandReply::GuestHistory(Arc::new(replica.read_fully(|it| it.guest_history())?))
             }
             Command::AgreementHistory { workspace } => {
                 let replica = &self.open_workspace(workspace)?.replica;
                 CommandReply::AgreementHistory(replica.agreement_history())
             }
             Command::ExportDocument { workspace, stream } => {
-                let replica = &self.open_workspace(workspace)?.replica;
-                CommandReply::Document(replica.export_document(stream))
+                let replica = &mut self.open_workspace(workspace)?.replica;
+                CommandReply::Document(replica.read_fully(|it| it.export_document(stream))?)
             }
             Command::WorkspaceAt { workspace, moment } => {
                 let replica = &mut self.open_workspace(workspace)?.replica;
-                CommandReply::PastWorkspace(Arc::new(replica.snapshot_at(moment)))
+                CommandReply::PastWorkspace(replica.read_fully(|it| it.snapshot_at(moment))?.into())
             }
             Command::Attach { workspace, attached } => {
                 return self.open_workspace(workspace)?.attach_file(attached);

@@ -11,6 +11,7 @@ use super::{LinkId, OpenWorkspace};
 use crate::{
     engine::session::SessionInput,
     node::{clock, snapshot_cache, state::NodeEvent},
+    replica::Replica,
     wire::DisconnectReason,
 };
 
@@ -161,10 +162,12 @@ impl OpenWorkspace {
 
     /// Makes a new snapshot, if there may be anything new to show.
     pub(super) fn update_snapshot(&mut self) {
-        let revision = self.replica.revision();
-        if self.snapshot_revision != Some(revision) {
-            self.workspace = Arc::new(self.replica.snapshot());
-            self.snapshot_revision = Some(revision);
+        if self.snapshot_revision != Some(self.replica.revision()) {
+            match self.replica.read_fully(Replica::snapshot) {
+                Ok(workspace) => self.workspace = Arc::new(workspace),
+                Err(err) => self.stop_writing(&err),
+            }
+            self.snapshot_revision = Some(self.replica.revision());
         }
     }
 

@@ -119,8 +119,9 @@ fn lanes_that_arrive_while_the_device_runs_are_unloaded_too() {
         SqliteStore::read_rows(&log, rows)
     });
     let lazy = LazyLaneSource { read_rows, saved: None, max_loaded_edits: 0 };
+    let (crypto, identity) = (Arc::new(SystemCrypto), ana.identity().clone());
     let mut copy =
-        Replica::open_lazily(ana.workspace(), ana.identity().clone(), store, lazy).unwrap();
+        Replica::open_with(crypto, ana.workspace(), identity, store, Some(lazy)).unwrap();
 
     send_records(&mut ana, &mut copy);
     assert_eq!(copy.snapshot(), ana.snapshot());
@@ -169,6 +170,15 @@ fn no_snapshot_is_kept_if_a_lane_could_not_be_read() {
     assert!(ana.complete_lanes().is_some());
     assert_eq!(ana.history(id, &first_question(), None).lanes, []);
     assert!(ana.complete_lanes().is_none());
+}
+
+#[test]
+fn a_read_that_lacked_a_lane_is_repeated() {
+    let (mut ana, _, id) = closed_review();
+    let history = ana.history(id, &first_question(), None);
+    let saved = save_reviews(&mut ana, "2026 H2");
+    let (mut ana, _) = reopen_counting(ana, Some(saved), 0);
+    assert_eq!(ana.read_fully(|it| it.history(id, &first_question(), None)).unwrap(), history);
 }
 
 #[test]
