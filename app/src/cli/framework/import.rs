@@ -189,11 +189,12 @@ fn save_framework(
     framework: &Framework,
     out: &mut CliOutput,
 ) -> Result<PathBuf, Failure> {
-    let known = super::known_frameworks(Some(session));
+    let id = &framework.pack().id;
+    let mut known = super::find_exact(Some(session), id.as_str());
+    known.extend(shipped_framework(id.as_str()));
     let folder = session.import_folder()?;
     let path = library::save_framework(&folder, framework);
     let path = path.map_err(|err| Failure::file("written", &folder, &err))?;
-    let id = &framework.pack().id;
     out.line(format!("Kept on this device as {id} {}", framework.pack().version))?;
     if let Some(note) = known.iter().find_map(|it| same_version_note(it, framework)) {
         out.line(note)?;

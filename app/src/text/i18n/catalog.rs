@@ -1,7 +1,11 @@
 //! The messages of one language. They are parsed on first use. Messages without arguments are formatted once and
 //! cached.
 
-use std::{borrow::Cow, collections::BTreeMap, sync::LazyLock};
+use std::{
+    borrow::Cow,
+    collections::BTreeMap,
+    sync::{LazyLock, OnceLock},
+};
 
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
 use fluent_syntax::ast::Entry;
@@ -36,8 +40,8 @@ const AREAS: &[MessageArea] = areas! {
 /// The messages of one language.
 pub(super) struct MessageCatalog {
     language: Locale,
-    /// Formatted messages without arguments, by key.
-    plain: BTreeMap<String, Box<str>>,
+    /// Each message by its key, once it was formatted without arguments; `None` if it needs some.
+    plain: BTreeMap<String, OnceLock<Option<String>>>,
     bundle: FluentBundle<FluentResource>,
 }
 
@@ -75,7 +79,7 @@ impl MessageCatalog {
             let read = FluentResource::try_new(source.to_owned());
             let resource = read.unwrap_or_else(|(parsed, _)| parsed);
             keys.extend(resource.entries().filter_map(|it| match it {
-                Entry::Message(it) => Some(it.id.name.to_owned()),
+                Entry::Message(it) => Some((it.id.name.to_owned(), OnceLock::new())),
                 Entry::Term(_)
                 | Entry::Comment(_)
                 | Entry::GroupComment(_)
@@ -84,16 +88,12 @@ impl MessageCatalog {
             }));
             bundle.add_resource_overriding(resource);
         }
-        let mut catalog = Self { language, plain: BTreeMap::new(), bundle };
-        let plain =
-            keys.into_iter().filter_map(|key| Some((catalog.format(&key, None)?.into(), key)));
-        catalog.plain = plain.map(|(text, key)| (key, text)).collect();
-        catalog
+        Self { language, plain: keys.into_iter().collect(), bundle }
     }
 
     /// Returns a message that has no arguments.
     pub(super) fn plain(&'static self, key: &str) -> Option<&'static str> {
-        self.plain.get(key).map(AsRef::as_ref)
+        self.plain.get(key)?.get_or_init(|| self.format(key, None)).as_deref()
     }
 
     /// Returns a message with `args`.
@@ -190,8 +190,9 @@ mod tests {
     fn the_pseudo_locale_is_two_fifths_longer() {
         let (english, pseudo) =
             (MessageCatalog::new(Locale::English), MessageCatalog::new(Locale::Pseudo));
-        let length = |catalog: &MessageCatalog| {
-            catalog.plain.values().map(|it| it.chars().count()).sum::<usize>()
+        let length = |catalog: &'static MessageCatalog| {
+            let texts = catalog.plain.keys().filter_map(|key| catalog.plain(key));
+            texts.map(|it| it.chars().count()).sum::<usize>()
         };
         let (short, long) = (length(english), length(pseudo));
         assert!(long * 100 > short * 125 && long * 100 < short * 155, "{short} {long}");

@@ -1,6 +1,9 @@
 //! Conversion between answers and the rows of a sheet. Problems of all rows are collected.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::OnceCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use super::{
     AnswerEntry, AnswerSheet, BasisEntry, COLUMNS, EXPORTED, MAX_CELL, MAX_PROBLEMS, RESPONDENT,
@@ -47,8 +50,8 @@ pub(super) struct AnswerSheetReader<'a> {
     header: SheetHeader,
     /// Questions by id and by reference; `None` if several have the reference.
     questions: BTreeMap<&'a str, Option<&'a Node>>,
-    /// Questions by text in any language; `None` if several have the text.
-    by_text: BTreeMap<String, Option<&'a Node>>,
+    /// Result of [`questions_by_text`]. Most sheets never need it.
+    by_text: OnceCell<BTreeMap<String, Option<&'a Node>>>,
     framework: &'a Framework,
     /// Respondent whose rows are read. If `None`, all rows are read, and they must not name several respondents.
     respondent: Option<&'a str>,
@@ -62,6 +65,20 @@ pub(super) struct AnswerSheetReader<'a> {
     problems: Vec<SheetProblem>,
     /// Number of problems beyond [`MAX_PROBLEMS`].
     unreported: usize,
+}
+
+/// Returns the questions by their text in any language; `None` if several have the text.
+fn questions_by_text(framework: &Framework) -> BTreeMap<String, Option<&Node>> {
+    let mut by_text: BTreeMap<String, Option<&Node>> = BTreeMap::new();
+    for question in framework.questions() {
+        let texts = question.text.values().map(|it| plain_header(it));
+        for text in texts.filter(|it| !it.is_empty()) {
+            let same =
+                by_text.get(&text).is_none_or(|it| it.is_some_and(|it| it.id == question.id));
+            by_text.insert(text, same.then_some(question));
+        }
+    }
+    by_text
 }
 
 impl<'a> AnswerSheetReader<'a> {
@@ -80,19 +97,10 @@ impl<'a> AnswerSheetReader<'a> {
         for question in framework.questions() {
             questions.insert(question.id.as_str(), Some(question));
         }
-        let mut by_text: BTreeMap<String, Option<&Node>> = BTreeMap::new();
-        for question in framework.questions() {
-            let texts = question.text.values().map(|it| plain_header(it));
-            for text in texts.filter(|it| !it.is_empty()) {
-                let same =
-                    by_text.get(&text).is_none_or(|it| it.is_some_and(|it| it.id == question.id));
-                by_text.insert(text, same.then_some(question));
-            }
-        }
         Self {
             header,
             questions,
-            by_text,
+            by_text: OnceCell::new(),
             framework,
             respondent,
             respondents: BTreeSet::new(),
@@ -206,7 +214,8 @@ impl<'a> AnswerSheetReader<'a> {
     fn read_question(&mut self, row: &TableRow, line: u64) -> Option<&'a Node> {
         let name = self.header.cell(row, "question").trim();
         let found = self.questions.get(name);
-        let (text, hint) = match found.or_else(|| self.by_text.get(&plain_header(name))) {
+        let by_text = || self.by_text.get_or_init(|| questions_by_text(self.framework));
+        let (text, hint) = match found.or_else(|| by_text().get(&plain_header(name))) {
             Some(Some(question)) => return Some(*question),
             Some(None) => {
                 (format!("several questions are called “{}”", shorten(name)), "use the id")
