@@ -84,7 +84,16 @@ impl Device {
 
     /// Runs a command that may fail.
     pub(crate) fn run(&self, args: &[&str]) -> CommandOutput {
-        let output = self.program(args).output().unwrap();
+        self.run_with_variables(&[], args)
+    }
+
+    /// Runs a command that may fail, with these environment variables.
+    pub(crate) fn run_with_variables(
+        &self,
+        variables: &[(&str, &str)],
+        args: &[&str],
+    ) -> CommandOutput {
+        let output = self.program(args).envs(variables.iter().copied()).output().unwrap();
         let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
         let code = output.status.code().unwrap_or(-1);
         CommandOutput { code, out: text(output.stdout), err: text(output.stderr) }

@@ -14,7 +14,10 @@ use muster::report::{
 };
 use muster_model::{control::op::Secrecy, ids::ReviewId, workspace::Workspace};
 
-use crate::reports::{FOUNDER, SampleReview, archive_files};
+use crate::{
+    devices::{FRAMEWORK, start_review},
+    reports::{FOUNDER, SampleReview, archive_files},
+};
 
 /// Shipped template for PDF files.
 const TYPST_NAME: &str = SHIPPED[0].0;
@@ -154,4 +157,33 @@ fn slides_use_only_the_design_of_a_presentation() {
     let options = ReportOptions { template, ..ReportOptions::default() };
     let error = test.report(&options, ReportFormat::Pptx).unwrap_err().to_string();
     assert!(error.contains("not a PowerPoint presentation"), "{error}");
+}
+
+#[test]
+fn a_broken_template_in_the_data_directory_is_named_by_report_and_doctor() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    let folder = template_folder::default_folder(&ana.dir);
+    fs::create_dir(&folder).unwrap();
+    fs::write(folder.join(SLIDES_FILE), "no presentation").unwrap();
+    let slides = temp_dir.path().join("review.pptx");
+    for args in [&["report", "--out", slides.to_str().unwrap()][..], &["doctor"]] {
+        let output = ana.run(args);
+        assert_eq!(output.code, 1, "{output:?}");
+        let text = output.out + &output.err;
+        assert!(text.contains(folder.to_str().unwrap()), "{text}");
+        assert!(text.contains("not a PowerPoint presentation"), "{text}");
+    }
+}
+
+#[test]
+fn a_wrong_path_of_muster_pdf_is_named_and_word_reports_its_missing_charts() {
+    let (temp_dir, ana) = start_review(FRAMEWORK);
+    ana.ok(&["answer", "S1", "2"]);
+    for (name, code) in [("review.pdf", 1), ("review.docx", 0)] {
+        let file = temp_dir.path().join(name);
+        let args = ["report", "--out", file.to_str().unwrap()];
+        let output = ana.run_with_variables(&[("MUSTER_PDF", "no-such-program")], &args);
+        assert_eq!((output.code, file.exists()), (code, code == 0), "{output:?}");
+        assert!(output.err.contains("no-such-program (set by MUSTER_PDF)"), "{output:?}");
+    }
 }
