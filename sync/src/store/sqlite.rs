@@ -135,6 +135,8 @@ impl SqliteStore {
 
     /// Verifies the checksum of every record: about a second for a gigabyte.
     fn check_records(&self) -> Result<(), StoreError> {
+        // The copies are counted first, because another process may append meanwhile.
+        let copy_count = copies::count_copies(&self.db)?;
         let sql = "SELECT row, record FROM envelope ORDER BY row";
         let mut query = self.db.prepare(sql)?;
         let mut rows = query.query([])?;
@@ -149,7 +151,7 @@ impl SqliteStore {
             }
         }
         // Every record has exactly one copy, so a surplus copy means that a row was lost.
-        if copies::count_copies(&self.db)? > count {
+        if copy_count > count {
             return Err(StoreError::Damaged { what: "an envelope is missing".to_owned() });
         }
         Ok(())

@@ -593,3 +593,19 @@ fn reading_through_a_second_connection_keeps_the_lock_of_the_first() {
     assert_eq!(SqliteStore::read_rows(&temp.log(), &[1]).unwrap().len(), 1);
     assert!(is_locked());
 }
+
+#[test]
+fn a_log_that_another_process_is_writing_is_not_taken_for_damaged() {
+    let log = TempLog::new();
+    let (_, written) = envelopes(&[40; 300]);
+    let mut writer = log.open();
+    writer.db.pragma_update(None, "synchronous", "OFF").unwrap();
+    std::thread::scope(|scope| {
+        let writing = scope.spawn(move || {
+            written.chunks(1).for_each(|it| drop(writer.append_envelopes(it).unwrap()));
+        });
+        while !writing.is_finished() {
+            SqliteStore::open_existing(&log.log()).unwrap();
+        }
+    });
+}
