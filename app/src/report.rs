@@ -56,6 +56,8 @@ use crate::text::{
 pub enum ReportError {
     /// The program `muster-pdf` isn't installed.
     NoPdfProgram,
+    /// The program `muster-pdf` failed, for this reason.
+    PdfProgram(String),
     /// Only some sections were requested, but the format (the value is its name) can't be limited to them.
     NoSections(&'static str),
     /// The library for the format failed.

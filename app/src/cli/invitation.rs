@@ -444,7 +444,11 @@ fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Fail
         (headline, "To come back as a new device")
     } else {
         let headline = labels::capitalize(tr!("explain-refusal-member-already"));
-        (headline, "If you were removed and invited back, come back as a new device")
+        (
+            headline,
+            "`muster sync` fetches what this device still lacks. If you were removed and invited back, come back as a \
+             new device",
+        )
     };
     let remedy = format!(
         "{purpose}: save your answers with `muster answers export answers.csv`, run `muster workspace remove \"{name}\" \

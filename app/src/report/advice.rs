@@ -8,6 +8,7 @@ impl ReportError {
     pub fn advice(&self) -> Advice {
         let remedy = match self {
             Self::NoPdfProgram => tr!("advice-report-install-pdf"),
+            Self::PdfProgram(_) => tr!("advice-report-pdf-program"),
             Self::NoSections(_) => tr!("advice-report-no-sections"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
@@ -22,6 +23,7 @@ impl ReportError {
     fn headline(&self) -> String {
         match self {
             Self::NoPdfProgram => tr!("advice-headline-report-no-pdf-program").to_owned(),
+            Self::PdfProgram(why) => tr!("advice-headline-report-form", form = "PDF", why = why),
             Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)

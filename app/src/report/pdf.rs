@@ -22,8 +22,8 @@ impl From<PdfError> for ReportError {
     fn from(err: PdfError) -> Self {
         match err {
             PdfError::NotInstalled => Self::NoPdfProgram,
-            PdfError::Template(why) => Self::Template(why),
-            PdfError::Failed(why) => Self::Format { format: "PDF", why },
+            PdfError::Template(why) => Self::Template(format!("{TYPST_FILE}: {why}")),
+            PdfError::Failed(why) => Self::PdfProgram(why),
         }
     }
 }

@@ -1,6 +1,7 @@
 # Rat: was geschehen ist, und was nun zu tun ist.
 
 advice-report-install-pdf = Das Paket von Muster installieren oder das Programm im Quellordner mit `cargo pdf` bauen. Jeder Browser kann auch einen HTML-Bericht als PDF drucken
+advice-report-pdf-program = Falls MUSTER_PDF gesetzt ist, den Wert berichtigen oder entfernen. Sonst ein anderes Format wählen und dies melden
 advice-report-other = Anderes Format wählen und dies melden
 advice-report-no-sections = Für einen Teil des Berichts PDF, HTML, Word, Markdown oder Excel wählen, oder alles schreiben
 advice-report-template =

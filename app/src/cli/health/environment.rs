@@ -56,8 +56,9 @@ fn check_pdf() -> HealthFinding {
     match muster_pdf::find_glyphs(BTreeSet::new(), FontSource::Shipped) {
         Ok(_) => good_finding("PDF", "muster-pdf is installed, reports can be written as PDF"),
         Err(err) => {
-            good_finding("PDF", format!("{err}, so reports lack PDF and Word lacks charts"))
-                .with_remedy("Install Muster's package, or run `cargo pdf` in the source folder")
+            good_finding("PDF", format!("reports lack PDF and Word lacks charts: {err}")).with_remedy(
+                "Install Muster's package, or run `cargo pdf` in the source folder; check MUSTER_PDF if it is set",
+            )
         }
     }
 }
