@@ -36,7 +36,7 @@ impl Replica {
     pub fn verify(&mut self) -> Result<VerifyReport, StoreError> {
         let mut report = VerifyReport::default();
         self.verify_log(&mut report)?;
-        let shown = self.snapshot();
+        let (shown, count) = (self.snapshot(), self.state.index.count());
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);
@@ -44,14 +44,15 @@ impl Replica {
         // removed member, and so warn about different envelopes.
         let without_warnings =
             |it: &Workspace| Workspace { warnings: Vec::new(), expired: Vec::new(), ..it.clone() };
-        if without_warnings(&shown) != without_warnings(&rebuilt) {
+        // Another process may have added envelopes meanwhile, and then the snapshots differ without a fault.
+        let has_grown = self.state.index.count() > count;
+        if !has_grown && without_warnings(&shown) != without_warnings(&rebuilt) {
             let sentence = "what was shown differed from what the log says; it was built again";
             report.problems.push(VerifyProblem::Other(sentence.to_owned()));
         }
         // `verify_log` has already reported damaged records.
-        let losses = rebuilt.warnings.iter().filter(|it| it.is_loss());
-        let missing = losses.filter(|it| !matches!(it, Warning::InvalidRecord { .. }));
-        report.losses = missing.cloned().collect();
+        let is_loss = |it: &&Warning| it.is_loss() && !matches!(it, Warning::InvalidRecord { .. });
+        report.losses = rebuilt.warnings.iter().filter(is_loss).cloned().collect();
         report.sealed = self.sealed_count();
         let is_readable = |it: &&LaneView| it.access != LaneAccess::Sealed;
         let lanes =
