@@ -1,6 +1,6 @@
 //! Headlines and remedies for reports that can't be made, and for report files that fail their verification.
 
-use super::{ReportError, signed_json::ReportCheckError};
+use super::{ReportError, ReportFormat, signed_json::ReportCheckError};
 use crate::text::{advice::Advice, i18n::tr};
 
 impl ReportError {
@@ -23,7 +23,9 @@ impl ReportError {
     fn headline(&self) -> String {
         match self {
             Self::NoPdfProgram => tr!("advice-headline-report-no-pdf-program").to_owned(),
-            Self::PdfProgram(why) => tr!("advice-headline-report-form", form = "PDF", why = why),
+            Self::PdfProgram(why) => {
+                tr!("advice-headline-report-form", form = ReportFormat::Pdf.name(), why = why)
+            }
             Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
             Self::Format { format, why } => {
                 tr!("advice-headline-report-form", form = *format, why = why)
