@@ -232,9 +232,7 @@ impl Team {
         let open = ["review", "open", "2026 H2"];
         let assign = ["--assign", "Ana=all", "--assign", "Ben=all", "--assign", "Cleo=all"];
         ana.ok(&[&open[..], secrecy, &assign].concat());
-        // One after the other: devices that sync at once also connect to each other, and one may end while the other waits.
-        ben.sync_to(&online);
-        cleo.sync_to(&online);
+        run_in_parallel([&ben, &cleo].map(|device| || device.sync_to(&online)));
         drop(online);
         Self { _temp_dir: temp_dir, ana, ben, cleo }
     }
