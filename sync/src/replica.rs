@@ -88,7 +88,7 @@ pub struct Replica {
     crypto: Arc<dyn CryptoProvider>,
     /// The log.
     store: Box<dyn EnvelopeStore>,
-    /// Without it, all lanes stay in memory.
+    /// Source of unloaded lanes. Without it, all lanes stay in memory.
     lazy: Option<LazyLaneSource>,
     state: DerivedState,
     /// Counter that increases whenever the snapshot may have changed.

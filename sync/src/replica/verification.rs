@@ -35,8 +35,10 @@ impl Replica {
     /// result differs from the snapshot that was shown.
     pub fn verify(&mut self) -> Result<VerifyReport, StoreError> {
         let mut report = VerifyReport::default();
+        let unread = self.store.records_after(self.state.last_row, usize::MAX)?;
+        let end = unread.last().map_or(self.state.last_row, |it| it.row);
         self.verify_log(&mut report)?;
-        let (shown, count) = (self.snapshot(), self.state.index.count());
+        let shown = self.snapshot();
         self.rebuild_state()?;
         let rebuilt = self.snapshot();
         self.verify_signatures(&rebuilt, &mut report);
@@ -44,9 +46,8 @@ impl Replica {
         // removed member, and so warn about different envelopes.
         let without_warnings =
             |it: &Workspace| Workspace { warnings: Vec::new(), expired: Vec::new(), ..it.clone() };
-        // Another process may have added envelopes meanwhile, and then the snapshots differ without a fault.
-        let has_grown = self.state.index.count() > count;
-        if !has_grown && without_warnings(&shown) != without_warnings(&rebuilt) {
+        // If another process wrote beyond the log's `end` meanwhile, the snapshots differ without a fault.
+        if self.state.last_row <= end && without_warnings(&shown) != without_warnings(&rebuilt) {
             let sentence = "what was shown differed from what the log says; it was built again";
             report.problems.push(VerifyProblem::Other(sentence.to_owned()));
         }

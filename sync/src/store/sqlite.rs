@@ -137,8 +137,7 @@ impl SqliteStore {
     fn check_records(&self) -> Result<(), StoreError> {
         // The copies are counted first, because another process may append meanwhile.
         let copy_count = copies::count_copies(&self.db)?;
-        let sql = "SELECT row, record FROM envelope ORDER BY row";
-        let mut query = self.db.prepare(sql)?;
+        let mut query = self.db.prepare("SELECT row, record FROM envelope ORDER BY row")?;
         let mut rows = query.query([])?;
         let mut count = 0_usize;
         while let Some(row) = rows.next()? {
