@@ -1,7 +1,7 @@
 //! Network modes: `off` applies to every process, and a single synchronisation reaches any member that is
 //! online.
 
-use muster_model::ids::DeviceId;
+use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
 use muster_sync::{
     identity::Identity,
     net::NetworkEndpoint,
@@ -132,6 +132,34 @@ async fn a_synchronisation_finds_the_only_member_who_is_online() {
         ben.node.stop().await;
     }
     ana.node.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_synchronisation_with_one_device_succeeds_although_another_has_vanished() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    let tickets = [ana.invite(&[]), ana.invite(&[])];
+    let online_ana = ana.serve();
+    ben.run_online(&["join", &tickets[0], "--me", "Ben"]);
+    cleo.run_online(&["join", &tickets[1], "--me", "Cleo"]);
+    ben.sync_to(&online_ana);
+    let online_cleo = cleo.serve();
+    let ben = TestNode::start(&temp_dir, "ben").await;
+    let workspace = ben.snapshot().id;
+    let dial = |address: &str| NodeCommand::Dial { workspace, address: address.parse().unwrap() };
+    ben.call(dial(&online_cleo.address)).await;
+    assert_eq!(sync(&ben).await.reached.len(), 2);
+
+    // Cleo's process is killed, so Ben's connection to it stays open, and the next change never reaches it.
+    drop(online_cleo);
+    let me = ben.snapshot().me.unwrap();
+    let edit = Edit::Rename { of: RenameTarget::Member(me), to: "Benjamin".to_owned() };
+    ben.call(NodeCommand::Edit { workspace, edit }).await;
+    ben.call(dial(&online_ana.address)).await;
+    let summary = sync(&ben).await;
+    assert!(summary.idle && summary.interrupted.is_empty(), "{summary:?}");
+    ben.node.stop().await;
 }
 
 #[test]

@@ -25,6 +25,8 @@ use crate::{
 /// Attempts to bind the usual port. A device that has just left the network may still hold it.
 const BIND_ATTEMPTS: u32 = 25;
 const BIND_INTERVAL: Duration = Duration::from_millis(20);
+/// A connection ends after three of iroh's heartbeats without any packet. QUIC's default would outlast `muster sync`.
+const IDLE_TIMEOUT_MS: u32 = 15_000;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NetworkPolicy {
@@ -148,6 +150,7 @@ fn transport_config(mode: NetworkMode) -> QuicTransportConfig {
         NetworkMode::Relay | NetworkMode::Public => builder,
     };
     builder
+        .max_idle_timeout(Some(VarInt::from_u32(IDLE_TIMEOUT_MS).into()))
         .max_concurrent_bidi_streams(VarInt::from_u32(1))
         .max_concurrent_uni_streams(VarInt::from_u32(0))
         .stream_receive_window(VarInt::from_u32(RECEIVE_WINDOW))

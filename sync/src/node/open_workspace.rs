@@ -119,7 +119,7 @@ pub(super) struct OpenWorkspace {
     has_changed: bool,
     pub(super) pending_replies: PendingReplies,
     /// Endpoints that the user asked to reach by address. If there are any, `muster sync` waits only for these to
-    /// connect.
+    /// connect or to return.
     requested_devices: BTreeSet<[u8; 32]>,
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.

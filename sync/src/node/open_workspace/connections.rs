@@ -180,7 +180,9 @@ impl OpenWorkspace {
             }
             self.save_last_seen();
             let progress = link.session.peer_progress(self.replica.index());
-            if !link.is_idle() && end.interrupts_exchange(progress) {
+            let is_awaited =
+                self.requested_devices.is_empty() || self.requested_devices.contains(&endpoint);
+            if is_awaited && !link.is_idle() && end.interrupts_exchange(progress) {
                 self.pending_replies.note_interruption(device);
             }
             if !self.links.values().any(|it| it.endpoint == endpoint) {
