@@ -18,7 +18,7 @@ use crate::{
     ids::{LadderId, NodeId, OptionId},
 };
 
-/// Maximum number of sets of changes that are tried in one phase of the search.
+/// Maximum number of sets of changes that are tried in the search for the smallest set.
 const MAX_TRIES: usize = 4000;
 
 /// A hypothetical answer of all respondents to a question.

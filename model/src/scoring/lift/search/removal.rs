@@ -48,7 +48,8 @@ impl LiftSearch<'_> {
         // The least useful changes come first, so they are removed first.
         set.sort_by(by_gain);
         let mut set = self.remove_unneeded(set);
-        let mut tries = self.max_tries();
+        // An exchange rarely succeeds, and then early, because the most promising ones come first.
+        let mut tries = self.max_tries() / 4;
         loop {
             set.sort_by(by_gain);
             let mut replacements: CandidateSet =
