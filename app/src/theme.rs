@@ -177,7 +177,8 @@ pub fn strong_font(size: f32) -> FontId {
     FontId::new(size, FontFamily::Name("strong".into()))
 }
 
-fn fonts() -> FontDefinitions {
+/// Returns the shipped fonts, with those of egui for characters that they lack.
+pub fn fonts() -> FontDefinitions {
     let mut fonts = FontDefinitions::default();
     let shipped: [(&str, &'static [u8]); 3] = [
         ("inter", include_bytes!("../../assets/fonts/Inter-Regular.ttf")),

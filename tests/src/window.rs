@@ -54,11 +54,17 @@ mod workspace_switch;
 
 use std::{
     path::{Path, PathBuf},
+    sync::{Arc, LazyLock},
     thread,
     time::Duration,
 };
 
-use egui::{Key, Modifiers, Vec2, accesskit::Role, vec2};
+use egui::{
+    Color32, FontData, FontDefinitions, FontId, Key, Modifiers, Vec2,
+    accesskit::Role,
+    epaint::text::{Fonts, TextOptions},
+    vec2,
+};
 use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
@@ -87,6 +93,35 @@ use fake_node::FakeNode;
 const DEFAULT_SIZE: Vec2 = vec2(1280.0, 800.0);
 /// Smallest supported window sizes: a small laptop, and the same with text at 150 %.
 const SMALL_SIZES: [Vec2; 2] = [vec2(900.0, 700.0), vec2(600.0, 466.0)];
+
+/// The window's fonts without the shapes of their glyphs. A text has the same size in them, and egui saves the time to
+/// rasterise pixels that no test looks at.
+static FONTS_WITHOUT_OUTLINES: LazyLock<FontDefinitions> = LazyLock::new(|| {
+    let mut fonts = theme::fonts();
+    for font in fonts.font_data.values_mut() {
+        let mut bytes = font.bytes().to_vec();
+        // A TrueType file begins with the list of its tables. The table `glyf` holds the outlines and is renamed.
+        let name = bytes.windows(4).position(|it| it == b"glyf").unwrap();
+        bytes[name + 3] = b'_';
+        *font = Arc::new(FontData::from_owned(bytes).tweak(font.tweak.clone()));
+    }
+    fonts
+});
+
+#[test]
+fn a_text_has_the_same_layout_without_outlines() {
+    let lay_out = |fonts: FontDefinitions| {
+        let mut fonts = Fonts::new(TextOptions::default(), fonts);
+        let text = "Prüfung “AVAIL” fi — 2,6 % ✔ → office. ".repeat(3);
+        let font_ids = [FontId::proportional(14.0), theme::strong_font(22.0)];
+        font_ids.map(|font| {
+            let galley =
+                fonts.with_pixels_per_point(1.0).layout(text.clone(), font, Color32::BLACK, 200.0);
+            galley.rows.iter().map(|it| (it.text(), it.rect())).collect::<Vec<_>>()
+        })
+    };
+    assert_eq!(lay_out(FONTS_WITHOUT_OUTLINES.clone()), lay_out(theme::fonts()));
+}
 
 /// Opens the window over a fake node with `node_state`.
 fn open(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
@@ -143,7 +178,10 @@ fn draw_app(app: App, size: Vec2) -> Harness<'static, App> {
         .with_size(size)
         // A node on its own threads may wake the window several times. A window that never settles still fails.
         .with_max_steps(16)
-        .with_context_setup(theme::install)
+        .with_context_setup(|ctx| {
+            theme::install(ctx);
+            ctx.set_fonts(FONTS_WITHOUT_OUTLINES.clone());
+        })
         .build_ui_state(
             |ui, app: &mut App| {
                 app.logic(ui.ctx());
@@ -274,7 +312,7 @@ impl egui::DroppedFile for Dropped {
 
 /// Drops the file or folder at `path` on the window.
 fn drop_file(harness: &mut Harness<'_, App>, path: &Path) {
-    let dropped = std::sync::Arc::new(Dropped(path.to_owned()));
+    let dropped = Arc::new(Dropped(path.to_owned()));
     harness.input_mut().dropped_files.push(dropped);
     harness.run_steps(1);
     harness.input_mut().dropped_files.clear();
