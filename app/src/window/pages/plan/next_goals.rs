@@ -11,7 +11,10 @@ use muster_model::{
     workspace::Review,
 };
 
-use crate::window::pages::files::{self, BackgroundTask};
+use crate::{
+    text::i18n::{Locale, current_locale},
+    window::pages::files::{self, BackgroundTask},
+};
 
 /// The latest result, and the computation that is running.
 #[derive(Debug, Default)]
@@ -34,6 +37,8 @@ pub(super) struct NextGoals {
 /// Inputs of the computation. It is repeated only if these change.
 #[derive(Debug, Clone, PartialEq)]
 struct SearchKey {
+    /// The goals contain names from the framework in this language.
+    locale: Locale,
     framework: muster_model::ids::FrameworkHash,
     inputs: Arc<ScoringInputs>,
     settings: ReviewSettings,
@@ -60,6 +65,7 @@ impl NextGoalsSearch {
             return;
         };
         let key = SearchKey {
+            locale: current_locale(),
             framework: framework.hash(),
             inputs: Arc::clone(inputs),
             settings: review.settings.clone(),

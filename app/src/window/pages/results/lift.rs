@@ -150,8 +150,10 @@ fn describe_step(framework: &Framework, step: &scoring::LiftStep) -> LiftStepTex
 /// Stores the result of a finished computation, and starts another one if answers or framework have changed.
 fn update(ui: &Ui, draft: &mut LiftDraft, framework: &Arc<Framework>, inputs: &Arc<ScoringInputs>) {
     let result = draft.running.as_ref().and_then(|it| it.1.result());
+    // A lift contains names from the framework, so it is discarded if the language has changed meanwhile.
     if let Some(result) = result
         && let Some((key, _)) = draft.running.take()
+        && key.locale == i18n::current_locale()
     {
         let lift = match result {
             Some(Ok(Ok(lift))) if key.framework == framework.hash() => {
