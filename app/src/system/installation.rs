@@ -30,10 +30,15 @@ fn portable_data_in(folder: &Path) -> Option<PathBuf> {
     folder.join(PORTABLE_MARKER).is_file().then(|| folder.join(PORTABLE_DATA))
 }
 
-/// Returns the file with the licences of third-party code. Only packages contain it.
-pub(crate) fn licence_file() -> Option<PathBuf> {
+/// Returns the folder of the program, if the program is in portable mode.
+pub(crate) fn portable_folder() -> Option<PathBuf> {
+    program_folder().filter(|it| portable_data_in(it).is_some())
+}
+
+/// Returns the licences of third-party code. Only packages contain them.
+pub(crate) fn read_licences() -> Option<String> {
     let folder = program_folder()?;
-    LICENCE_FILES.iter().find_map(|it| folder.join(it).canonicalize().ok())
+    LICENCE_FILES.iter().find_map(|it| fs::read_to_string(folder.join(it)).ok())
 }
 
 fn program_folder() -> Option<PathBuf> {
@@ -48,13 +53,16 @@ pub(crate) fn restart_if_portable() -> Option<ExitCode> {
         return None;
     }
     let temporary = data_dir.join("tmp");
-    let restarted = fs::create_dir_all(&temporary).and_then(|()| {
-        let mut command = Command::new(env::current_exe()?);
+    // This fails on a write-protected stick. Work that needs a temporary file then fails too, instead of using the machine.
+    if let Err(err) = fs::create_dir_all(&temporary) {
+        tracing::info!(%err, "there is no folder for temporary files");
+    }
+    let restarted = env::current_exe().and_then(|program| {
+        let mut command = Command::new(program);
         command.args(env::args_os().skip(1)).env(RESTARTED, "1");
         command.envs(TEMPORARY_FOLDERS.map(|name| (name, &temporary)));
         run_instead(&mut command)
     });
-    // This fails on a write-protected stick. The program goes on, and reports it when it has to write.
     restarted.inspect_err(|err| tracing::info!(%err, "temporary files stay outside")).ok()
 }
 

@@ -1,11 +1,11 @@
 //! Settings: appearance, names, networks and folders, with a search.
 
 pub mod data;
+mod licences;
 
 use egui::Ui;
 
 use crate::{
-    system::installation,
     text::{
         i18n::{LanguageSetting, tr},
         screen::Screen,
@@ -13,7 +13,7 @@ use crate::{
     theme::{self, Appearance, Contrast, Motion, icon},
     window::{
         command::{Intent, WindowCommand},
-        state::{settings::SettingChange, toasts::ToastKind},
+        state::settings::SettingChange,
         widgets::{
             Button, card, dialog, field,
             layout::{self, PageHead, section},
@@ -33,6 +33,8 @@ pub struct SettingsDraft {
     names: Option<(String, String)>,
     /// Whether the dialog that confirms a reset is open.
     is_resetting: bool,
+    /// Lines of the third-party licences, while their dialog is open.
+    licences: Option<Vec<String>>,
 }
 
 /// Width from which a setting is beside its description. In a narrower window it is below.
@@ -64,6 +66,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         },
     );
     draw_reset_dialog(ui, cx);
+    licences::draw_dialog(ui, cx);
 }
 
 fn draw_section(ui: &mut Ui, cx: &mut PageContext<'_>, lines: &[SettingLine]) {
@@ -134,22 +137,11 @@ fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
         }
         SettingKind::Licences => {
             if Button::secondary(tr!("settings-licences-show")).icon(icon::SCALE).ui(ui).clicked() {
-                cx.push_intent(show_licences());
+                licences::open_dialog(cx);
             }
         }
         SettingKind::Backup | SettingKind::Renderer | SettingKind::Version => {}
     }
-}
-
-/// Returns the intent that opens the file with third-party licences. Only release packages contain that file; if it
-/// is missing, the intent shows a message instead.
-fn show_licences() -> Intent {
-    if let Some(file) = installation::licence_file() {
-        return Intent::OpenFile(file);
-    }
-    let headline = tr!("settings-licences-none").to_owned();
-    let remedy = tr!("settings-licences-none-remedy").to_owned();
-    Intent::ShowMessage(ToastKind::Warning, headline, remedy)
 }
 
 fn draw_appearance(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
