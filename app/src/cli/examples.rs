@@ -424,7 +424,10 @@ mod tests {
     fn the_guides_name_only_commands_that_exist() {
         for guide in Guide::ALL {
             let commands = |locale: Locale| -> Vec<&str> {
-                let code = guide.markdown(locale).split('`').skip(1).step_by(2);
+                let body = guide.body(locale);
+                let code = [body.above, body.below]
+                    .into_iter()
+                    .flat_map(|it| it.split('`').skip(1).step_by(2));
                 code.filter(|it| it.starts_with("muster ")).collect()
             };
             let english = commands(Locale::English);

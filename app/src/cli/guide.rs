@@ -8,7 +8,8 @@ use crate::text::guide::Guide;
 
 /// Read a short guide: the steps in the window, and the commands
 ///
-/// The guides are Markdown, to read here or to hand out. Without a name the command lists them.
+/// The guides are Markdown, to read here or to hand out. In the window, the key ? shows them with pictures. Without
+/// a name the command lists them.
 #[derive(Debug, clap::Args)]
 pub(super) struct GuideCommand {
     /// Role for which the guide is written

@@ -236,7 +236,7 @@ impl WindowCommand {
             Self::Go(screen) => (screen.go_title(), screen.icon()),
             Self::Palette => (tr!("command-do-palette"), icon::COMMAND),
             Self::Find => (tr!("command-do-find"), icon::SEARCH),
-            Self::Help => (tr!("command-do-keys"), icon::KEYBOARD),
+            Self::Help => (tr!("command-do-keys"), icon::CIRCLE_HELP),
             Self::Messages => (tr!("command-do-bell"), icon::BELL),
             Self::Details => (tr!("command-do-details"), icon::PANEL_RIGHT),
             Self::Undo => (tr!("command-do-undo"), icon::UNDO_2),

@@ -61,7 +61,7 @@ command-why-closed-since = Die letzte Änderung gehört zu einem Durchgang, der 
 
 command-do-palette = Befehl suchen
 command-do-find = Diese Liste filtern
-command-do-keys = Alle Tasten zeigen
+command-do-keys = Hilfe und Tasten zeigen
 command-do-bell = Meldungen zeigen
 command-do-details = Details zeigen oder verbergen
 command-do-undo = Rückgängig
@@ -121,7 +121,7 @@ command-find-people = Mitglieder, Benutzer, Geräte, Person umbenennen, Gerät u
 command-find-room = QR-Code, Besprechung, Beamer, Workshop, Gäste, Handy
 command-find-settings = Optionen, Sprache, Design, Schriftgröße, Deutsch, Englisch
 command-find-do-find = suchen, filtern
-command-find-do-keys = Hilfe, Tastenkürzel
+command-find-do-keys = Anleitungen, Tastenkürzel
 command-find-do-bell = Benachrichtigungen, Ereignisse, Neues
 command-find-do-details = Seitenleiste
 command-find-do-undo = zurücknehmen

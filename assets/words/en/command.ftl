@@ -61,7 +61,7 @@ command-why-closed-since = The last change is in a review that has since been cl
 
 command-do-palette = Find a command
 command-do-find = Filter this list
-command-do-keys = Show shortcuts
+command-do-keys = Show help and shortcuts
 command-do-bell = Show messages
 command-do-details = Show or hide details
 command-do-undo = Undo
@@ -121,7 +121,7 @@ command-find-people = members, users, devices, rename person, rename device, rol
 command-find-room = QR code, meeting, projector, workshop, guests, mobile
 command-find-settings = preferences, options, language, theme, font size, German, English
 command-find-do-find = search, filter
-command-find-do-keys = help, keys, hotkeys
+command-find-do-keys = guides, keys, hotkeys
 command-find-do-bell = notifications, events, news
 command-find-do-details = panel, sidebar
 command-find-do-undo = take back, revert

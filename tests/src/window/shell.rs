@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use egui::Modifiers;
+use egui::{Modifiers, accesskit::Role};
 use egui_kittest::{Harness, kittest::Queryable as _};
 use muster::{
-    text::screen::Screen,
+    text::{guide::Guide, i18n::Locale, screen::Screen},
     theme::Appearance,
     window::{
         app::App,
@@ -107,6 +107,19 @@ fn the_help_links_to_guides_and_back() {
 }
 
 #[test]
+fn every_guide_shows_its_picture() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
+    for guide in Guide::ALL {
+        press(&mut window, guide.title(Locale::English));
+        let picture =
+            window.get_by_role_and_label(Role::Image, guide.body(Locale::English).caption);
+        assert!(picture.rect().width() > 500.0, "{guide:?}");
+        press(&mut window, "Back to keys");
+    }
+}
+
+#[test]
 fn the_question_mark_key_lists_all_keys() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
@@ -186,7 +199,7 @@ fn a_message_is_an_alert_for_screen_readers() {
     );
     window.step();
     window.step();
-    let alert = egui::accesskit::Role::Alert;
+    let alert = Role::Alert;
     window.get_by_role_and_label(alert, "The clock is wrong Set it");
 }
 
@@ -247,9 +260,8 @@ fn the_sidebar_scrolls_to_the_current_page_with_large_text() {
     for percent in [150, 200] {
         window.state_mut().state_mut().settings.text_percent = percent;
         window.run();
-        let item = window.get_by_role_and_label(egui::accesskit::Role::Tab, "Results").rect();
-        let below =
-            window.get_by_role_and_label(egui::accesskit::Role::Tab, "People & sync").rect();
+        let item = window.get_by_role_and_label(Role::Tab, "Results").rect();
+        let below = window.get_by_role_and_label(Role::Tab, "People & sync").rect();
         // The scroll arrow, 14 points high, lies between them.
         assert!(item.bottom() + 14.0 <= below.top(), "{percent} %: {item:?} above {below:?}");
     }

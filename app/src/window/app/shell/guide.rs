@@ -1,10 +1,12 @@
 //! User guides in the help that the key `?` opens: the list of guides, and the dialog that shows one of them.
 
-use egui::{ScrollArea, Ui};
+use egui::{
+    ColorImage, Id, Image, ScrollArea, Stroke, StrokeKind, TextureHandle, TextureOptions, Ui,
+};
 
 use crate::{
     text::{
-        guide::Guide,
+        guide::{Guide, GuideBody},
         i18n::{current_locale, tr},
     },
     theme::{self, icon},
@@ -41,7 +43,12 @@ pub(super) fn draw_guide(ui: &mut Ui, cx: &mut PageContext<'_>, guide: Guide, he
             .max_height(height)
             .min_scrolled_height(height)
             .auto_shrink([false, true])
-            .show(ui, |ui| prose::prose(ui, guide.body(locale)));
+            .show(ui, |ui| {
+                let body = guide.body(locale);
+                prose::prose(ui, body.above);
+                draw_picture(ui, &body);
+                prose::prose(ui, body.below);
+            });
         dialog::buttons(ui, |ui| {
             let is_closed = Button::secondary(tr!("shell-close")).ui(ui).clicked();
             let back = Button::ghost(tr!("shell-guides-back")).icon(icon::ARROW_LEFT);
@@ -56,4 +63,28 @@ pub(super) fn draw_guide(ui: &mut Ui, cx: &mut PageContext<'_>, guide: Guide, he
     if matches!(result, DialogResult::Dismissed | DialogResult::With(false)) {
         cx.push_intent(Intent::CloseOverlay);
     }
+}
+
+/// Draws the picture of a guide in a frame, with its caption.
+fn draw_picture(ui: &mut Ui, body: &GuideBody) {
+    let Some(texture) = load_picture(ui, body) else { return };
+    ui.add_space(theme::S);
+    let width = ui.available_width() - theme::M;
+    let picture = ui.add(Image::new(&texture).max_width(width).alt_text(body.caption));
+    let frame = Stroke::new(1.0, theme::colors(ui).line);
+    ui.painter().rect_stroke(picture.rect, 0, frame, StrokeKind::Inside);
+    text::small(ui, body.caption);
+    ui.add_space(theme::S);
+}
+
+/// Returns the picture of a guide as a texture. It is decoded once and then kept in egui's memory.
+fn load_picture(ui: &Ui, body: &GuideBody) -> Option<TextureHandle> {
+    let id = Id::unique(("guide picture", body.caption));
+    if let Some(texture) = ui.data(|it| it.get_temp(id)) {
+        return Some(texture);
+    }
+    let image = ColorImage::from(eframe::icon_data::from_png_bytes(body.picture).ok()?);
+    let texture = ui.ctx().load_texture(body.caption, image, TextureOptions::LINEAR);
+    ui.data_mut(|it| it.insert_temp(id, texture.clone()));
+    Some(texture)
 }
