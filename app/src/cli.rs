@@ -49,9 +49,17 @@ mod words;
 mod workspace;
 mod xray;
 
-use std::{ffi::OsString, net::IpAddr, path::PathBuf, process::ExitCode};
+use std::{
+    ffi::OsString,
+    net::IpAddr,
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
 
-use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand, error::ErrorKind};
+use clap::{
+    CommandFactory as _, FromArgMatches as _, Parser, Subcommand,
+    error::{ContextKind, ErrorKind},
+};
 use muster_sync::{
     bundle::Passphrase,
     node::command::{NetworkMode, NodeOptions},
@@ -70,7 +78,8 @@ use crate::{
 /// Assess the maturity of a security programme together, offline, without a server.
 ///
 /// Without a command the window opens; `muster FILE` opens a ticket, bundle, request or framework in it. Every command
-/// works beside a running window on the same data directory. The window sees a new workspace at its next start.
+/// works beside a running window on the same data directory. The window and `serve` see a new workspace at their next
+/// start.
 #[derive(Debug, Parser)]
 #[command(name = "muster", version, after_long_help = AFTER_HELP)]
 pub struct CliArgs {
@@ -318,6 +327,15 @@ fn parse_file(args: &[OsString]) -> Option<CliArgs> {
     Some(CliArgs { file: Some(file), ..args })
 }
 
+/// Returns the error for `muster FILE` if the file doesn't exist. No command has a dot in its name.
+fn missing_file(args: &[OsString], err: &clap::Error) -> Option<clap::Error> {
+    let file = Path::new(args.last()?);
+    let is_unknown =
+        err.get(ContextKind::InvalidSubcommand).is_some_and(|it| *file == *it.to_string());
+    let message = format!("there is no file {}\n", file.display());
+    (is_unknown && file.extension().is_some()).then(|| clap::Error::raw(ErrorKind::Io, message))
+}
+
 /// Parses the arguments. A group without a subcommand runs its `list`: `muster members` is `muster members list`.
 fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
     let try_parse = |args: &[OsString]| {
@@ -334,7 +352,7 @@ fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
     if is_group_alone && let Ok(listing) = try_parse(&[args, &["list".into()]].concat()) {
         return Ok(listing);
     }
-    parse_file(args).ok_or(err)
+    parse_file(args).ok_or_else(|| missing_file(args, &err).unwrap_or(err))
 }
 
 /// Runs the program and returns its exit code.
@@ -352,16 +370,24 @@ pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
     };
     let format = if args.globals.json { OutputFormat::Json } else { OutputFormat::Text };
     let mut out = CliOutput::standard(format);
-    let result = run_command(args, &mut out);
-    let code = match result {
+    let new_data_dir = args.globals.data_dir().ok().filter(|_| creates_data(args.command.as_ref()));
+    let code = match run_command(args, &mut out) {
         Ok(()) => 0,
         Err(failure) => {
+            let failure =
+                new_data_dir.and_then(|it| files::unwritable_stick(&it)).unwrap_or(failure);
             // If the failure can't be printed, the exit code still reports it.
             drop(out.print_failure(&failure));
             failure.exit_code()
         }
     };
     ExitCode::from(code)
+}
+
+/// Returns whether `command` may be the first to write to the data directory.
+fn creates_data(command: Option<&CliCommand>) -> bool {
+    use DataCommand::{Join, Workspace};
+    matches!(command, Some(CliCommand::Demo(_) | CliCommand::Data(Workspace(_) | Join(_))))
 }
 
 fn run_command(args: CliArgs, out: &mut CliOutput) -> Result<(), Failure> {

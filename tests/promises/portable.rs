@@ -57,6 +57,25 @@ fn a_portable_program_leaves_nothing_on_the_machine() {
 }
 
 #[test]
+fn a_portable_program_that_can_not_write_says_so_and_leaves_nothing_on_the_machine() {
+    let stick = Stick::new();
+    fs::write(stick.folder.join("muster-portable.txt"), "").unwrap();
+    // Permissions don't stop an administrator, but a file in the place of the folder does.
+    fs::write(stick.folder.join("muster-data"), "").unwrap();
+    for args in [&["demo"][..], &["workspace", "create", "Harbour", "--me", "Ana"]] {
+        let message = String::from_utf8(stick.run(args).stderr).unwrap();
+        assert!(message.contains("stick can't be written"), "{args:?}: {message}");
+    }
+    assert!(is_empty(&stick.home), "something was written to the home directory");
+}
+
+#[test]
+fn a_missing_file_is_not_taken_for_a_command() {
+    let message = String::from_utf8(Stick::new().run(&["ben.ticket"]).stderr).unwrap();
+    assert_eq!(message, "error: there is no file ben.ticket\n");
+}
+
+#[test]
 fn without_the_marker_file_data_is_written_to_the_home_directory() {
     let stick = Stick::new();
     let created = stick.run(&["workspace", "create", "Harbour", "--me", "Ana"]);
@@ -68,12 +87,12 @@ fn without_the_marker_file_data_is_written_to_the_home_directory() {
 #[test]
 fn opening_a_file_without_a_display_suggests_the_matching_command() {
     let stick = Stick::new();
-    fs::write(stick.home.join("ben.ticket"), "").unwrap();
-    let opened = stick.run(&[stick.home.join("ben.ticket").to_str().unwrap()]);
+    fs::write(stick.home.join("for ben.ticket"), "").unwrap();
+    let opened = stick.run(&[stick.home.join("for ben.ticket").to_str().unwrap()]);
     assert_eq!(opened.status.code(), Some(1));
     let message = String::from_utf8(opened.stderr).unwrap();
     assert!(
-        message.contains("muster join") && message.contains("ben.ticket --me NAME"),
+        message.contains("muster join '") && message.contains("for ben.ticket' --me NAME"),
         "{message}"
     );
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::{failure::Failure, out::CliOutput, words};
+use super::{failure::Failure, files::quote_for_shell, out::CliOutput, words};
 use crate::demo::{self, DemoResult};
 
 /// Watch four people on four devices come to one result, on this machine only
@@ -80,9 +80,12 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
         out.line("All devices show the same tier and the same fingerprint.")?;
     }
     if let Some(first) = result.devices.first() {
-        let first = dir.join(first.folder);
-        out.line(format!("\nLook around: muster --data-dir {} result --explain", first.display()))?;
-        out.line(format!("             muster --data-dir {} disagreement", first.display()))?;
+        // A portable program, or one that Cargo has built, isn't on the search path.
+        let program = std::env::args_os().next().unwrap_or_else(|| "muster".into());
+        let [program, folder] =
+            [program.into(), dir.join(first.folder)].map(|it| quote_for_shell(&it));
+        out.line(format!("\nLook around: {program} --data-dir {folder} result --explain"))?;
+        out.line(format!("             {program} --data-dir {folder} disagreement"))?;
     }
     let shared = result.devices.first().filter(|_| result.is_shared());
     let devices: Vec<Value> = result

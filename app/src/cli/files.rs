@@ -3,7 +3,7 @@
 use std::{
     fs,
     io::{self, Read as _, Write as _},
-    path::{Path, PathBuf},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
 use muster_model::evidence::size_in_words;
@@ -23,6 +23,32 @@ pub(super) fn data_dir(given: Option<&Path>) -> Result<PathBuf, Failure> {
             "Name a folder with --data-dir DIR or MUSTER_DATA_DIR",
         )
     })
+}
+
+/// Returns `path` as one word of a command line, in quotes if a shell needs them.
+pub(super) fn quote_for_shell(path: &Path) -> String {
+    let text = path.display().to_string();
+    let is_plain = |it: char| it.is_alphanumeric() || "-_./:".contains(it) || it == MAIN_SEPARATOR;
+    if text.chars().all(is_plain) {
+        text
+    } else if cfg!(windows) {
+        format!("\"{text}\"")
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
+/// Returns the error for a portable program that couldn't make its data directory `data_dir` at its start.
+pub(super) fn unwritable_stick(data_dir: &Path) -> Option<Failure> {
+    let is_missing = installation::portable_data_dir()? == data_dir && !data_dir.is_dir();
+    let folder = installation::portable_folder().filter(|_| is_missing)?;
+    Some(Failure::failed(
+        format!(
+            "Muster keeps its data in its own folder, and {} can't be written",
+            folder.display()
+        ),
+        "Copy that folder to a place where you can write, and start Muster there",
+    ))
 }
 
 /// Reads a file of at most `limit` bytes.

@@ -60,7 +60,8 @@ pub(super) enum FrameworkCommand {
     Export {
         /// Id, a suffix of it, title or hash
         id: String,
-        /// File to write; the extension sets the format: .json, .yaml, .csv or .xlsx
+        /// File to write; the extension sets the format: .json, .yaml, .csv or .xlsx. A double-click opens a pack
+        /// in Muster if its name ends in .framework.yaml or .framework.json
         file: PathBuf,
         /// Overwrite the file if it exists
         #[arg(long)]

@@ -253,20 +253,19 @@ fn bad_finding(subject: &'static str, text: impl Into<String>) -> HealthFinding 
 fn check_writable(data_dir: &Path) -> HealthFinding {
     let subject = "data directory";
     let place = data_dir.display();
-    if !data_dir.exists() {
-        return good_finding(
-            subject,
-            format!("{place} is not there yet; the first workspace makes it"),
-        );
-    }
+    // A missing folder will be made in the nearest one that exists.
+    let existing = data_dir.ancestors().find(|it| it.exists()).unwrap_or(Path::new("."));
     // Data is written too, because an empty file can be created even on a full disk.
-    let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(data_dir);
+    let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(existing);
     let written = temporary.and_then(|mut it| {
         it.write_all(&vec![0; TEST_SIZE])?;
         it.as_file().sync_all()
     });
     match written {
-        Ok(()) => good_finding(subject, format!("{place} can be written")),
+        Ok(()) if existing == data_dir => good_finding(subject, format!("{place} can be written")),
+        Ok(()) => {
+            good_finding(subject, format!("{place} is not there yet; the first workspace makes it"))
+        }
         Err(err) => bad_finding(
             subject,
             tr!(

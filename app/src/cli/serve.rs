@@ -26,7 +26,8 @@ const SWITCH_ON: &str = "To switch it on: `muster network lan`. For this machine
 /// it can't read itself. End it with Ctrl-C or SIGTERM: nothing is lost.
 ///
 /// With several workspaces it serves the one named with --workspace, or all whose network is on. It never switches a
-/// network on: `muster network lan` does. `muster network off` ends it.
+/// network on: `muster network lan` does. `muster network off` ends it. A workspace that is created later is served
+/// from the next start on.
 #[derive(Debug, clap::Args)]
 pub(super) struct ServeCommand {
     /// Address of another device to connect to; can be repeated

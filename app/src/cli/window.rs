@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{Failure, GlobalOptions, NetworkNeed};
+use super::{Failure, GlobalOptions, NetworkNeed, files::quote_for_shell};
 use crate::{
     text::{advice::Advice, screen::Screen},
     window::{self, WindowError, WindowOptions, command::WindowCommand},
@@ -33,7 +33,7 @@ pub(super) fn open_window(
 /// Returns the command that handles `file` on the command line, for the error message if there is no display.
 fn file_command(file: &Path) -> String {
     let extension = file.extension().map(|it| it.to_string_lossy().to_lowercase());
-    let path = file.display();
+    let path = quote_for_shell(file);
     match extension.as_deref() {
         Some("ticket" | "txt") => format!("muster join {path} --me NAME"),
         Some("bundle") => format!("muster bundle import {path}"),

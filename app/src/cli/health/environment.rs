@@ -8,12 +8,19 @@ use muster_pdf::FontSource;
 use super::{HealthFinding, good_finding};
 use crate::{
     demo,
-    system::{desktop, fonts, keychain, network},
+    system::{
+        desktop, fonts, installation,
+        keychain::{self, KeychainError},
+        network,
+    },
 };
 
 /// Runs all checks. They wait for other programs, so this isn't for an asynchronous task.
 pub(super) fn check_environment() -> Vec<HealthFinding> {
     let mut findings = vec![check_display()];
+    findings.extend(installation::portable_folder().map(|it| {
+        good_finding("portable mode", format!("data and temporary files stay in {}", it.display()))
+    }));
     // Without a display, no window can open a dialog.
     if demo::has_display() {
         findings.push(check_file_dialogs());
@@ -24,7 +31,7 @@ pub(super) fn check_environment() -> Vec<HealthFinding> {
 
 fn check_display() -> HealthFinding {
     if demo::has_display() {
-        return good_finding("display", "there is one, the window can open");
+        return good_finding("display", "the desktop names one for the window");
     }
     good_finding("display", "there is none, so the window can't open")
         .with_remedy("Start Muster on a desktop, or use the command line: `muster guide`")
@@ -64,12 +71,16 @@ fn check_pdf() -> HealthFinding {
 }
 
 fn check_keychain() -> HealthFinding {
-    match keychain::check_access() {
-        Ok(()) => good_finding("keychain", "it can keep the passphrases of protected workspaces"),
-        Err(err) => good_finding("keychain", err.to_string()).with_remedy(
-            "Protect workspaces with a passphrase instead: `muster workspace protect --passphrase -`",
-        ),
-    }
+    let problem = match keychain::check_access() {
+        Ok(()) => {
+            return good_finding("keychain", "it can keep the passphrases of protected workspaces");
+        }
+        Err(KeychainError::Unavailable(_)) => "there is none that Muster can use".to_owned(),
+        Err(err) => err.to_string(),
+    };
+    good_finding("keychain", problem).with_remedy(
+        "Protect workspaces with a passphrase instead: `muster workspace protect --passphrase -`",
+    )
 }
 
 fn check_network() -> HealthFinding {

@@ -18,7 +18,7 @@ use std::{
 use egui::{Context, Id, Key, Ui};
 
 use crate::{
-    system::desktop,
+    system::{desktop, installation},
     text::i18n::tr,
     window::widgets::{
         Button,
@@ -87,7 +87,10 @@ pub(super) fn choose_path(
     }
     // Some systems require that the dialog is created on the thread of the window. On Linux it opens only when it is
     // awaited.
-    let dialog = rfd::AsyncFileDialog::new().set_title(title);
+    let mut dialog = rfd::AsyncFileDialog::new().set_title(title);
+    if let Some(folder) = installation::portable_folder() {
+        dialog = dialog.set_directory(folder);
+    }
     let chosen: DesktopDialog = match &kind {
         PathKind::File => Box::pin(dialog.pick_file()),
         PathKind::Folder => Box::pin(dialog.pick_folder()),
@@ -183,8 +186,11 @@ fn add_extension(kind: &PathKind, mut path: PathBuf) -> PathBuf {
     path
 }
 
-/// Returns the folder for downloads, else the home folder.
+/// Returns the folder of a portable program, else the folder for downloads, else the home folder.
 fn usual_folder() -> PathBuf {
+    if let Some(folder) = installation::portable_folder() {
+        return folder;
+    }
     let Some(user) = directories::UserDirs::new() else { return PathBuf::from(".") };
     let home = user.home_dir();
     // Not translated: the name of a folder.
