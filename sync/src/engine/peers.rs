@@ -131,8 +131,7 @@ impl PeerTable {
                 let dials_all = self.dial_order.is_some();
                 if let Some(peer) = self.known.get_mut(&endpoint) {
                     peer.is_nearby = true;
-                    // Earlier attempts may have failed only because they used an outdated address, so it is dialled
-                    // again.
+                    // It is dialled again, because earlier attempts may have used an outdated address.
                     if dials_all && let PeerState::Waiting { until } = &mut peer.state {
                         peer.failed_attempts = 0;
                         *until = now;

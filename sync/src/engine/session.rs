@@ -244,8 +244,7 @@ impl SyncSession {
                 out.push(SessionAction::Send(SyncMessage::Ack { bytes, state }));
             }
             SessionInput::NewEnvelopes(ids) => {
-                // Nothing is queued before the first round has begun, because that round will find these envelopes
-                // anyway.
+                // Nothing is queued before the first round has begun, because that round finds these envelopes.
                 if self.peer_state.is_some() || !self.is_between_rounds() {
                     self.sender.add_new(&ids);
                 }

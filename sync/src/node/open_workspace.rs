@@ -118,8 +118,7 @@ pub(super) struct OpenWorkspace {
     /// Whether something may have changed that isn't processed yet.
     has_changed: bool,
     pub(super) pending_replies: PendingReplies,
-    /// Endpoints that the user asked to reach by address. If there are any, `muster sync` waits only for these to
-    /// connect or to return.
+    /// Endpoints that the user named by address. If there are any, `muster sync` waits for no others to (re)connect.
     requested_devices: BTreeSet<[u8; 32]>,
     pub(super) workspace: Arc<Workspace>,
     /// Replica revision that `workspace` was built from.

@@ -70,8 +70,7 @@ pub(super) struct SyncProgress {
     pub(super) now: Duration,
     /// Whether nothing is left to exchange with the connected devices.
     pub(super) idle: bool,
-    /// Whether a further device is likely to connect soon. Once one device was reached, only such devices are waited
-    /// for.
+    /// Whether a further device is likely to connect soon. After the first device, only those are waited for.
     pub(super) expects_connection: bool,
     /// Whether any dial is still pending, however long it has taken. While no device was reached, these are waited for.
     pub(super) has_pending_dials: bool,

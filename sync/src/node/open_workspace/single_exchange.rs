@@ -67,8 +67,7 @@ impl OpenWorkspace {
         self.has_changed = true;
     }
 
-    /// Returns the reason why the network doesn't run: it is switched off, it failed to start, or another process runs
-    /// it.
+    /// Returns the reason why the network doesn't run: it is off, it failed to start, or another process runs it.
     fn reason_offline(&self) -> CommandError {
         match &self.network_problem {
             _ if self.mode == NetworkMode::Off => CommandError::NetworkOff,
