@@ -84,15 +84,26 @@ pub(super) fn chord(modifiers: Modifiers, key: Key) -> Vec<Event> {
     vec![event(true), event(false)]
 }
 
-/// Sends all `events` in one frame, as after a delay, and runs the window long enough that it saves typed text.
+/// Sends all `events` in one frame, as after a delay. Then runs the window until it has handled them and saved typed
+/// text, and lets time pass until its messages have disappeared.
 pub(super) fn send_in_one_frame(window: &mut Harness<'static, App>, events: Vec<Event>) {
+    /// Frames of a quarter of a second each. Typed text is saved after two seconds.
+    const QUIET_FRAMES: usize = 12;
+    const PAUSE_SECONDS: f64 = 45.0;
+
     let mut input = RawInput { events, ..RawInput::default() };
-    for _ in 0..200 {
+    let mut quiet_frames = 0;
+    while quiet_frames < QUIET_FRAMES {
         let ctx = window.ctx.clone();
         window.state_mut().receive(&ctx, &mut input);
+        quiet_frames = if input.events.is_empty() { quiet_frames + 1 } else { 0 };
         window.input_mut().events.append(&mut input.events);
         window.step();
     }
+    window.input_mut().time = Some(window.ctx.time() + PAUSE_SECONDS);
+    window.step();
+    window.input_mut().time = None;
+    window.run_steps(2);
 }
 
 /// Returns the content of the field called `name`.
