@@ -1,59 +1,136 @@
-//! The messages of one language. They are parsed on first use. Messages without arguments are formatted once and
-//! cached.
+//! The messages of one language. Those of an area are parsed when the first of them is used. Messages without arguments
+//! are formatted once and cached.
 
-use std::{
-    borrow::Cow,
-    collections::BTreeMap,
-    sync::{LazyLock, OnceLock},
-};
+use std::{borrow::Cow, sync::OnceLock};
 
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
 use fluent_syntax::ast::Entry;
 
 use super::Locale;
 
-/// The messages of one area, in each language.
+/// The message files of one area.
 struct MessageArea {
+    /// Name of the files. Each key in them begins with it.
+    name: &'static str,
     english: &'static str,
     german: &'static str,
 }
 
-macro_rules! areas {
-    ($($name:literal)+; without English: $translated:literal) => {
-        &[$(MessageArea {
-            english: include_str!(concat!("../../../../assets/words/en/", $name, ".ftl")),
+macro_rules! area {
+    ($name:literal) => {
+        area!($name, include_str!(concat!("../../../../assets/words/en/", $name, ".ftl")))
+    };
+    ($name:literal, $english:expr) => {
+        MessageArea {
+            name: $name,
+            english: $english,
             german: include_str!(concat!("../../../../assets/words/de/", $name, ".ftl")),
-        },)+ MessageArea {
-            english: "",
-            german: include_str!(concat!("../../../../assets/words/de/", $translated, ".ftl")),
-        }]
+        }
     };
 }
 
-const AREAS: &[MessageArea] = areas! {
-    "advice" "agree" "answer" "ask" "assign" "bundles" "charts" "command" "compare" "conflicts" "correct" "destroyed" "details" "dropped" "early" "exercise" "explain"
-    "files" "frameworks" "help" "history" "home" "invite" "join" "new-review" "overview" "page" "people" "plan" "report" "reports" "results"
-    "rights" "room" "settings" "shell" "sites" "state" "targets" "welcome" "widgets" "words";
-    without English: "errors"
-};
+/// All areas, sorted by name. The English sentences of `errors` are in the code.
+const AREAS: &[MessageArea] = &[
+    area!("advice"),
+    area!("agree"),
+    area!("answer"),
+    area!("ask"),
+    area!("assign"),
+    area!("bundles"),
+    area!("charts"),
+    area!("command"),
+    area!("compare"),
+    area!("conflicts"),
+    area!("correct"),
+    area!("destroyed"),
+    area!("details"),
+    area!("dropped"),
+    area!("early"),
+    area!("errors", ""),
+    area!("exercise"),
+    area!("explain"),
+    area!("files"),
+    area!("frameworks"),
+    area!("help"),
+    area!("history"),
+    area!("home"),
+    area!("invite"),
+    area!("join"),
+    area!("new-review"),
+    area!("overview"),
+    area!("page"),
+    area!("people"),
+    area!("plan"),
+    area!("report"),
+    area!("reports"),
+    area!("results"),
+    area!("rights"),
+    area!("room"),
+    area!("settings"),
+    area!("shell"),
+    area!("sites"),
+    area!("state"),
+    area!("targets"),
+    area!("welcome"),
+    area!("widgets"),
+    area!("words"),
+];
+
+/// Returns the position in [`AREAS`] of the area that `key` belongs to.
+fn area_of(key: &str) -> Option<usize> {
+    // A hyphen is sorted before every letter, so no other name stands between a key and the name that it begins with.
+    AREAS.partition_point(|it| it.name < key).checked_sub(1)
+}
+
+/// The messages of one area in one language.
+struct AreaMessages {
+    /// Each key, in order, with its message once that was formatted without arguments; `None` if it needs some.
+    plain: Vec<(String, OnceLock<Option<String>>)>,
+    bundle: FluentBundle<FluentResource>,
+}
+
+impl AreaMessages {
+    fn read(area: &MessageArea, language: Locale) -> Self {
+        let (locale, source, transform): (_, _, fn(&str) -> Cow<'_, str>) = match language {
+            Locale::English => ("en", area.english, join_lines),
+            Locale::German => ("de", area.german, join_lines),
+            Locale::Pseudo => ("en", area.english, accented),
+        };
+        let mut bundle = FluentBundle::new_concurrent(locale.parse().into_iter().collect());
+        // Marks of the writing direction around arguments would be drawn as boxes.
+        bundle.set_use_isolating(false);
+        bundle.set_transform(Some(transform));
+        // Messages that can't be parsed are left out here. A test finds them.
+        let read = FluentResource::try_new(source.to_owned());
+        let resource = read.unwrap_or_else(|(parsed, _)| parsed);
+        let keys = resource.entries().filter_map(|it| match it {
+            Entry::Message(it) => Some((it.id.name.to_owned(), OnceLock::new())),
+            Entry::Term(_)
+            | Entry::Comment(_)
+            | Entry::GroupComment(_)
+            | Entry::ResourceComment(_)
+            | Entry::Junk { .. } => None,
+        });
+        let mut plain: Vec<_> = keys.collect();
+        plain.sort_unstable_by(|one, other| one.0.cmp(&other.0));
+        bundle.add_resource_overriding(resource);
+        Self { plain, bundle }
+    }
+}
 
 /// The messages of one language.
 pub(super) struct MessageCatalog {
     language: Locale,
-    /// Each message by its key, once it was formatted without arguments; `None` if it needs some.
-    plain: BTreeMap<String, OnceLock<Option<String>>>,
-    bundle: FluentBundle<FluentResource>,
+    /// The messages of each of [`AREAS`], once they are read.
+    areas: [OnceLock<AreaMessages>; AREAS.len()],
 }
 
 impl MessageCatalog {
-    /// Returns the messages of `language`; the first call reads them.
+    /// Returns the messages of `language`.
     pub(super) fn new(language: Locale) -> &'static Self {
-        static ENGLISH: LazyLock<MessageCatalog> =
-            LazyLock::new(|| MessageCatalog::read(Locale::English));
-        static GERMAN: LazyLock<MessageCatalog> =
-            LazyLock::new(|| MessageCatalog::read(Locale::German));
-        static PSEUDO: LazyLock<MessageCatalog> =
-            LazyLock::new(|| MessageCatalog::read(Locale::Pseudo));
+        static ENGLISH: MessageCatalog = MessageCatalog::unread(Locale::English);
+        static GERMAN: MessageCatalog = MessageCatalog::unread(Locale::German);
+        static PSEUDO: MessageCatalog = MessageCatalog::unread(Locale::Pseudo);
         match language {
             Locale::English => &ENGLISH,
             Locale::German => &GERMAN,
@@ -61,39 +138,21 @@ impl MessageCatalog {
         }
     }
 
-    fn read(language: Locale) -> Self {
-        let (locale, transform): (_, fn(&str) -> Cow<'_, str>) = match language {
-            Locale::English => ("en", join_lines),
-            Locale::German => ("de", join_lines),
-            Locale::Pseudo => ("en", accented),
-        };
-        let locale = locale.parse().into_iter().collect();
-        let mut bundle = FluentBundle::new_concurrent(locale);
-        // Marks of the writing direction around arguments would be drawn as boxes.
-        bundle.set_use_isolating(false);
-        bundle.set_transform(Some(transform));
-        let mut keys = Vec::new();
-        for area in AREAS {
-            let source = if language == Locale::German { area.german } else { area.english };
-            // Messages that can't be parsed are left out here. A test finds them.
-            let read = FluentResource::try_new(source.to_owned());
-            let resource = read.unwrap_or_else(|(parsed, _)| parsed);
-            keys.extend(resource.entries().filter_map(|it| match it {
-                Entry::Message(it) => Some((it.id.name.to_owned(), OnceLock::new())),
-                Entry::Term(_)
-                | Entry::Comment(_)
-                | Entry::GroupComment(_)
-                | Entry::ResourceComment(_)
-                | Entry::Junk { .. } => None,
-            }));
-            bundle.add_resource_overriding(resource);
-        }
-        Self { language, plain: keys.into_iter().collect(), bundle }
+    const fn unread(language: Locale) -> Self {
+        Self { language, areas: [const { OnceLock::new() }; AREAS.len()] }
+    }
+
+    /// Returns the messages of the area at `position` in [`AREAS`]; the first call reads them.
+    fn area(&self, position: usize) -> Option<&AreaMessages> {
+        let area = AREAS.get(position)?;
+        Some(self.areas.get(position)?.get_or_init(|| AreaMessages::read(area, self.language)))
     }
 
     /// Returns a message that has no arguments.
     pub(super) fn plain(&'static self, key: &str) -> Option<&'static str> {
-        self.plain.get(key)?.get_or_init(|| self.format(key, None)).as_deref()
+        let plain = &self.area(area_of(key)?)?.plain;
+        let (_, message) = plain.get(plain.binary_search_by(|it| it.0.as_str().cmp(key)).ok()?)?;
+        message.get_or_init(|| self.format(key, None)).as_deref()
     }
 
     /// Returns a message with `args`.
@@ -111,9 +170,10 @@ impl MessageCatalog {
 
     /// Returns the message `key` with `args`; `None` if there is no such message, or an argument is missing.
     fn format(&self, key: &str, args: Option<&FluentArgs<'_>>) -> Option<String> {
-        let message = self.bundle.get_message(key)?;
+        let bundle = &self.area(area_of(key)?)?.bundle;
+        let message = bundle.get_message(key)?;
         let mut errors = Vec::new();
-        let text = self.bundle.format_pattern(message.value()?, args, &mut errors);
+        let text = bundle.format_pattern(message.value()?, args, &mut errors);
         if !errors.is_empty() {
             return None;
         }
@@ -177,6 +237,23 @@ mod tests {
         }
     }
 
+    /// Returns each key of `catalog` with the position of the area whose file has it.
+    fn keys(catalog: &MessageCatalog) -> impl Iterator<Item = (usize, &str)> {
+        (0..AREAS.len()).flat_map(|position| {
+            catalog.area(position).unwrap().plain.iter().map(move |it| (position, it.0.as_str()))
+        })
+    }
+
+    #[test]
+    fn every_key_leads_to_its_area() {
+        assert!(AREAS.is_sorted_by_key(|it| it.name));
+        for language in [Locale::English, Locale::German] {
+            for (position, key) in keys(MessageCatalog::new(language)) {
+                assert_eq!(area_of(key), Some(position), "{key}");
+            }
+        }
+    }
+
     #[test]
     fn a_message_without_arguments_is_formatted_once() {
         let catalog = MessageCatalog::new(Locale::English);
@@ -191,7 +268,7 @@ mod tests {
         let (english, pseudo) =
             (MessageCatalog::new(Locale::English), MessageCatalog::new(Locale::Pseudo));
         let length = |catalog: &'static MessageCatalog| {
-            let texts = catalog.plain.keys().filter_map(|key| catalog.plain(key));
+            let texts = keys(catalog).filter_map(|(_, key)| catalog.plain(key));
             texts.map(|it| it.chars().count()).sum::<usize>()
         };
         let (short, long) = (length(english), length(pseudo));
