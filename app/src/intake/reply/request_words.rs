@@ -14,25 +14,21 @@ const SEQUENCE_LENGTH: usize = 4;
 pub(super) struct RequestWords {
     /// All sequences of [`SEQUENCE_LENGTH`] words in the texts, including those that span two texts.
     sequences: BTreeSet<String>,
-    /// All texts, with ` | ` around each.
-    texts: String,
+    /// The words of each text, with a space around each word.
+    texts: BTreeSet<String>,
+    /// The texts one after the other, with `|` between them.
+    joined: String,
 }
 
 impl RequestWords {
     pub(super) fn new<'a>(texts: impl Iterator<Item = &'a str>) -> Self {
-        let (mut all, mut separated) = (Vec::new(), String::from(" | "));
-        for text in texts {
-            let words = words_of(OwnedLineText::new(text).text().normalized());
-            let words = words.trim();
-            if !words.is_empty() {
-                all.extend(words.split(' ').map(str::to_owned));
-                separated.push_str(words);
-                separated.push_str(" | ");
-            }
-        }
+        let texts = texts.map(|it| words_of(OwnedLineText::new(it).text().normalized()));
+        let texts: Vec<String> = texts.filter(|it| !it.trim().is_empty()).collect();
+        let all: Vec<&str> = texts.iter().flat_map(|it| it.split_whitespace()).collect();
         Self {
             sequences: all.windows(SEQUENCE_LENGTH).map(|it| it.join(" ")).collect(),
-            texts: separated,
+            joined: texts.join("|"),
+            texts: texts.into_iter().collect(),
         }
     }
 
@@ -45,17 +41,17 @@ impl RequestWords {
         if count == 0 || count >= SEQUENCE_LENGTH {
             return self.certainly_contains(words);
         }
-        if self.texts.contains(&format!(" |{words}| ")) {
+        if self.texts.contains(words) {
             return true;
         }
         let above: Vec<&str> = above.split_whitespace().collect();
         let last_two = above.get(above.len().saturating_sub(2)..).unwrap_or_default().join(" ");
-        !last_two.is_empty() && self.texts.contains(&format!(" {last_two}{words}"))
+        !last_two.is_empty() && self.joined.contains(&format!(" {last_two}{words}"))
     }
 
     /// Returns whether a text of a request begins with `words`.
     pub(super) fn contains_beginning(&self, words: &str) -> bool {
-        self.texts.contains(&format!(" |{words}"))
+        self.texts.range(words.to_owned()..).next().is_some_and(|it| it.starts_with(words))
     }
 
     /// Returns whether a line has enough words to be recognised, and is part of a request.
