@@ -7,7 +7,7 @@ mod colors;
 pub mod icon;
 mod style;
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use egui::{Color32, FontData, FontDefinitions, FontFamily, FontId, TextStyle, Ui};
 
@@ -94,13 +94,12 @@ pub struct ThemeSettings {
 
 /// Returns the colours of the theme that `ui` is drawn in.
 pub fn colors(ui: &Ui) -> &'static ThemeColors {
-    let contrast = ui.data(|it| it.get_temp::<Contrast>(contrast_id())).unwrap_or_default();
+    let contrast = ui.data(|it| it.get_temp::<Contrast>(*CONTRAST_ID)).unwrap_or_default();
     ThemeColors::new(ui.theme(), contrast)
 }
 
-fn contrast_id() -> egui::Id {
-    egui::Id::unique("muster contrast")
-}
+/// Key of the chosen [`Contrast`] in egui's memory. Every widget reads it, so it is computed once.
+static CONTRAST_ID: LazyLock<egui::Id> = LazyLock::new(|| egui::Id::unique("muster contrast"));
 
 /// Installs fonts and styles. Called once, when the window is created.
 pub fn install(ctx: &egui::Context) {
@@ -114,7 +113,7 @@ pub fn install(ctx: &egui::Context) {
 
 /// Applies appearance, contrast and motion.
 pub fn apply(ctx: &egui::Context, settings: ThemeSettings) {
-    ctx.data_mut(|it| it.insert_temp(contrast_id(), settings.contrast));
+    ctx.data_mut(|it| it.insert_temp(*CONTRAST_ID, settings.contrast));
     ctx.set_theme(match settings.appearance {
         Appearance::System => egui::ThemePreference::System,
         Appearance::Light => egui::ThemePreference::Light,

@@ -229,15 +229,18 @@ pub fn run_in_background<T: Send + 'static>(
     work: impl FnOnce() -> TaskOutcome<T> + Send + 'static,
 ) -> BackgroundTask<T> {
     let (sender, receiver) = mpsc::sync_channel(1);
-    let spawned = thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(move || {
+    start_thread(Box::new(move || {
         if sender.send(work()).is_ok() {
             ctx.request_repaint();
         }
-    });
-    if let Err(err) = spawned {
+    }));
+    BackgroundTask(receiver)
+}
+
+fn start_thread(work: Box<dyn FnOnce() + Send>) {
+    if let Err(err) = thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work) {
         tracing::warn!(%err, "no thread for a background task");
     }
-    BackgroundTask(receiver)
 }
 
 /// Reads a file of at most 8 MB.
