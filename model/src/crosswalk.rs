@@ -77,34 +77,6 @@ impl Crosswalk {
     }
 }
 
-impl Relation {
-    /// Returns the relation in the other direction.
-    #[must_use]
-    pub fn reversed(self) -> Self {
-        match self {
-            Self::Subset => Self::Superset,
-            Self::Superset => Self::Subset,
-            Self::Equal | Self::Intersects => self,
-        }
-    }
-
-    /// Combines two relations: `self` from a first requirement to a second one, and `next` from the second to a third.
-    /// Returns the relation from the first to the third; `None` if the two don't imply one.
-    ///
-    /// If A asks for more than B, and B for less than C, then A and C overlap: both contain B.
-    #[must_use]
-    pub fn followed_by(self, next: Self) -> Option<Self> {
-        match (self, next) {
-            (Self::Equal, other) | (other, Self::Equal) => Some(other),
-            (Self::Subset, Self::Subset) => Some(Self::Subset),
-            (Self::Superset, Self::Superset) => Some(Self::Superset),
-            (Self::Superset, Self::Subset | Self::Intersects)
-            | (Self::Intersects, Self::Subset) => Some(Self::Intersects),
-            (Self::Subset | Self::Intersects, Self::Superset | Self::Intersects) => None,
-        }
-    }
-}
-
 /// A relation between nodes of two frameworks.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CrosswalkLink<'a> {

@@ -10,6 +10,7 @@ use std::{cmp::Ordering, collections::BTreeMap, fmt};
 use serde::{Deserialize, Serialize};
 
 pub use self::effects::{LiftedRung, link_gaps, rungs_helped};
+pub use crate::gaps::Grade;
 use crate::{
     framework::Framework,
     ids::{ActionId, MemberId, NodeId, ReviewId},
@@ -74,43 +75,6 @@ pub enum ActionAssignee {
     Member(MemberId),
     /// Another person or organisation, by name.
     Named(String),
-}
-
-/// Grade of effort or impact.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Grade {
-    Low,
-    Medium,
-    High,
-}
-
-impl Grade {
-    /// Every grade, the lowest first.
-    pub const ALL: [Self; 3] = [Self::Low, Self::Medium, Self::High];
-
-    /// Returns its name.
-    pub fn grade_name(self) -> &'static str {
-        match self {
-            Self::Low => "low",
-            Self::Medium => "medium",
-            Self::High => "high",
-        }
-    }
-
-    /// Returns its weight in rankings, from 1 to 3.
-    pub fn weight(self) -> u32 {
-        match self {
-            Self::Low => 1,
-            Self::Medium => 2,
-            Self::High => 3,
-        }
-    }
-
-    /// Returns the grade called `name`.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.grade_name() == name)
-    }
 }
 
 /// Status of an action.

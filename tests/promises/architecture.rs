@@ -80,6 +80,12 @@ struct Rule {
 
 const PACKAGES: &[&str] = &["model/", "sync/", "app/"];
 
+/// Sources of the model, and the tests that it has in place of unit tests.
+const MODEL: &[&str] = &["model/src", "model/scoring", "model/tests/scoring"];
+
+/// Folders with the code of the packages that the style rules apply to.
+const SOURCE_FOLDERS: &[&str] = &["model/src/", "model/scoring/src/", "sync/src/", "app/src/"];
+
 const RULES: &[Rule] = &[
     // A bare `automerge` isn't searched for, because the command line has an option `--automerge`.
     Rule {
@@ -93,11 +99,11 @@ const RULES: &[Rule] = &[
         allowed_in: &["sync/src/net", "sync/src/identity/tests.rs"],
     },
     Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/src/store/sqlite"] },
-    Rule { scope: &["model/src"], names: &["muster_sync", "muster::"], allowed_in: &[] },
+    Rule { scope: MODEL, names: &["muster_sync", "muster::"], allowed_in: &[] },
     Rule { scope: &["sync/src"], names: &["muster::", "egui", "eframe", "clap"], allowed_in: &[] },
     // The model has no I/O, clock, threads or randomness.
     Rule {
-        scope: &["model/src"],
+        scope: MODEL,
         names: &[
             "std::fs",
             "fs",
@@ -116,21 +122,17 @@ const RULES: &[Rule] = &[
     },
     // An environment variable sets the number of cases of property tests.
     Rule {
-        scope: &["model/src"],
+        scope: MODEL,
         names: &["std::env"],
-        allowed_in: &[
-            "model/src/scoring/tests",
-            "model/src/import/tests",
-            "model/src/document/tests",
-        ],
+        allowed_in: &["model/tests/scoring", "model/src/import/tests", "model/src/document/tests"],
     },
     // Floating-point numbers are only read and shown. No decision depends on them.
     Rule {
-        scope: &["model/src"],
+        scope: MODEL,
         names: &["f32", "f64"],
         allowed_in: &[
-            "model/src/scoring/exact.rs",
-            "model/src/framework/parse/tree.rs",
+            "model/scoring/src/scoring/exact.rs",
+            "model/scoring/src/framework/parse/tree.rs",
             "model/src/import/source.rs",
             "model/src/import/workbook/number.rs",
         ],
@@ -140,7 +142,7 @@ const RULES: &[Rule] = &[
     Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/node/randomness.rs"] },
     // One package contains the cipher.
     Rule {
-        scope: &["model/src", "sync", "app/src"],
+        scope: &["model/", "sync", "app/src"],
         names: &["chacha20poly1305"],
         allowed_in: &["sync/cipher"],
     },
@@ -319,7 +321,7 @@ fn modules_depend_only_on_lower_layers() {
 #[test]
 fn every_module_is_in_the_code_map() {
     let readme = fs::read_to_string(root().join("README.md")).unwrap();
-    for package in ["model", "sync", "app"] {
+    for package in ["model", "model/scoring", "sync", "app"] {
         let folder = format!("{package}/src/");
         let places = readme.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
         let mapped: BTreeSet<String> = places
@@ -358,10 +360,11 @@ fn type_names_are_unique_in_a_package() {
     let associated = ["Err", "Error", "Item", "Output", "Target", "Value"];
     let mut places: BTreeMap<(String, String), BTreeSet<String>> = BTreeMap::new();
     for source in sources() {
-        let Some((package, _)) = source.path.split_once("/src/") else { continue };
-        if !["model", "sync", "app"].contains(&package) || is_test(&source.path) {
+        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
             continue;
         }
+        // The model exports the types of `model/scoring`, so both count as one package.
+        let package = source.path.split('/').next().unwrap();
         let code = source.code.split("#[cfg(test)]\nmod ").next().unwrap();
         for name in code.lines().filter_map(declared_type).filter(|it| !associated.contains(it)) {
             let key = (package.to_owned(), name.to_owned());
@@ -402,10 +405,9 @@ fn has_tuple_parameter(signature: &str) -> bool {
 fn parameters_are_no_tuple_patterns() {
     assert!(has_tuple_parameter("add(&self, (a, b): (u8, u8)) -> u8 {"));
     assert!(!has_tuple_parameter("add<F: Fn((u8, u8)) -> u8>(pair: (u8, u8), add: F) {"));
-    let packages = ["model/src/", "sync/src/", "app/src/"];
     let mut found = Vec::new();
     for source in sources() {
-        if !packages.iter().any(|it| source.path.starts_with(it)) || is_test(&source.path) {
+        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
             continue;
         }
         let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap();
@@ -424,10 +426,9 @@ fn doc_comments_begin_with_their_subject() {
     ];
     let is_doc =
         |it: &str| it.trim_start().starts_with("///") || it.trim_start().starts_with("//!");
-    let packages = ["model/src/", "sync/src/", "app/src/"];
     let mut found = Vec::new();
     for source in sources() {
-        if !packages.iter().any(|it| source.path.starts_with(it)) || is_test(&source.path) {
+        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
             continue;
         }
         let text = fs::read_to_string(root().join(&source.path)).unwrap();
@@ -474,10 +475,18 @@ fn files_have_a_module_comment_and_stay_small() {
 }
 
 #[test]
+fn the_scoring_package_has_no_unit_tests_because_they_would_never_run() {
+    for source in sources().iter().filter(|it| is_in(&it.path, &["model/scoring/src"])) {
+        let has_test = source.code.contains("#[test]") || source.code.contains("cfg(test)");
+        assert!(!has_test, "the tests of {} belong in model/tests/scoring", source.path);
+    }
+}
+
+#[test]
 fn packages_depend_downwards_only() {
     let manifest =
         |package: &str| fs::read_to_string(root().join(package).join("Cargo.toml")).unwrap();
-    let (model, sync) = (manifest("model"), manifest("sync"));
+    let (model, sync) = (manifest("model") + &manifest("model/scoring"), manifest("sync"));
     for forbidden in
         ["muster-sync", "muster.workspace", "iroh", "rusqlite", "tokio", "egui", "getrandom"]
     {

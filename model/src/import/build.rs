@@ -15,7 +15,7 @@ use crate::{
         parse::FORMAT,
     },
     ids::{IdError, Name, NodeId, OptionId, ScaleId},
-    scoring::{Exact, flat_framework::scale_levels},
+    scoring::Exact,
 };
 
 /// Maximum number of notes. Beyond it, notes are only counted.
@@ -376,7 +376,7 @@ fn keep_label_numbers(scale: &mut Scale) {
     let number = |it: &ScaleOption| {
         it.label.values().find_map(|it| LevelHeading::parse(it)).map(|it| it.number)
     };
-    let numbers: Vec<Option<usize>> = scale_levels(scale).map(number).collect();
+    let numbers: Vec<Option<usize>> = scale.levels().map(number).collect();
     keep_numbers(scale, numbers.into_iter());
 }
 
@@ -437,7 +437,7 @@ struct ScoredCount {
 
 /// Returns whether every level of a scale has the number that a rule needs.
 fn has_values_for(scale: &Scale, rule: ScoringRule) -> bool {
-    scale_levels(scale).all(|it| match rule {
+    scale.levels().all(|it| match rule {
         ScoringRule::Share => it.credit.is_some(),
         ScoringRule::Mean | ScoringRule::Sum => it.value.is_some(),
     })

@@ -1,14 +1,12 @@
 //! Parsing of imported files to trees of values with line numbers.
 
-use serde_json::Value;
-
 use super::{
     ImportError, ImportFault, ImportHint, ImportProblem, MAX_BYTES, MAX_FILES, SkippedItem,
     SourceFile, workbook,
 };
 use crate::framework::parse::{
     json,
-    tree::{LocatedValue, TreeLimits, ValueData},
+    tree::{LocatedValue, TreeLimits},
     yaml,
 };
 
@@ -91,70 +89,4 @@ pub(super) fn read_yaml(
         notes.push(SkippedItem { place: format!("{}: line {line}", file.path), what });
     }
     Ok(tree)
-}
-
-impl LocatedValue {
-    /// Returns the value as text, if it is text, a number, true or false.
-    pub(super) fn text_value(&self) -> Option<&str> {
-        match &self.data {
-            ValueData::Text(it) | ValueData::Whole(it) | ValueData::Float(it) => Some(it.trim()),
-            ValueData::Bool(true) => Some("true"),
-            ValueData::Bool(false) => Some("false"),
-            ValueData::Null | ValueData::List(_) | ValueData::Table(_) => None,
-        }
-    }
-
-    /// Returns the text at `key`; empty if there is none.
-    pub(super) fn text_at(&self, key: &str) -> &str {
-        self.get(key).and_then(Self::text_value).unwrap_or_default()
-    }
-
-    /// Returns the first text at one of `keys` that isn't empty.
-    pub(super) fn first_text(&self, keys: &[&str]) -> &str {
-        keys.iter().map(|it| self.text_at(it)).find(|it| !it.is_empty()).unwrap_or_default()
-    }
-
-    /// Returns the list at `key`; empty if there is none.
-    pub(super) fn list_at(&self, key: &str) -> &[Self] {
-        self.get(key).and_then(Self::items).unwrap_or_default()
-    }
-
-    /// Returns the list at `key` mutably.
-    pub(super) fn list_mut(&mut self, key: &str) -> Option<&mut Vec<Self>> {
-        let ValueData::Table(entries) = &mut self.data else { return None };
-        let entry = entries.iter_mut().find(|it| it.key == key)?;
-        if let ValueData::List(items) = &mut entry.value.data { Some(items) } else { None }
-    }
-
-    /// Returns the texts of the list at `key`. A single text counts as a list of one.
-    pub(super) fn text_list(&self, key: &str) -> Vec<&str> {
-        let Some(found) = self.get(key) else { return Vec::new() };
-        let single = found.text_value().into_iter();
-        let texts =
-            single.chain(found.items().unwrap_or_default().iter().filter_map(Self::text_value));
-        texts.filter(|it| !it.is_empty()).collect()
-    }
-
-    /// Returns whether `key` is true.
-    pub(super) fn is_true(&self, key: &str) -> bool {
-        self.text_at(key).eq_ignore_ascii_case("true")
-    }
-
-    /// Converts to JSON. Numbers that a floating-point value would change become text.
-    pub(super) fn to_json(&self) -> Value {
-        match &self.data {
-            ValueData::Float(written) => {
-                let number = serde_json::from_str::<serde_json::Number>(written).ok();
-                let exact = number.filter(|it| it.to_string() == *written);
-                exact.map_or_else(|| Value::String(written.clone()), Value::Number)
-            }
-            ValueData::List(items) => items.iter().map(Self::to_json).collect(),
-            ValueData::Table(entries) => {
-                entries.iter().map(|it| (it.key.clone(), it.value.to_json())).collect()
-            }
-            ValueData::Null | ValueData::Bool(_) | ValueData::Whole(_) | ValueData::Text(_) => {
-                self.to_value()
-            }
-        }
-    }
 }

@@ -25,7 +25,7 @@ impl Workspace {
     /// Encodes the snapshot; `None` if that fails. The bytes aren't encrypted, and contain answers and the keys of
     /// attached files.
     pub fn to_bytes(&self) -> Option<Vec<u8>> {
-        postcard::to_extend(self, vec![FORMAT]).ok()
+        postcard::to_stdvec(&(FORMAT, self)).ok()
     }
 
     /// Reads the bytes that [`to_bytes`](Self::to_bytes) wrote; `None` if they are invalid.

@@ -1,0 +1,224 @@
+//! One respondent's answer to one question.
+
+mod check_code;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    evidence::Evidence,
+    ids::{DeviceId, EditId, MemberId, NodeId, OptionId},
+    time::{Date, Timestamp},
+};
+
+pub use check_code::answer_code;
+pub use check_code::short_code;
+
+/// Value of an answer. An unanswered question has no value.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerValue {
+    /// An option of the question's scale. Never a number: numbers change with the scale.
+    Option(OptionId),
+    /// The question doesn't apply.
+    NotApplicable {
+        /// Never empty.
+        reason: String,
+    },
+    /// The respondent read the question and doesn't know the answer.
+    DontKnow,
+    /// Free text, for an open question.
+    Text(String),
+    /// A number, for a question without options: an exact decimal as text.
+    Number(String),
+}
+
+/// Basis of an answer.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerBasis {
+    /// Stated by the respondent, without proof.
+    #[default]
+    Claimed,
+    /// Confirmed by a document.
+    Documented,
+    /// Confirmed by a test on that day.
+    Tested(Date),
+}
+
+/// Channel through which a guest gave an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AnswerRoute {
+    /// The guest said it in a conversation.
+    Interview,
+    /// The guest wrote it in a mail.
+    Mail,
+    /// The guest filled in a sheet.
+    Sheet,
+    /// The guest filled in a web page.
+    WebPage,
+    /// The guest answered on a phone in a meeting.
+    Room,
+}
+
+impl AnswerRoute {
+    /// Returns whether the guest answered on Muster's page, which shows them an [`answer_code`].
+    pub fn is_page(self) -> bool {
+        matches!(self, Self::WebPage | Self::Room)
+    }
+}
+
+/// Record of how a guest gave an answer. Guests don't run Muster, so another member writes for them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Recording {
+    /// Channel through which the answer was given.
+    pub route: AnswerRoute,
+    /// The member who recorded it.
+    pub by: MemberId,
+    /// The day on which the guest answered.
+    #[serde(rename = "on")]
+    pub date: Date,
+}
+
+/// One respondent's answer to one question.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Answer {
+    /// Content.
+    #[serde(rename = "said")]
+    pub value: AnswerValue,
+    /// Reason given by the respondent; may be empty.
+    pub note: String,
+    pub basis: AnswerBasis,
+    /// Texts, links and files that support the answer, in the order given.
+    pub evidence: Vec<Evidence>,
+    /// Record of how a guest gave it; `None` for a member's own answer.
+    pub recording: Option<Recording>,
+}
+
+impl Answer {
+    /// Returns an answer without note or evidence.
+    pub fn new(value: AnswerValue) -> Self {
+        Self {
+            value,
+            note: String::new(),
+            basis: AnswerBasis::default(),
+            evidence: Vec::new(),
+            recording: None,
+        }
+    }
+
+    /// Returns the day of the test that the respondent states.
+    fn stated_test_day(&self) -> Option<Date> {
+        match self.basis {
+            AnswerBasis::Tested(day) => Some(day),
+            AnswerBasis::Claimed | AnswerBasis::Documented => None,
+        }
+    }
+
+    /// Returns the days that are proven by evidence of `kind`. Evidence without a date belongs to the test that the
+    /// respondent states.
+    pub fn record_days(&self, kind: &str) -> Vec<Date> {
+        let records = self.evidence.iter().filter(|it| it.is_of_kind(kind));
+        records.filter_map(|it| it.date().or(self.stated_test_day())).collect()
+    }
+
+    /// Returns the days on which the answer was tested: by the respondent's statement, and by dated evidence. With
+    /// `kind`, only evidence of that kind counts.
+    pub fn test_days(&self, kind: Option<&str>) -> Vec<Date> {
+        let has_kind = |it: &&Evidence| kind.is_none_or(|kind| it.is_of_kind(kind));
+        let dated = self.evidence.iter().filter(has_kind).filter_map(Evidence::date);
+        self.stated_test_day().into_iter().chain(dated).collect()
+    }
+
+    /// Returns the basis after this answer's value is replaced by `value`. A document or test that confirmed one level
+    /// doesn't confirm another.
+    pub fn basis_for(&self, value: &AnswerValue) -> AnswerBasis {
+        let is_same = match (&self.value, value) {
+            (AnswerValue::Option(old), AnswerValue::Option(new)) => old == new,
+            // A text or a reason can be corrected.
+            (old, new) => std::mem::discriminant(old) == std::mem::discriminant(new),
+        };
+        if is_same { self.basis } else { AnswerBasis::Claimed }
+    }
+
+    /// Returns whether both answers are equal, ignoring how they were recorded.
+    pub fn is_same_answer(&self, other: &Self) -> bool {
+        let Self { value, note, basis, evidence, .. } = self;
+        (value, note, basis, evidence) == (&other.value, &other.note, &other.basis, &other.evidence)
+    }
+
+    /// Returns the day of a test or of evidence that is later than `today`, if there is one. Such a day is a mistake.
+    pub fn future_day(&self, today: Date) -> Option<Date> {
+        self.test_days(None).into_iter().find(|it| *it > today)
+    }
+}
+
+/// One value of an answer, with its author and time.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct AnswerVersion {
+    /// The answer; `None` if it was taken back.
+    pub answer: Option<Arc<Answer>>,
+    /// The device that wrote it, if known.
+    pub device: Option<DeviceId>,
+    /// Time, as claimed by the author.
+    pub at: Timestamp,
+    /// The edit that wrote it.
+    pub change: EditId,
+}
+
+/// The state of one respondent's answer to one question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AnswerState {
+    /// The current value, which counts: the latest in the document's total order.
+    pub now: AnswerVersion,
+    /// Values written concurrently on other devices. It is a conflict if one of them differs.
+    pub conflicting_values: Vec<AnswerVersion>,
+}
+
+impl AnswerState {
+    /// Returns whether there is an answer, or one among conflicting ones.
+    pub fn is_given(&self) -> bool {
+        self.now.answer.is_some() || self.conflicting_values.iter().any(|it| it.answer.is_some())
+    }
+
+    /// Returns whether two devices of the respondent wrote different answers concurrently.
+    pub fn is_conflict(&self) -> bool {
+        let current = self.now.answer.as_deref();
+        self.conflicting_values.iter().any(|it| match (it.answer.as_deref(), current) {
+            (Some(it), Some(current)) => !it.is_same_answer(current),
+            (it, current) => it.is_some() != current.is_some(),
+        })
+    }
+}
+
+/// Collects the answers of a lane into a map that takes little memory: equal answers share one allocation, and a tree
+/// that is built from a complete list has full nodes.
+pub fn compact_answers(
+    answers: impl IntoIterator<Item = (NodeId, AnswerState)>,
+) -> BTreeMap<NodeId, AnswerState> {
+    let mut distinct: BTreeSet<Arc<Answer>> = BTreeSet::new();
+    let mut answers: Vec<(NodeId, AnswerState)> = answers.into_iter().collect();
+    for answer in answers.iter_mut().filter_map(|(_, state)| state.now.answer.as_mut()) {
+        match distinct.get(answer) {
+            Some(equal) => *answer = Arc::clone(equal),
+            None => drop(distinct.insert(Arc::clone(answer))),
+        }
+    }
+    answers.into_iter().collect()
+}
+
+/// One entry in the history of a respondent's answers to a question.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PastAnswer {
+    /// The value written.
+    pub value: AnswerVersion,
+    /// Whether it still counts, alone or as one of several conflicting values.
+    pub counts: bool,
+    /// Whether it came after the reveal or the closing.
+    pub is_late: bool,
+}

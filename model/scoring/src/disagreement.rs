@@ -1,0 +1,256 @@
+//! Disagreements: questions with the answers of all respondents, and how far these differ.
+
+mod perception;
+
+use std::collections::BTreeSet;
+
+pub use perception::{GroupBy, GroupPerception, GroupView, QuestionDifference, compare_groups};
+use serde::Serialize;
+
+use crate::{
+    answer::AnswerValue,
+    framework::{Framework, Scale},
+    ids::{MemberId, NodeId, OptionId},
+    scoring::{
+        Exact, ScoringInputs,
+        exact::median,
+        live::LiveScoring,
+        measure_inputs::ScoringPlan,
+        respondents::{CombinedValue, QuestionItem, QuestionState},
+    },
+};
+
+/// Answers of several respondents to one question.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct Disagreement {
+    pub question: NodeId,
+    /// Its dimension.
+    pub dimension: NodeId,
+    /// Level that each member chose, sorted by member.
+    #[serde(rename = "voices")]
+    pub choices: Vec<RespondentChoice>,
+    /// Number of respondents who chose a level with a value.
+    pub n: usize,
+    /// Median, as a level number.
+    pub median: Option<Exact>,
+    /// Numbers of the lowest and the highest level; `None` with fewer than two respondents.
+    pub range: Option<(Exact, Exact)>,
+    /// Interquartile range: difference between the upper and the lower quartile; `None` with fewer than two
+    /// respondents.
+    pub iqr: Option<Exact>,
+    /// Whether the lowest and the highest answer, if each were the only one, would lead to different rungs.
+    pub splits_tier: bool,
+    /// Number of respondents who answered “don't know”; 0 if no level was chosen.
+    pub unsure: usize,
+    /// Number of respondents who answered “not applicable”; 0 if no level was chosen.
+    pub not_applicable: usize,
+}
+
+impl Disagreement {
+    /// Returns whether respondents disagree.
+    pub fn is_any(&self) -> bool {
+        self.range.as_ref().is_some_and(|(low, high)| low != high)
+    }
+
+    /// Converts the figures from values of levels to the level numbers that users see.
+    fn convert_to_level_numbers(&mut self, scale: &Scale) {
+        let number = |value: &Exact| scale.number_of_value(value).unwrap_or_else(|| value.clone());
+        self.median = self.median.as_ref().map(number);
+        self.range = self.range.as_ref().map(|(low, high)| (number(low), number(high)));
+        let quartiles = quartiles(&sorted_values(&self.choices));
+        self.iqr = quartiles.map(|(low, high)| &number(&high) - &number(&low));
+    }
+
+    /// Returns the number of respondents without a level while others chose one.
+    pub fn without_level(&self) -> usize {
+        self.unsure.saturating_add(self.not_applicable)
+    }
+}
+
+/// Level chosen by one respondent.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct RespondentChoice {
+    pub member: MemberId,
+    pub option: OptionId,
+    /// Value of the option.
+    pub value: Option<Exact>,
+}
+
+/// Returns all answered questions, those that most need discussion first.
+///
+/// Questions whose answers lead to different tiers come first. Then they are sorted by range relative to the scale, by
+/// interquartile range, by the number of respondents without a level, and by the order of the framework.
+pub fn find_disagreements(framework: &Framework, inputs: &ScoringInputs) -> Vec<Disagreement> {
+    let scoring_plan = ScoringPlan::new(framework.pack(), &inputs.baselines);
+    let mut live = LiveScoring::new(scoring_plan, inputs);
+    let mut disagreements: Vec<(DisagreementWidth, Disagreement)> = Vec::new();
+    let questions = live.scoring_plan.flat.questions.clone();
+    for (position, node_index) in questions.into_iter().enumerate() {
+        let Some(mut disagreement) = collect_choices(&live.scoring_plan, inputs, node_index) else {
+            continue;
+        };
+        let extremes = extreme_choices(&live.scoring_plan, node_index, &disagreement.choices);
+        if let Some([low, high]) = extremes
+            && low.option != high.option
+        {
+            disagreement.splits_tier =
+                splits_tier(&mut live, inputs, position, node_index, [low, high]);
+        }
+        let width = DisagreementWidth::new(&live.scoring_plan, node_index, &disagreement);
+        if let Some(scale) = live.scoring_plan.flat.scale_at(node_index) {
+            disagreement.convert_to_level_numbers(scale.scale);
+        }
+        disagreements.push((width, disagreement));
+    }
+    // The sort is stable, so equal ones keep the order of the framework.
+    disagreements.sort_by(|(width, _), (other_width, _)| other_width.cmp(width));
+    disagreements.into_iter().map(|(_, it)| it).collect()
+}
+
+/// Returns the disagreements among some members only. All figures are computed from their answers.
+pub fn disagreements_among(
+    framework: &Framework,
+    inputs: &ScoringInputs,
+    members: &BTreeSet<MemberId>,
+) -> Vec<Disagreement> {
+    find_disagreements(framework, &inputs.limited_to(members))
+}
+
+/// Returns whether two answers, if each were the only one, lead to different rungs on any ladder above the question.
+/// `position` is its position among the questions, and `node_index` among the nodes. `live` is restored afterwards.
+fn splits_tier(
+    live: &mut LiveScoring<'_>,
+    inputs: &ScoringInputs,
+    position: usize,
+    node_index: usize,
+    extremes: [CombinedValue; 2],
+) -> bool {
+    let Some(original) = live.evaluation.items.get(position).cloned() else { return false };
+    let rungs = extremes.map(|value| {
+        let item = QuestionItem { state: QuestionState::Value(value), ..original.clone() };
+        drop(live.evaluation.replace_item(position, item));
+        let replaced = live.update_nodes(inputs, &[node_index]);
+        let rungs = live.rungs_above(position);
+        live.evaluation.restore(replaced);
+        rungs
+    });
+    drop(live.evaluation.replace_item(position, original));
+    let [low, high] = rungs;
+    low != high
+}
+
+/// Sort key of a disagreement, compared field by field.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct DisagreementWidth {
+    splits_tier: bool,
+    /// Relative to the scale.
+    range: Exact,
+    iqr: Exact,
+    without_level: usize,
+}
+
+impl DisagreementWidth {
+    fn new(scoring_plan: &ScoringPlan<'_>, node_index: usize, it: &Disagreement) -> Self {
+        let scale = scoring_plan.flat.scale_at(node_index);
+        let extremes = scale.and_then(|it| it.low.as_ref().zip(it.high.as_ref()));
+        let width = it.range.as_ref().map_or_else(Exact::zero, |(low, high)| high - low);
+        let relative = extremes.and_then(|(low, high)| width.checked_div(&(high - low)));
+        Self {
+            splits_tier: it.splits_tier,
+            range: relative.unwrap_or(width),
+            iqr: it.iqr.clone().unwrap_or_else(Exact::zero),
+            without_level: it.without_level(),
+        }
+    }
+}
+
+/// Collects the answers to a question; `None` if there are none.
+fn collect_choices(
+    scoring_plan: &ScoringPlan<'_>,
+    inputs: &ScoringInputs,
+    node_index: usize,
+) -> Option<Disagreement> {
+    let node = scoring_plan.flat.node(node_index)?;
+    let scale = scoring_plan.flat.scale_at(node_index)?.scale;
+    let answers = inputs.answers_to(&node.id)?;
+    let mut choices = Vec::new();
+    let (mut unsure, mut not_applicable) = (0, 0);
+    for (member, answer) in answers {
+        match &answer.value {
+            AnswerValue::Option(id) if Some(id) == scale.na_option.as_ref() => not_applicable += 1,
+            AnswerValue::Option(id) => {
+                let level = scale.levels().find(|it| it.id == *id);
+                choices.extend(level.map(|it| RespondentChoice {
+                    member: *member,
+                    option: it.id.clone(),
+                    value: it.value.clone(),
+                }));
+            }
+            AnswerValue::DontKnow => unsure += 1,
+            AnswerValue::NotApplicable { .. } => not_applicable += 1,
+            AnswerValue::Text(_) | AnswerValue::Number(_) => {}
+        }
+    }
+    if choices.is_empty() && unsure == 0 && not_applicable == 0 {
+        return None;
+    }
+    if choices.is_empty() {
+        // Without a level, there is nothing that they differ from.
+        (unsure, not_applicable) = (0, 0);
+    }
+    let values = sorted_values(&choices);
+    let extremes = values.first().cloned().zip(values.last().cloned());
+    let range = if values.len() > 1 { extremes } else { None };
+    let dimension =
+        scoring_plan.flat.flat_node(node_index).and_then(|it| scoring_plan.flat.id(it.dimension));
+    Some(Disagreement {
+        question: node.id.clone(),
+        dimension: dimension.unwrap_or_else(|| node.id.clone()),
+        n: values.len(),
+        median: median(&values),
+        iqr: quartiles(&values).map(|(low, high)| &high - &low),
+        range,
+        splits_tier: false,
+        unsure,
+        not_applicable,
+        choices,
+    })
+}
+
+fn sorted_values(choices: &[RespondentChoice]) -> Vec<Exact> {
+    let mut values: Vec<Exact> = choices.iter().filter_map(|it| it.value.clone()).collect();
+    values.sort();
+    values
+}
+
+/// Returns the lower and upper quartile of `sorted`: the medians of its halves. The middle element of an odd count is
+/// in neither half.
+fn quartiles(sorted: &[Exact]) -> Option<(Exact, Exact)> {
+    if sorted.len() < 2 {
+        return None;
+    }
+    let half = sorted.len() / 2;
+    let lower = sorted.get(..half)?;
+    let upper = sorted.get(sorted.len() - half..)?;
+    median(lower).zip(median(upper))
+}
+
+/// Returns the lowest and the highest chosen level; `None` if no level was chosen.
+fn extreme_choices(
+    scoring_plan: &ScoringPlan<'_>,
+    node_index: usize,
+    choices: &[RespondentChoice],
+) -> Option<[CombinedValue; 2]> {
+    let scale = scoring_plan.flat.scale_at(node_index)?.scale;
+    let position =
+        |choice: &RespondentChoice| scale.options.iter().position(|it| it.id == choice.option);
+    let value = |option: usize| {
+        let choice = scale.options.get(option)?;
+        let (value, credit) = (choice.value.clone(), choice.credit.clone());
+        Some(CombinedValue { option, value, met: choice.met, credit })
+    };
+    // Options are listed from low to high.
+    let low = choices.iter().filter_map(position).min()?;
+    let high = choices.iter().filter_map(position).max()?;
+    Some([value(low)?, value(high)?])
+}

@@ -1,0 +1,568 @@
+//! Framework packs: dimensions, questions, scales, scoring rules and tiers as data.
+//!
+//! **Invariant:** every [`Framework`] has passed all checks of [`check`]: ids are unique, references point to existing
+//! parts, numbers are exact, and the rules cover missing and “not applicable” answers. A framework that this program
+//! stored is not checked again when it is loaded.
+//!
+//! A *pack* is the content of a framework file ([`Pack`]). A [`Framework`] is a checked pack with its hash.
+
+pub mod answer_check;
+pub mod canonical;
+pub mod check;
+mod level;
+pub mod parse;
+pub mod problem;
+mod proof;
+mod rules;
+pub mod settings;
+pub mod shipped;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+pub use problem::PackProblem;
+pub use proof::{NaRequirement, ProofKind};
+pub use rules::{
+    AgreedAnswerRule, AllMetCondition, AnsweredCondition, BlankPolicy, CombineMethod, Condition,
+    ConditionLimit, CountCriterion, DepthSelection, EachCondition, EachLadderCondition,
+    EmptyConditionResult, EvidenceCondition, FactCondition, InputFilter, Ladder, LadderBlankPolicy,
+    LadderCondition, LadderMode, LadderNaPolicy, Measure, MeasureCondition, MeasureSource,
+    NaPolicy, NaRule, Operator, OptionField, RespondentRules, RoundMode, RoundingRule, RulePlace,
+    Rung, ShareMetCondition, UnmetException, UnmetLimit, VoiceUnit, WeightSource,
+};
+use serde::{Deserialize, Serialize};
+pub use shipped::{shipped_framework, shipped_frameworks};
+
+use crate::{
+    ids::{FrameworkHash, MeasureId, Name, NodeId, OptionId, ScaleId},
+    scoring::Exact,
+};
+
+/// Text by language tag (`en`, `de` …).
+pub type LocalizedText = BTreeMap<String, String>;
+
+/// Keys that Muster doesn't know. They are kept when a pack is written again.
+pub type ExtraKeys = BTreeMap<String, serde_json::Value>;
+
+/// Returns `text` in `language`, else in English, else in any language. Empty if there is no text.
+///
+/// Use it for texts outside a pack, and to compare frameworks in a common language. To show a text of a pack, use
+/// [`Pack::localized`] or [`Pack::in_english`], which also fall back to the pack's original language.
+pub fn in_language<'a>(text: &'a LocalizedText, language: &str) -> &'a str {
+    let found = text.get(language).or_else(|| text.get("en")).or_else(|| text.values().next());
+    found.map_or("", String::as_str)
+}
+
+/// A checked framework and its content hash.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Framework {
+    pack: Pack,
+    canonical: Arc<[u8]>,
+    hash: FrameworkHash,
+    /// Path to each node: the index in `Pack::nodes`, followed by an index in `Node::children` for each level below.
+    paths: BTreeMap<NodeId, Box<[usize]>>,
+}
+
+impl Framework {
+    /// Wraps a pack that passed all checks.
+    fn from_checked_pack(pack: Pack) -> Self {
+        Self::with_canonical_bytes(&canonical::canonical_bytes(&pack), pack)
+    }
+
+    fn with_canonical_bytes(bytes: &[u8], pack: Pack) -> Self {
+        let mut paths = BTreeMap::new();
+        let mut to_visit: Vec<(Vec<usize>, &[Node])> = vec![(Vec::new(), &pack.nodes)];
+        while let Some((parent_path, nodes)) = to_visit.pop() {
+            for (position, node) in nodes.iter().enumerate() {
+                let mut path = parent_path.clone();
+                path.push(position);
+                paths.insert(node.id.clone(), path.clone().into_boxed_slice());
+                to_visit.push((path, &node.children));
+            }
+        }
+        Self { pack, canonical: bytes.into(), hash: canonical::hash(bytes), paths }
+    }
+
+    /// Returns the canonical bytes. Equal content has equal bytes, and parsing them returns the same framework.
+    pub fn canonical_bytes(&self) -> Vec<u8> {
+        self.canonical.to_vec()
+    }
+
+    /// Returns the framework with `language` preferred for its texts. English replaces missing texts. Ids, rules and
+    /// hash stay the same.
+    pub fn in_language(self: &Arc<Self>, language: &str) -> Arc<Self> {
+        if self.pack.language.as_deref() == self.pack.preferred_language(language) {
+            return Arc::clone(self);
+        }
+        let mut framework = Self::clone(self);
+        framework.set_language(language);
+        Arc::new(framework)
+    }
+
+    /// Prefers texts in `language`, like [`in_language`](Self::in_language).
+    pub fn set_language(&mut self, language: &str) {
+        self.pack.language = self.pack.preferred_language(language).map(str::to_owned);
+    }
+
+    /// Returns `text` in the language of [`in_language`](Self::in_language), else as [`Pack::in_english`] does.
+    pub fn localized<'a>(&self, text: &'a LocalizedText) -> &'a str {
+        self.pack.localized(text)
+    }
+
+    /// Returns the content.
+    pub fn pack(&self) -> &Pack {
+        &self.pack
+    }
+
+    /// Returns the hash of the canonical bytes. Equal hashes mean the same content.
+    pub fn hash(&self) -> FrameworkHash {
+        self.hash
+    }
+
+    /// Returns every node, parents before children, in the order of the pack.
+    pub fn nodes(&self) -> Vec<&Node> {
+        let mut nodes = Vec::new();
+        let mut to_visit: Vec<&Node> = self.pack.nodes.iter().rev().collect();
+        while let Some(node) = to_visit.pop() {
+            nodes.push(node);
+            to_visit.extend(node.children.iter().rev());
+        }
+        nodes
+    }
+
+    /// Returns the active questions, in the order of the pack.
+    pub fn questions(&self) -> Vec<&Node> {
+        self.nodes().into_iter().filter(|it| it.is_question()).collect()
+    }
+
+    /// Returns the node called `id`.
+    pub fn node(&self, id: &NodeId) -> Option<&Node> {
+        let (first, rest) = self.paths.get(id)?.split_first()?;
+        let top = self.pack.nodes.get(*first)?;
+        rest.iter().try_fold(top, |node, position| node.children.get(*position))
+    }
+
+    /// Returns the number of nodes above the node called `id`.
+    pub fn depth(&self, id: &NodeId) -> Option<usize> {
+        self.paths.get(id)?.len().checked_sub(1)
+    }
+
+    /// Returns the top-level nodes: the dimensions.
+    pub fn dimensions(&self) -> &[Node] {
+        &self.pack.nodes
+    }
+
+    /// Returns the scale `question` is answered on, if it has options.
+    pub fn scale_of(&self, question: &Node) -> Option<&Scale> {
+        self.pack.scales.get(question.scale.as_ref()?)
+    }
+}
+
+/// Content of a framework pack, as it is written.
+#[expect(clippy::struct_field_names, reason = "the first key of a pack names the format")]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Pack {
+    /// Format of the pack; this program reads 1.
+    pub muster_pack: u32,
+    /// Id of the framework, the same in all its versions.
+    pub id: Name,
+    /// Version of the framework.
+    pub version: String,
+    /// Title.
+    pub title: LocalizedText,
+    /// Purpose, in a few sentences.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub purpose: LocalizedText,
+    #[serde(default)]
+    pub publisher: String,
+    /// Licence of the text.
+    #[serde(default)]
+    pub licence: String,
+    /// Copyright line.
+    #[serde(default)]
+    pub copyright: String,
+    /// Source of the framework.
+    #[serde(default)]
+    pub source: String,
+    /// Languages of its texts, the original first.
+    #[serde(default)]
+    pub languages: Vec<String>,
+    /// The tree of nodes. The top-level nodes are the dimensions.
+    pub nodes: Vec<Node>,
+    /// Scales by name.
+    #[serde(default)]
+    pub scales: BTreeMap<ScaleId, Scale>,
+    /// Rules that combine several respondents into one value.
+    #[serde(default)]
+    pub respondents: RespondentRules,
+    /// Measures in the order in which they are computed.
+    #[serde(default)]
+    pub measures: Vec<Measure>,
+    /// Ladders. The first one at `root` gives the tiers of the result.
+    #[serde(default)]
+    pub ladders: Vec<Ladder>,
+    /// Activities that must be repeated regularly.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cadence: Vec<Cadence>,
+    /// Published figures of other organisations for comparison.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub benchmarks: Vec<BenchmarkFigure>,
+    /// Crosswalk to other frameworks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mappings: Vec<CrosswalkRow>,
+    /// Baselines by name. A baseline narrows the framework to questions with certain tags.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub baselines: BTreeMap<Name, Baseline>,
+    /// Unknown keys.
+    #[serde(flatten)]
+    pub extra: ExtraKeys,
+    /// Language that [`localized`](Self::localized) prefers to English. It isn't part of the content.
+    #[serde(skip)]
+    pub language: Option<String>,
+}
+
+impl Pack {
+    /// Returns whether a question with `tags` belongs to at least one of `baselines`. Unknown baselines are ignored. If
+    /// no baseline remains, every question belongs.
+    pub fn is_in_baselines(&self, baselines: &BTreeSet<Name>, tags: &[String]) -> bool {
+        let mut known = baselines.iter().filter_map(|it| self.baselines.get(it)).peekable();
+        known.peek().is_none() || known.any(|it| tags.iter().any(|tag| it.tags.contains(tag)))
+    }
+
+    /// Returns `language` if the pack has it and it isn't English, which is the default anyway.
+    fn preferred_language(&self, language: &str) -> Option<&str> {
+        self.languages.iter().map(String::as_str).find(|it| *it == language && *it != "en")
+    }
+
+    /// Returns `text` in the preferred language, else as [`in_english`](Self::in_english) does.
+    pub fn localized<'a>(&self, text: &'a LocalizedText) -> &'a str {
+        let preferred = self.language.as_ref().and_then(|it| text.get(it));
+        preferred.map_or_else(|| self.in_english(text), String::as_str)
+    }
+
+    /// Returns `text` in English, else in the original language, else in any language. The result doesn't depend on the
+    /// preferred language, so it is the same on every device.
+    pub fn in_english<'a>(&self, text: &'a LocalizedText) -> &'a str {
+        let original = || self.languages.first().and_then(|it| text.get(it));
+        let found = text.get("en").or_else(original).or_else(|| text.values().next());
+        found.map_or("", String::as_str)
+    }
+}
+
+/// A node of the tree: dimension, topic, question or criterion.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Node {
+    /// Stable id; a URN if the source has one.
+    pub id: NodeId,
+    /// `dimension`, `topic`, `question`, `criterion`, or the source's own word.
+    #[serde(default = "Node::kind_default")]
+    pub kind: String,
+    /// Reference used by readers (“GV.OC-01”); may be empty.
+    #[serde(default, rename = "ref", skip_serializing_if = "String::is_empty")]
+    pub reference: String,
+    /// Title or question.
+    #[serde(default)]
+    pub text: LocalizedText,
+    /// Help for answering.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub guidance: LocalizedText,
+    /// Whether it can be answered; independent of having children.
+    #[serde(default)]
+    pub assessable: bool,
+    /// Scale of the answer; an assessable node without one is an open question (see `answer`).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub scale: Option<ScaleId>,
+    /// Kind of answer that an open question accepts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<OpenAnswerKind>,
+    /// Description of each option for this question.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub anchors: BTreeMap<OptionId, LocalizedText>,
+    /// Weight among its siblings; 1 if left out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight: Option<Exact>,
+    /// Maturity level this node belongs to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub level: Option<u32>,
+    /// Labels by which baselines and the `where` filters of rules select nodes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tags: Vec<String>,
+    /// Points that a measure with [`Operator::Deduct`] subtracts if the question isn't met.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub points: Option<Exact>,
+    /// Points that `deduct` subtracts if the answer is the measure's partial option.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub points_partial: Option<Exact>,
+    /// Requested evidence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub evidence: Option<EvidenceRule>,
+    /// Requirement for answering “not applicable”, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub na_needs: Option<NaRequirement>,
+    /// Proof without which an answer doesn't count as met.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub met_needs: Option<ProofKind>,
+    /// Status in the framework.
+    #[serde(default, skip_serializing_if = "NodeStatus::is_live")]
+    pub status: NodeStatus,
+    /// Advice for each option, shown to respondents who chose it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub recommendation: BTreeMap<OptionId, LocalizedText>,
+    /// Condition on another answer. The question is asked only if it holds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub depends_on: Option<DependsOn>,
+    /// Child nodes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub children: Vec<Self>,
+    /// Unknown keys.
+    #[serde(flatten)]
+    pub extra: ExtraKeys,
+}
+
+impl Node {
+    fn kind_default() -> String {
+        "question".to_owned()
+    }
+
+    /// Returns whether it is an active question.
+    pub fn is_question(&self) -> bool {
+        self.assessable && self.status == NodeStatus::Live
+    }
+}
+
+/// Kind of answer that an open question accepts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum OpenAnswerKind {
+    /// Free text.
+    Text,
+    /// A number from 0 to 100.
+    Percent,
+    /// A decimal number.
+    Number,
+}
+
+/// Status of a node in the framework.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum NodeStatus {
+    /// Active.
+    #[default]
+    Live,
+    /// Withdrawn by the publisher.
+    Withdrawn,
+    /// For information only; never a question.
+    Info,
+}
+
+impl NodeStatus {
+    /// Returns whether the node is active.
+    #[expect(
+        clippy::trivially_copy_pass_by_ref,
+        reason = "serde's skip_serializing_if passes a reference"
+    )]
+    pub fn is_live(&self) -> bool {
+        *self == Self::Live
+    }
+}
+
+/// Evidence that a question asks for.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct EvidenceRule {
+    /// Kind of evidence (`exercise-record`, `policy` …).
+    pub kind: String,
+    /// Maximum age in days on the day of the result.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_age_days: Option<u32>,
+}
+
+/// Condition on the answer to another question.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DependsOn {
+    /// The other question.
+    pub node: NodeId,
+    /// Options that fulfil the condition.
+    pub options: Vec<OptionId>,
+}
+
+/// A scale: the options of a question, in order from low to high.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Scale {
+    /// Options, lowest first.
+    pub options: Vec<ScaleOption>,
+    /// Number of each level as shown to users, lowest level first. The default is 1, 2, 3 ….
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub numbers: Vec<usize>,
+    /// Lowest and highest value that options may have. If left out, these are the values of the lowest and highest option.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub range: Option<(Exact, Exact)>,
+    /// Option that means “not applicable”.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub na_option: Option<OptionId>,
+    /// Option that means “not answered”.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blank_option: Option<OptionId>,
+    /// Whether “not applicable” is accepted.
+    #[serde(default)]
+    pub na: Permission,
+    /// Unknown keys.
+    #[serde(flatten)]
+    pub extra: ExtraKeys,
+}
+
+impl Scale {
+    /// Returns the option called `id`.
+    pub fn option(&self, id: &OptionId) -> Option<&ScaleOption> {
+        self.options.iter().find(|it| it.id == *id)
+    }
+}
+
+/// Whether something is accepted.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Permission {
+    /// Accepted.
+    #[default]
+    Allow,
+    /// Refused.
+    Deny,
+}
+
+/// One option of a scale: a level.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ScaleOption {
+    /// Stable id.
+    pub id: OptionId,
+    /// Short label.
+    #[serde(default)]
+    pub label: LocalizedText,
+    /// Value in calculations, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<Exact>,
+    /// Whether it meets the requirement.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub met: Option<bool>,
+    /// Share of the requirement that it fulfils, 0 to 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub credit: Option<Exact>,
+    /// Conditions under which it meets the requirement.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub met_if: Vec<MetIf>,
+}
+
+/// A condition under which an option counts as met.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MetIf {
+    /// Tag of the questions that the condition is for.
+    pub tag: String,
+    /// Proof that an answer to them needs.
+    pub needs: ProofKind,
+}
+
+/// An activity that must be repeated regularly.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Cadence {
+    pub nodes: Vec<NodeId>,
+    /// Interval in days.
+    pub every_days: u32,
+    #[serde(default)]
+    pub text: LocalizedText,
+}
+
+/// A published figure of other organisations.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BenchmarkFigure {
+    /// Measure that it is compared with.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub measure: Option<MeasureId>,
+    /// Node that it belongs to; the whole framework if omitted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub node: Option<NodeId>,
+    /// Meaning of the figure.
+    pub text: LocalizedText,
+    /// The figure.
+    pub figure: Exact,
+    /// Unit or form of the figure (`percent`, `score` …).
+    #[serde(default)]
+    pub unit: String,
+    /// Number of organisations, if the source states it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub n: Option<u32>,
+    pub source: String,
+    /// Date of publication (`2025` or `2025-03`).
+    pub date: String,
+}
+
+/// One row of a crosswalk: a node and its counterpart in another framework.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CrosswalkRow {
+    /// Node of this framework.
+    pub node: NodeId,
+    /// The other framework.
+    pub framework: Name,
+    /// Id or reference of the node in the other framework.
+    pub other: String,
+    pub relation: Relation,
+}
+
+/// Relation between two requirements.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Relation {
+    /// Both ask for the same.
+    Equal,
+    /// This framework's requirement asks for less.
+    Subset,
+    /// This framework's requirement asks for more.
+    Superset,
+    /// They overlap.
+    Intersects,
+}
+
+impl Relation {
+    /// Returns the relation in the other direction.
+    #[must_use]
+    pub fn reversed(self) -> Self {
+        match self {
+            Self::Subset => Self::Superset,
+            Self::Superset => Self::Subset,
+            Self::Equal | Self::Intersects => self,
+        }
+    }
+
+    /// Combines two relations: `self` from a first requirement to a second one, and `next` from the second to a third.
+    /// Returns the relation from the first to the third; `None` if the two don't imply one.
+    ///
+    /// If A asks for more than B, and B for less than C, then A and C overlap: both contain B.
+    #[must_use]
+    pub fn followed_by(self, next: Self) -> Option<Self> {
+        match (self, next) {
+            (Self::Equal, other) | (other, Self::Equal) => Some(other),
+            (Self::Subset, Self::Subset) => Some(Self::Subset),
+            (Self::Superset, Self::Superset) => Some(Self::Superset),
+            (Self::Superset, Self::Subset | Self::Intersects)
+            | (Self::Intersects, Self::Subset) => Some(Self::Intersects),
+            (Self::Subset | Self::Intersects, Self::Superset | Self::Intersects) => None,
+        }
+    }
+}
+
+/// A selection of questions that narrows the framework, such as an impact level.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Baseline {
+    /// Title.
+    #[serde(default)]
+    pub title: LocalizedText,
+    /// The baseline contains the questions with any of these tags.
+    pub tags: Vec<String>,
+}

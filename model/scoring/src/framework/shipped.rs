@@ -1,0 +1,66 @@
+//! The frameworks shipped with the program. Each is parsed on first use and then cached.
+
+use std::sync::{Arc, OnceLock};
+
+use super::{Framework, PackProblem};
+
+/// A pack shipped with the program.
+struct ShippedPack {
+    /// Id of the framework, as in the file.
+    id: &'static str,
+    /// File name.
+    file: &'static str,
+    bytes: &'static [u8],
+    /// Framework, once it is parsed; `None` if the pack has a problem.
+    parsed: OnceLock<Option<Arc<Framework>>>,
+}
+
+macro_rules! pack {
+    ($id:literal, $file:literal) => {
+        ShippedPack {
+            id: $id,
+            file: $file,
+            bytes: include_bytes!(concat!("../../../../assets/frameworks/", $file)),
+            parsed: OnceLock::new(),
+        }
+    };
+}
+
+/// All shipped packs, the default first.
+static PACKS: [ShippedPack; 12] = [
+    pack!("five-dimensions", "five-dimensions.yaml"),
+    pack!("security-engineering", "security-engineering.yaml"),
+    pack!("it-security", "it-security.yaml"),
+    pack!("nist-csf-2.0", "nist-csf-2.yaml"),
+    pack!("cmmc-2-l1", "cmmc-2-l1.yaml"),
+    pack!("cmmc-2-l2", "cmmc-2-l2.yaml"),
+    pack!("c2m2-2", "c2m2-2.yaml"),
+    pack!("iso-27001-2022", "iso-27001-2022-soa.yaml"),
+    pack!("owasp-samm-2", "owasp-samm-2.yaml"),
+    pack!("cisa-secure-by-design", "cisa-secure-by-design.yaml"),
+    pack!("cncf-cloud-native", "cncf-cloud-native.yaml"),
+    pack!("cmm-staged", "cmm-staged.yaml"),
+];
+
+impl ShippedPack {
+    fn framework(&self) -> Option<Arc<Framework>> {
+        let parse = || Framework::parse(self.bytes, self.file).ok().map(Arc::new);
+        self.parsed.get_or_init(parse).clone()
+    }
+}
+
+/// Returns the shipped frameworks, the default first. A pack with a problem is left out; see [`check_shipped`].
+pub fn shipped_frameworks() -> Vec<Arc<Framework>> {
+    PACKS.iter().filter_map(ShippedPack::framework).collect()
+}
+
+/// Returns the shipped framework called `id`, without parsing the others.
+pub fn shipped_framework(id: &str) -> Option<Arc<Framework>> {
+    PACKS.iter().find(|it| it.id == id)?.framework()
+}
+
+/// Returns the problems of all shipped packs, by file name.
+pub fn check_shipped() -> Vec<(&'static str, Vec<PackProblem>)> {
+    let packs = PACKS.iter();
+    packs.filter_map(|it| Some((it.file, Framework::parse(it.bytes, it.file).err()?))).collect()
+}

@@ -1,0 +1,19 @@
+//! Frameworks, answers and scoring: the part of Muster's model that needs neither members nor documents. Other packages
+//! use these modules through `muster_model`.
+//!
+//! Every command parses a framework and scores a review, so this package is optimised in a development build too.
+//! Its tests are in `model/tests/scoring`. Unit tests here would have it compiled and optimised a second time.
+//!
+//! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
+//! order of a hash map.
+
+pub mod answer;
+pub mod disagreement;
+pub mod evidence;
+pub mod framework;
+pub mod gaps;
+pub mod ids;
+pub mod map_diff;
+pub mod scoring;
+pub mod setting;
+pub mod time;

@@ -1,0 +1,370 @@
+//! Scoring: computes the result of a review from its answers, in three stages.
+//!
+//! 1. Answers of several respondents are combined into one value per question (`respondents`).
+//! 2. Measures are computed from these values (`measure`).
+//! 3. Ladders compare measures and answers with the conditions of their rungs, such as tiers (`ladder`).
+//!
+//! **Invariant:** scoring uses exact numbers and no clock. Equal inputs give an equal [`ReviewOutcome`], to the byte.
+//!
+//! A *voice* is one person's answer, or the combined answer of one team or role. The *main ladder* is the first ladder
+//! that is computed for the whole framework.
+
+mod cadence;
+mod evaluation;
+pub mod exact;
+pub mod explanation;
+mod figure;
+pub(crate) mod flat_framework;
+pub(crate) mod ladder;
+mod lift;
+pub(crate) mod live;
+pub(crate) mod measure;
+pub(crate) mod measure_inputs;
+pub(crate) mod outcome_builder;
+mod provisional;
+pub(crate) mod respondents;
+mod scored_review;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use serde::{Deserialize, Serialize};
+
+pub use exact::Exact;
+pub use figure::{FigureLimits, RoundedFigure};
+pub use lift::{AnswerChange, Lift, LiftStep, NoLift, find_lift, what_if};
+pub use scored_review::ScoredReview;
+
+use explanation::{Clause, ClauseList, ConditionText, MeasureRule, ValueExplanation};
+
+use crate::{
+    answer::{Answer, AnswerValue},
+    framework::Framework,
+    ids::{FrameworkHash, LadderId, MeasureId, MemberId, Name, NodeId, OptionId, RungId},
+    map_diff,
+    time::Date,
+};
+
+/// Computes the result of a review.
+pub fn score_review(framework: &Framework, inputs: &ScoringInputs) -> ReviewOutcome {
+    let scoring_plan = measure_inputs::ScoringPlan::new(framework.pack(), &inputs.baselines);
+    live::LiveScoring::new(scoring_plan, inputs).build_outcome(framework, inputs)
+}
+
+/// Answers to one question, by member.
+pub type QuestionAnswers = BTreeMap<MemberId, Arc<Answer>>;
+
+/// Everything a result depends on besides the framework.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScoringInputs {
+    /// Answers by question. They aren't serialized because they can be read from the lanes of the review.
+    #[serde(skip)]
+    pub answers: BTreeMap<NodeId, Arc<QuestionAnswers>>,
+    /// Agreed answers.
+    pub agreed: BTreeMap<NodeId, AnswerValue>,
+    /// Name of each member's role in the workspace, for weights and for voices by role.
+    pub roles: BTreeMap<MemberId, String>,
+    /// Questions with a conflict: a respondent's answer, or the agreed one, was edited concurrently on two devices.
+    pub conflicts: BTreeSet<NodeId>,
+    /// Questions that are assigned to a respondent. They are only counted, for [`Coverage::assigned`].
+    pub assigned: Arc<BTreeSet<NodeId>>,
+    /// Facts by name: numbers that are entered for a review apart from its questions, such as open audit findings.
+    pub facts: BTreeMap<String, Exact>,
+    /// Team of each member, for comparisons and for voices by team; if it is empty, `roles` is used instead.
+    pub teams: BTreeMap<MemberId, String>,
+    /// Target option by question. Questions without one aim at the best option.
+    pub targets: BTreeMap<NodeId, OptionId>,
+    /// Baselines that narrow the framework; empty for the whole framework. Answers to questions outside all of them
+    /// don't count.
+    pub baselines: BTreeSet<Name>,
+    /// Day of the result, from which the age of evidence is counted.
+    pub as_of: Date,
+}
+
+impl ScoringInputs {
+    /// Returns the days from `day` to the day of the result; negative if `day` is later.
+    ///
+    /// One day later counts as the same day: the day of the result is in UTC, and the local date may be ahead of it.
+    pub fn age_of(&self, day: Date) -> i64 {
+        let age = self.as_of.days_since_epoch() - day.days_since_epoch();
+        if age == -1 { 0 } else { age }
+    }
+
+    /// Returns inputs without answers.
+    pub fn new(as_of: Date) -> Self {
+        Self {
+            answers: BTreeMap::new(),
+            agreed: BTreeMap::new(),
+            roles: BTreeMap::new(),
+            conflicts: BTreeSet::new(),
+            assigned: Arc::default(),
+            facts: BTreeMap::new(),
+            teams: BTreeMap::new(),
+            targets: BTreeMap::new(),
+            baselines: BTreeSet::new(),
+            as_of,
+        }
+    }
+
+    /// Returns the inputs with the answers of `members` only.
+    #[must_use]
+    pub fn limited_to(&self, members: &BTreeSet<MemberId>) -> Self {
+        let mut limited = self.clone();
+        for answers in limited.answers.values_mut() {
+            Arc::make_mut(answers).retain(|member, _| members.contains(member));
+        }
+        limited.answers.retain(|_, answers| !answers.is_empty());
+        limited
+    }
+
+    /// Returns the answers to `question`, if there are any.
+    pub fn answers_to(&self, question: &NodeId) -> Option<&QuestionAnswers> {
+        self.answers.get(question).map(Arc::as_ref)
+    }
+
+    /// Returns the questions whose answers may differ from `other`; `None` if anything but answers differs.
+    fn questions_changed_since<'a>(&'a self, other: &'a Self) -> Option<BTreeSet<&'a NodeId>> {
+        let Self {
+            answers,
+            agreed,
+            roles,
+            conflicts,
+            assigned,
+            facts,
+            teams,
+            targets,
+            baselines,
+            as_of,
+        } = self;
+        let others_are_equal = (agreed, roles, conflicts, assigned, facts)
+            == (&other.agreed, &other.roles, &other.conflicts, &other.assigned, &other.facts)
+            && (teams, targets, baselines, as_of)
+                == (&other.teams, &other.targets, &other.baselines, &other.as_of);
+        // Answers that share memory are equal. Others are treated as changed without comparing them.
+        let may_differ = |one: Option<&Arc<QuestionAnswers>>,
+                          other: Option<&Arc<QuestionAnswers>>| {
+            !one.zip(other).is_some_and(|(one, other)| Arc::ptr_eq(one, other))
+        };
+        others_are_equal
+            .then(|| map_diff::differing_keys(answers, &other.answers, may_differ).collect())
+    }
+
+    /// Returns the answers to `question` for changing them.
+    pub fn answers_mut(&mut self, question: NodeId) -> &mut QuestionAnswers {
+        Arc::make_mut(self.answers.entry(question).or_default())
+    }
+}
+
+/// The result of a review: its tier, all figures, and their explanation. Texts for users call it *result*.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ReviewOutcome {
+    /// The framework that was applied.
+    pub framework: FrameworkHash,
+    /// The tier: the rung reached on the main ladder, or `None` while it can't be determined.
+    pub tier: Option<Tier>,
+    /// Reason why there is no tier.
+    pub undetermined: Option<Clause>,
+    /// Each dimension in the order of the framework.
+    pub dimensions: Vec<DimensionOutcome>,
+    /// Every measure at every node. Unchanged ones are shared with the previous result.
+    pub measures: Vec<Arc<MeasureOutcome>>,
+    /// Every ladder at every node.
+    pub ladders: Vec<LadderOutcome>,
+    /// Numbers of answered questions and respondents.
+    pub coverage: Coverage,
+    /// Worst and best tier that are possible with the missing answers; `None` if no answer is missing.
+    pub provisional: Option<ProvisionalTiers>,
+    /// Combined value of each question, with its source.
+    pub questions: BTreeMap<NodeId, QuestionOutcome>,
+    /// Activities and evidence that are due again, in the order of the framework. They don't affect any figure.
+    pub due_items: Vec<DueItem>,
+}
+
+impl ReviewOutcome {
+    /// Returns the ladder that gives `dimension` its tier: the first one computed for it.
+    pub fn ladder_of(&self, dimension: &NodeId) -> Option<&LadderOutcome> {
+        self.ladders.iter().find(|it| it.node.as_ref() == Some(dimension))
+    }
+}
+
+/// An activity that must be repeated, or evidence that must be renewed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DueItem {
+    /// The question.
+    pub question: NodeId,
+    /// Description of the activity, in the language that the framework prefers; empty if the item is evidence.
+    pub what: String,
+    /// Period of validity in days.
+    pub every_days: u32,
+    /// Day of the latest evidence or test; `None` if there is none.
+    pub last: Option<Date>,
+    /// Days overdue; `None` if `last` is `None`.
+    pub overdue: Option<i64>,
+}
+
+/// A rung of a ladder, such as a tier, that was reached.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tier {
+    /// Id.
+    pub id: RungId,
+    /// Name in the language that the framework prefers.
+    pub name: String,
+    /// Position on the ladder; 0 is the lowest.
+    pub rank: usize,
+}
+
+/// The result of a dimension.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub struct DimensionOutcome {
+    /// The dimension.
+    pub id: NodeId,
+    /// Its title.
+    pub title: String,
+    /// Main figure: the first measure computed for the dimension.
+    pub score: Option<Exact>,
+    /// Lowest possible score while answers are missing.
+    pub worst: Option<Exact>,
+    /// Highest possible score while answers are missing.
+    pub best: Option<Exact>,
+    /// Lowest and highest score that any answers could give, for charts.
+    pub range: Option<(Exact, Exact)>,
+    /// Rung reached on the first ladder computed for the dimension.
+    pub tier: Option<Tier>,
+    /// Questions answered.
+    pub answered: usize,
+    /// Questions that apply.
+    pub applicable: usize,
+    /// Number of respondents who answered any question of the dimension.
+    pub people: usize,
+}
+
+/// One measure at one node, with its inputs.
+#[derive(Debug, Clone, PartialEq)]
+pub struct MeasureOutcome {
+    pub measure: MeasureId,
+    /// Node at which it is computed; `None` for the whole framework.
+    pub node: Option<NodeId>,
+    /// Title of the measure.
+    pub title: String,
+    /// The exact value, if there is one.
+    pub value: Option<Exact>,
+    /// Reason why there is no value.
+    pub blocked: Option<Clause>,
+    /// The rule (“weighted mean of 8 questions”).
+    pub rule: MeasureRule,
+    /// Inputs that were used, with name and value.
+    pub used: Vec<(String, Exact)>,
+    /// Inputs that were left out, with the reason.
+    pub excluded: Vec<(String, Clause)>,
+    /// Missing inputs.
+    pub missing: Vec<String>,
+}
+
+/// One ladder at one node.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LadderOutcome {
+    pub ladder: LadderId,
+    /// Node at which it is computed; `None` for the whole framework.
+    pub node: Option<NodeId>,
+    /// Title of the ladder.
+    pub title: String,
+    /// The rung reached.
+    pub reached: Option<Tier>,
+    /// Reason why no rung could be determined.
+    pub undetermined: Option<Clause>,
+    /// Every rung with its conditions, lowest first.
+    pub rungs: Vec<RungOutcome>,
+    /// The rung whose conditions prevent a higher result, if there is one.
+    pub stopped_by: Option<RungId>,
+    /// Worst and best rung that are possible with the missing answers; `None` if no answer is missing here.
+    pub provisional: Option<ProvisionalTiers>,
+}
+
+/// One rung and its conditions.
+#[derive(Debug, Clone, PartialEq)]
+pub struct RungOutcome {
+    pub id: RungId,
+    /// Name shown to users.
+    pub name: String,
+    /// Whether all conditions hold; `None` if that can't be determined yet.
+    pub holds: Option<bool>,
+    /// Each condition.
+    pub conditions: Vec<ConditionOutcome>,
+}
+
+/// One condition with its figures.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ConditionOutcome {
+    /// Text of the condition (“overall at least 2.6”).
+    pub text: ConditionText,
+    /// Whether it holds; `None` if a value is missing.
+    pub holds: Option<bool>,
+    /// The value found.
+    pub value: Option<Exact>,
+    /// The limit.
+    pub limit: Option<Exact>,
+    /// Difference between value and limit.
+    pub margin: Option<Exact>,
+    /// Details, such as the dimensions that are below the limit; may be empty.
+    pub detail: ClauseList<Clause>,
+}
+
+/// Numbers of answered questions and respondents.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct Coverage {
+    /// Questions with a value.
+    pub answered: usize,
+    /// Questions that apply.
+    pub applicable: usize,
+    /// Assigned questions.
+    pub assigned: usize,
+    /// Respondents.
+    pub people: usize,
+}
+
+/// Range of rungs that are possible while answers are missing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ProvisionalTiers {
+    /// Lowest possible rung; `None` if it may be that no rung is reached.
+    pub worst: Option<Tier>,
+    /// Highest possible rung.
+    pub best: Option<Tier>,
+    /// Whether the range is exact. Otherwise it may be wider than what is possible.
+    pub exact: bool,
+}
+
+/// The combined value of a question.
+#[derive(Debug, Clone, PartialEq)]
+pub struct QuestionOutcome {
+    /// Value.
+    pub value: QuestionValue,
+    /// Source of the value: `agreed answer`, `median of 3`, `one answer` …
+    pub how: ValueExplanation,
+    /// Number of respondents who chose a level.
+    pub n: usize,
+    /// Number of respondents who chose “don't know”.
+    pub dont_know: usize,
+    /// Number of respondents who chose “not applicable”.
+    pub not_applicable: usize,
+}
+
+/// Value of a question.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum QuestionValue {
+    /// A level, or several combined.
+    Value {
+        /// The value.
+        value: Option<Exact>,
+        /// Whether the requirement is met.
+        met: Option<bool>,
+        /// Share of the requirement earned.
+        credit: Option<Exact>,
+    },
+    /// It does not apply.
+    NotApplicable,
+    /// No answer counts yet.
+    Blank,
+}

@@ -1,0 +1,179 @@
+//! Settings that facilitators make for a review: targets, baselines that narrow the framework, and facts, which are
+//! numbers counted outside the questions.
+//!
+//! A setting applies from the review in which it was made, or from the first one. Later reviews inherit it; earlier
+//! ones don't change. Facts are the exception: they belong to the review that they were counted for.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    ids::{MemberId, Name, NodeId, OptionId, ReviewId, RungId},
+    scoring::Exact,
+    time::Timestamp,
+};
+
+/// Target level.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum TargetLevel {
+    /// An option of a question's scale. Set for a group, it is the target of every question below that has this option and
+    /// no nearer target.
+    Option(OptionId),
+    /// A rung of the node's ladder.
+    Rung(RungId),
+}
+
+/// A setting with its value.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Setting {
+    /// Target level.
+    Target {
+        /// A question, or a node above questions.
+        node: NodeId,
+        /// Target level; `None` clears it.
+        target_level: Option<TargetLevel>,
+    },
+    /// The baselines that narrow the framework; empty for the whole framework.
+    Baselines(BTreeSet<Name>),
+    /// A number counted outside the questions.
+    Fact {
+        /// Id of the fact in the framework.
+        id: Name,
+        /// The number; `None` takes it back.
+        number: Option<Exact>,
+    },
+}
+
+/// Key of a setting. A later setting with the same key replaces it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum SettingKey {
+    /// The target of a node.
+    Target(NodeId),
+    /// The baselines.
+    Baselines,
+    /// A fact.
+    Fact(Name),
+}
+
+impl Setting {
+    /// Returns the key under which it is stored.
+    pub fn key(&self) -> SettingKey {
+        match self {
+            Self::Target { node, .. } => SettingKey::Target(node.clone()),
+            Self::Baselines(_) => SettingKey::Baselines,
+            Self::Fact { id, .. } => SettingKey::Fact(id.clone()),
+        }
+    }
+}
+
+/// A setting with its author.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AuthoredSetting<T> {
+    /// Value; `None` if it was cleared.
+    pub value: Option<T>,
+    /// Author; `None` if unknown.
+    pub by: Option<MemberId>,
+    /// Time, as claimed by the author.
+    pub at: Timestamp,
+}
+
+/// The effective setting, with the values that were set concurrently.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EffectiveSetting<T> {
+    /// The current value, which counts.
+    pub now: AuthoredSetting<T>,
+    /// Different values that were set concurrently: a conflict, if there are any.
+    pub conflicting_values: Vec<AuthoredSetting<T>>,
+    /// The review in which it was set; `None` before the first.
+    pub since: Option<ReviewId>,
+}
+
+impl<T> EffectiveSetting<T> {
+    /// Returns the current value and those that conflict with it, regardless of author and time.
+    pub fn values(&self) -> Vec<Option<&T>> {
+        let all = std::iter::once(&self.now).chain(&self.conflicting_values);
+        all.map(|it| it.value.as_ref()).collect()
+    }
+}
+
+/// Everything that is set for a review.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReviewSettings {
+    /// Baselines that narrow the framework.
+    pub baselines: Option<EffectiveSetting<BTreeSet<Name>>>,
+    /// Facts: numbers counted outside the questions.
+    pub facts: BTreeMap<Name, EffectiveSetting<Exact>>,
+    /// Target levels by node.
+    pub targets: BTreeMap<NodeId, EffectiveSetting<TargetLevel>>,
+    /// Targets at the closing of the review, if they were changed since. They are only shown; gaps use the current ones.
+    pub targets_at_closing: Option<BTreeMap<NodeId, TargetLevel>>,
+}
+
+impl ReviewSettings {
+    /// Returns the effective baselines.
+    pub fn baselines(&self) -> BTreeSet<Name> {
+        let setting = self.baselines.as_ref().and_then(|it| it.now.value.clone());
+        setting.unwrap_or_default()
+    }
+
+    /// Returns the effective facts.
+    pub fn facts(&self) -> BTreeMap<Name, Exact> {
+        current_values(&self.facts)
+    }
+
+    /// Returns the effective target of each node that has one.
+    pub fn targets(&self) -> BTreeMap<NodeId, TargetLevel> {
+        current_values(&self.targets)
+    }
+
+    /// Returns the setting that restores the current value of `key` after it was changed.
+    pub fn restoring_setting(&self, key: &SettingKey) -> Setting {
+        self.current_setting(key).unwrap_or_else(|| match key {
+            SettingKey::Target(node) => Setting::Target { node: node.clone(), target_level: None },
+            SettingKey::Baselines => Setting::Baselines(BTreeSet::new()),
+            SettingKey::Fact(id) => Setting::Fact { id: id.clone(), number: None },
+        })
+    }
+
+    /// Returns the current value of `key` as a setting; `None` if it was never set.
+    pub fn current_setting(&self, key: &SettingKey) -> Option<Setting> {
+        match key {
+            SettingKey::Target(node) => {
+                let target_level = self.targets.get(node)?.now.value.clone();
+                Some(Setting::Target { node: node.clone(), target_level })
+            }
+            SettingKey::Baselines => {
+                self.baselines.as_ref().map(|_| Setting::Baselines(self.baselines()))
+            }
+            SettingKey::Fact(id) => {
+                let number = self.facts.get(id)?.now.value.clone();
+                Some(Setting::Fact { id: id.clone(), number })
+            }
+        }
+    }
+
+    /// Counts the settings that are new or different since `before`.
+    pub fn count_changes_since(&self, before: Option<&Self>) -> usize {
+        let no_settings = Self::default();
+        let old = before.unwrap_or(&no_settings);
+        let facts = self.facts.iter().filter(|(it, setting)| old.facts.get(*it) != Some(*setting));
+        let targets =
+            self.targets.iter().filter(|(it, setting)| old.targets.get(*it) != Some(*setting));
+        let baselines = usize::from(self.baselines != old.baselines);
+        facts.count().saturating_add(targets.count()).saturating_add(baselines)
+    }
+
+    /// Returns whether nothing is set.
+    pub fn is_empty(&self) -> bool {
+        self.baselines.is_none() && self.facts.is_empty() && self.targets.is_empty()
+    }
+}
+
+fn current_values<T: Clone>(settings: &BTreeMap<Name, EffectiveSetting<T>>) -> BTreeMap<Name, T> {
+    let current = settings.iter().filter_map(|(id, it)| Some((id.clone(), it.now.value.clone()?)));
+    current.collect()
+}

@@ -1,0 +1,87 @@
+//! Tests of the shipped frameworks.
+
+use std::sync::Arc;
+
+use muster_model::{
+    answer::{Answer, AnswerValue},
+    evidence::Evidence,
+    framework::{Framework, shipped::*},
+    ids::MemberId,
+    scoring::{ScoringInputs, score_review},
+};
+
+#[test]
+fn every_shipped_pack_is_valid() {
+    let lines = check_shipped()
+        .into_iter()
+        .flat_map(|(name, problems)| problems.into_iter().map(move |it| format!("{name}: {it}")));
+    assert_eq!(lines.collect::<Vec<_>>(), Vec::<String>::new());
+    for framework in shipped_frameworks() {
+        let id = framework.pack().id.to_string();
+        assert_eq!(shipped_framework(&id), Some(framework), "{id} is found by its id");
+    }
+}
+
+#[test]
+fn a_shipped_pack_reads_back_from_its_canonical_form() {
+    for framework in shipped_frameworks() {
+        let bytes = framework.canonical_bytes();
+        let again = Framework::parse(&bytes, "").unwrap();
+        assert_eq!(again, *framework);
+        assert_eq!(again.canonical_bytes(), bytes);
+        let stored = postcard::to_stdvec(&*framework).unwrap();
+        assert_eq!(postcard::from_bytes::<Framework>(&stored).unwrap(), *framework);
+        assert!(postcard::from_bytes::<Framework>(&stored[..stored.len() - 1]).is_err());
+    }
+}
+
+#[test]
+fn another_language_changes_texts_and_nothing_else() {
+    let english = shipped_framework("five-dimensions").unwrap();
+    let german = english.in_language("de");
+    let title = &english.pack().title;
+    assert_eq!((english.localized(title), german.localized(title)), (&*title["en"], &*title["de"]));
+    assert_eq!(
+        (german.hash(), german.canonical_bytes()),
+        (english.hash(), english.canonical_bytes())
+    );
+    assert!(Arc::ptr_eq(&german, &german.in_language("de")));
+    for language in ["fr", "en"] {
+        assert_eq!(german.in_language(language), english, "{language}");
+    }
+}
+
+/// Returns the tier if all questions of each dimension have the given level (`-`: no answer). `record` is
+/// the date of the exercise record.
+fn tier(levels: [&str; 5], record: Option<&str>) -> Option<String> {
+    let framework = shipped_frameworks().remove(0);
+    let mut inputs = ScoringInputs::new("2026-11-21".parse().unwrap());
+    let member = MemberId::from_bytes([1; 16]);
+    for (dimension, level) in framework.dimensions().iter().zip(levels) {
+        for node in dimension.children.iter().filter(|it| it.scale.is_some() && level != "-") {
+            let mut answer = Answer::new(AnswerValue::Option(level.parse().unwrap()));
+            if let (Some(rule), Some(day)) = (&node.evidence, record) {
+                let day = Some(day.parse().unwrap());
+                answer.evidence.push(Evidence::of_text("minutes", &rule.kind, day));
+            }
+            inputs.answers_mut(node.id.clone()).insert(member, answer.into());
+        }
+    }
+    score_review(&framework, &inputs).tier.map(|it| it.id.to_string())
+}
+
+#[test]
+fn the_default_framework_gives_the_expected_tiers() {
+    let all = |level| [level; 5];
+    assert_eq!(tier(all("level2"), None).as_deref(), Some("early-stage"));
+    assert_eq!(tier(all("level3"), None).as_deref(), Some("strategic"));
+    assert_eq!(tier(all("level4"), None).as_deref(), Some("strategic"));
+    assert_eq!(tier(all("level4"), Some("2026-11-21")).as_deref(), Some("optimized"));
+    assert_eq!(tier(all("level5"), Some("2025-11-20")).as_deref(), Some("strategic"));
+    let mixed = ["level5", "level5", "level5", "level5", "level1"];
+    assert_eq!(tier(mixed, None).as_deref(), Some("early-stage"));
+    let mixed = ["level3", "level3", "level3", "level3", "level2"];
+    assert_eq!(tier(mixed, None).as_deref(), Some("strategic"));
+    let blank = ["level3", "level3", "level3", "level3", "-"];
+    assert_eq!(tier(blank, None), None);
+}

@@ -1,0 +1,59 @@
+//! Tests of dates and timestamps.
+
+use muster_model::time::*;
+
+#[test]
+fn a_typed_time_is_the_end_of_its_day_or_minute() {
+    let parsed = |text: &str| Timestamp::parse(text).map(|it| (it.to_string(), it.0 % 1000));
+    let end = Some(("2026-11-21 23:59 UTC".to_owned(), 999));
+    assert_eq!(parsed("2026-11-21"), end);
+    for text in ["2026-11-21 14:30", "2026-11-21T14:30Z", "2026-11-21 14:30 UTC"] {
+        assert_eq!(parsed(text), Some(("2026-11-21 14:30 UTC".to_owned(), 999)), "{text}");
+    }
+    for text in
+        ["", "yesterday", "2026-11-21 24:00", "2026-11-21 1:2:3", "1969-12-31", "2026-02-30"]
+    {
+        assert_eq!(parsed(text), None, "{text}");
+    }
+}
+
+#[test]
+fn every_day_of_four_centuries_converts_to_a_day_count_and_back() {
+    let mut last = Date::new(1800, 1, 1).unwrap().days_since_epoch() - 1;
+    for year in 1800..2200 {
+        for month in 1..=12 {
+            for date in (1..=31).filter_map(|day| Date::new(year, month, day)) {
+                assert_eq!(date.days_since_epoch(), last + 1);
+                assert_eq!(Date::of_days(date.days_since_epoch()), date);
+                last = date.days_since_epoch();
+            }
+        }
+    }
+    assert_eq!(Date::new(1970, 1, 1).unwrap().days_since_epoch(), 0);
+    assert_eq!(Timestamp(1_795_245_480_000).to_string(), "2026-11-21 07:18 UTC");
+}
+
+#[test]
+fn an_invalid_day_is_refused() {
+    for text in ["", "2026-02-29", "2026-13-01", "26-01-01", "2026-1-1", "0000-01-01", "+026-01-01"]
+    {
+        assert!(text.parse::<Date>().is_err(), "{text}");
+    }
+    assert_eq!("2024-02-29".parse::<Date>().unwrap().to_string(), "2024-02-29");
+}
+
+#[test]
+fn a_span_is_printed_in_its_usual_unit() {
+    for (days, span) in [
+        (1, "1 day"),
+        (30, "30 days"),
+        (90, "90 days"),
+        (92, "3 months"),
+        (183, "6 months"),
+        (365, "1 year"),
+        (400, "400 days"),
+        (730, "2 years"),
+    ] {
+        assert_eq!(CalendarSpan::from_days(days).to_string(), span);
+    }
+}
