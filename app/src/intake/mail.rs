@@ -82,7 +82,9 @@ fn read_headers(parsed: &ParsedMail<'_>) -> ReceivedMail {
     let from = from.and_then(|it| mailparse::addrparse_header(it).ok()?.extract_single_info());
     let address = from.as_ref().map(|it| it.addr.clone()).unwrap_or_default();
     let name = from.and_then(|it| it.display_name).filter(|it| !it.trim().is_empty());
-    let sent = mailparse::dateparse(&value("Date")).ok().and_then(|it| u64::try_from(it).ok());
+    // The parser returns 0 for a header that is missing or has no date.
+    let sent = mailparse::dateparse(&value("Date")).ok().filter(|it| *it != 0);
+    let sent = sent.and_then(|it| u64::try_from(it).ok());
     ReceivedMail {
         sender: name.unwrap_or_else(|| address.clone()),
         address,

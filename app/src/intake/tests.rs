@@ -104,6 +104,16 @@ fn a_quoted_request_contains_no_answers_and_no_unread_lines() {
 }
 
 #[test]
+fn a_mail_without_a_date_has_no_time() {
+    let sent = |header: &str| {
+        let mail = format!("From: ben@example.org\r\n{header}Subject: Re\r\n\r\nS1 3\r\n");
+        mail::read(mail.as_bytes()).unwrap().sent_ms
+    };
+    assert_eq!(sent("Date: Fri, 2 Jan 1970 00:00:00 +0000\r\n"), Some(86_400_000));
+    assert_eq!((sent(""), sent("Date: yesterday\r\n")), (None, None));
+}
+
+#[test]
 fn sample_replies_give_the_expected_answers() {
     let framework = framework::shipped_framework("five-dimensions").unwrap();
     let asked = question_text::prepare_questions(&framework);
