@@ -122,9 +122,18 @@ explain-respondents-not-applicable = { $n } von { $of } halten es für nicht anw
 explain-one-answer = eine Antwort
 explain-one-team = ein Team
 explain-one-role = eine Rolle
-explain-of-answers = { $n } Antworten
-explain-of-teams = { $n } Teams
-explain-of-roles = { $n } Rollen
+explain-of-answers = { $n ->
+    [one] { $n } Antwort
+   *[other] { $n } Antworten
+}
+explain-of-teams = { $n ->
+    [one] { $n } Team
+   *[other] { $n } Teams
+}
+explain-of-roles = { $n ->
+    [one] { $n } Rolle
+   *[other] { $n } Rollen
+}
 explain-all-weights-zero = die Stimmen haben kein Gewicht
 explain-open-question = offene Frage
 explain-outside-baseline = außerhalb der Teilmenge

@@ -123,8 +123,14 @@ explain-one-answer = one answer
 explain-one-team = one team
 explain-one-role = one role
 explain-of-answers = { $n }
-explain-of-teams = { $n } teams
-explain-of-roles = { $n } roles
+explain-of-teams = { $n ->
+    [one] { $n } team
+   *[other] { $n } teams
+}
+explain-of-roles = { $n ->
+    [one] { $n } role
+   *[other] { $n } roles
+}
 explain-all-weights-zero = the answers carry no weight
 explain-open-question = open question
 explain-outside-baseline = outside the baseline
