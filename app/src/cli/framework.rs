@@ -196,7 +196,7 @@ pub(super) fn find_framework(
 fn write_framework(framework: &Framework, file: &Path) -> Result<Vec<u8>, Failure> {
     let extension = file.extension().and_then(|it| it.to_str()).unwrap_or_default();
     match extension.to_ascii_lowercase().as_str() {
-        "json" => Ok(framework.canonical_bytes()),
+        "json" => Ok(export::export_json(framework)),
         "yaml" | "yml" => Ok(export::export_yaml(framework)),
         "csv" => Ok(export::export_csv(framework)),
         "xlsx" => export::export_xlsx(framework).map_err(|err| {

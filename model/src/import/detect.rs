@@ -28,6 +28,8 @@ pub(super) fn import_detected(
 enum SourceNotation {
     Json,
     Yaml,
+    /// Only Muster's own packs are written in TOML.
+    Toml,
     Xml,
     Csv,
 }
@@ -44,6 +46,7 @@ fn import_one_file(
     match detect_notation(&delimited::decode(file)?.text, file.path) {
         SourceNotation::Json => import_tree(file, &source::read_json(file)?, options),
         SourceNotation::Yaml => import_tree(file, &source::read_yaml(file, notes)?, options),
+        SourceNotation::Toml => import_muster_pack(file),
         SourceNotation::Csv => import_tables(file, vec![table::read_csv(file)?], options),
         SourceNotation::Xml if oscal::xml::is_oscal(source::read_text(file)?) => {
             import_tree(file, &oscal::xml::read_xml(file)?, options)
@@ -69,7 +72,10 @@ fn import_folder(
                 oscal::xml::read_xml(file)
             }
             SourceNotation::Yaml if has_yaml_extension(file.path) => source::read_yaml(file, notes),
-            SourceNotation::Yaml | SourceNotation::Xml | SourceNotation::Csv => {
+            SourceNotation::Yaml
+            | SourceNotation::Toml
+            | SourceNotation::Xml
+            | SourceNotation::Csv => {
                 skipped_files += 1;
                 continue;
             }
@@ -140,6 +146,7 @@ fn detect_notation(text: &str, path: &str) -> SourceNotation {
         Some("csv" | "tsv") => return SourceNotation::Csv,
         Some("json") => return SourceNotation::Json,
         Some("yaml" | "yml") => return SourceNotation::Yaml,
+        Some("toml") => return SourceNotation::Toml,
         Some(_) | None => {}
     }
     if start.starts_with('{') {

@@ -81,6 +81,13 @@ pub fn export_xlsx(framework: &Framework) -> Result<Vec<u8>, ExportError> {
     Ok(workbook::write_workbook(&filled)?)
 }
 
+/// Writes a framework as a pack in JSON, with one value a line.
+pub fn export_json(framework: &Framework) -> Vec<u8> {
+    // All keys of a pack are text, so this can't fail.
+    let value = serde_json::to_value(framework.pack()).unwrap_or_default();
+    format!("{value:#}\n").into_bytes()
+}
+
 /// Writes a framework as a pack in YAML.
 pub fn export_yaml(framework: &Framework) -> Vec<u8> {
     // All keys of a pack are text, so this can't fail.

@@ -3,9 +3,12 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
-use muster_model::framework::{
-    Framework, PackProblem,
-    parse::{json, tree},
+use muster_model::{
+    framework::{
+        Framework, PackProblem,
+        parse::{json, tree},
+    },
+    import::{ImportOptions, SourceFile, export, import_framework},
 };
 use proptest::prelude::*;
 
@@ -116,6 +119,11 @@ colour = {shade = [1, 1.5, "dark"]}
     let yaml = tiny_framework();
     let json = yaml.canonical_bytes();
     assert_eq!(Framework::parse(toml.as_bytes(), "tiny.toml").unwrap(), yaml);
+    let file = SourceFile { path: "tiny.toml", bytes: toml.as_bytes() };
+    assert_eq!(import_framework(&[file], &ImportOptions::default()).unwrap().framework, yaml);
+    let exported = export::export_json(&yaml);
+    assert!(exported.starts_with(b"{\n  \""), "each value has a line");
+    assert_eq!(Framework::parse(&exported, "tiny.json").unwrap(), yaml);
     assert_eq!(Framework::parse(toml.as_bytes(), "").unwrap(), yaml);
     assert_eq!(Framework::parse(&json, "tiny.json").unwrap(), yaml);
     assert_eq!(Framework::parse(&json, "").unwrap(), yaml);
@@ -417,6 +425,13 @@ fn json_and_toml_errors_are_reported_with_their_line() {
     expect![[r#"
         line 1: the text holds an escape or a control character JSON does not allow: found “\"\\q\"}” (this is not JSON; look at commas, quotes and brackets here)
     "#]].assert_eq(&json_problems("{\"a\": \"\\q\"}"));
+    for (text, what) in [
+        ("{\"a\": \"b,\n \"c\": 1}", "line 1: the text has no closing quote in this line"),
+        ("{\n\"a\": \"b", "line 2: the file ends inside a text"),
+        ("{\"a\": 1,\n}", "line 2: the last entry of a table is followed by a comma"),
+    ] {
+        assert!(json_problems(text).starts_with(what), "{}", json_problems(text));
+    }
     let toml_problems = |text: &str| render(&problems(text.as_bytes(), "a.toml"));
     expect![[r"
         line 2: this is not TOML: string values must be quoted, expected literal string (look at this line: quotes, brackets, keys that stand twice)

@@ -131,18 +131,24 @@ impl<'a> JsonReader<'a> {
     }
 
     fn read_string(&mut self) -> Result<String, PackProblem> {
-        const EXPECTED: &str = "text in double quotes is expected";
+        if self.rest.starts_with('}') {
+            return self.fail("the last entry of a table is followed by a comma");
+        }
         if !self.rest.starts_with('"') {
-            return self.fail(EXPECTED);
+            return self.fail("text in double quotes is expected");
         }
         let mut texts = serde_json::Deserializer::from_str(self.rest).into_iter::<String>();
         let text = match texts.next() {
             Some(Ok(text)) => text,
+            // A line break ends the text with an error, which is then placed in the next line.
+            Some(Err(err)) if err.line() > 1 => {
+                return self.fail("the text has no closing quote in this line");
+            }
             Some(Err(err)) if !err.is_eof() => {
                 return self
                     .fail("the text holds an escape or a control character JSON does not allow");
             }
-            Some(Err(_)) | None => return self.fail(EXPECTED),
+            Some(Err(_)) | None => return self.fail("the file ends inside a text"),
         };
         self.advance(texts.byte_offset());
         self.budget.add_value(self.line, text.len())?;
