@@ -78,7 +78,8 @@ const AREAS: &[MessageArea] = &[
 
 /// Returns the position in [`AREAS`] of the area that `key` belongs to.
 fn area_of(key: &str) -> Option<usize> {
-    // A hyphen is sorted before every letter, so no other name stands between a key and the name that it begins with.
+    // The area is the last one whose name is sorted before the key. In `report-title`, the hyphen is sorted before the
+    // `s` of `reports`.
     AREAS.partition_point(|it| it.name < key).checked_sub(1)
 }
 
@@ -128,9 +129,9 @@ pub(super) struct MessageCatalog {
 impl MessageCatalog {
     /// Returns the messages of `language`.
     pub(super) fn new(language: Locale) -> &'static Self {
-        static ENGLISH: MessageCatalog = MessageCatalog::unread(Locale::English);
-        static GERMAN: MessageCatalog = MessageCatalog::unread(Locale::German);
-        static PSEUDO: MessageCatalog = MessageCatalog::unread(Locale::Pseudo);
+        static ENGLISH: MessageCatalog = MessageCatalog::unparsed(Locale::English);
+        static GERMAN: MessageCatalog = MessageCatalog::unparsed(Locale::German);
+        static PSEUDO: MessageCatalog = MessageCatalog::unparsed(Locale::Pseudo);
         match language {
             Locale::English => &ENGLISH,
             Locale::German => &GERMAN,
@@ -138,7 +139,8 @@ impl MessageCatalog {
         }
     }
 
-    const fn unread(language: Locale) -> Self {
+    /// Returns a catalog of which no area is parsed yet.
+    const fn unparsed(language: Locale) -> Self {
         Self { language, areas: [const { OnceLock::new() }; AREAS.len()] }
     }
 

@@ -237,6 +237,7 @@ pub fn run_in_background<T: Send + 'static>(
     BackgroundTask(receiver)
 }
 
+/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
 fn start_thread(work: Box<dyn FnOnce() + Send>) {
     if let Err(err) = thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work) {
         tracing::warn!(%err, "no thread for a background task");

@@ -39,7 +39,7 @@ impl<'de> Deserialize<'de> for Framework {
     }
 }
 
-/// Reads canonical bytes without checking the pack.
+/// Reads canonical bytes without checking the pack. It isn't generic, so it is compiled once, in this package.
 fn read_canonical(bytes: &[u8]) -> serde_json::Result<Framework> {
     Ok(Framework::with_canonical_bytes(bytes, serde_json::from_slice(bytes)?))
 }

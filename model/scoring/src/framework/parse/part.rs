@@ -95,9 +95,11 @@ pub(crate) fn read_part<T: DeserializeOwned>(
     part
 }
 
-/// Keys of a part that aren't simply read from the file; see [`read_part`].
+/// Keys of a part that need special treatment.
 struct PartKeys<'a> {
+    /// A valid value for every key that the part requires.
     defaults: &'a Map<String, Value>,
+    /// Keys that the caller of [`read_part`] reads itself.
     separate: &'a [&'a str],
 }
 

@@ -16,6 +16,7 @@ pub const MAX_DEPTH: usize = 64;
 /// A value with the line on which it begins.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LocatedValue {
+    /// Line in the file, the first being 1.
     pub line: u32,
     pub data: ValueData,
 }
@@ -36,6 +37,7 @@ pub enum ValueData {
 #[derive(Debug, Clone, PartialEq)]
 pub struct TableEntry {
     pub key: String,
+    /// Line of the key, the first being 1.
     pub line: u32,
     pub value: LocatedValue,
 }
@@ -47,10 +49,12 @@ impl LocatedValue {
         Some(&found.value)
     }
 
+    /// Returns the entries in the order of the file, if this is a table.
     pub fn entries(&self) -> Option<&[TableEntry]> {
         if let ValueData::Table(entries) = &self.data { Some(entries) } else { None }
     }
 
+    /// Returns the items, if this is a list.
     pub fn items(&self) -> Option<&[Self]> {
         if let ValueData::List(items) = &self.data { Some(items) } else { None }
     }
@@ -152,7 +156,7 @@ impl LocatedValue {
 
     /// Converts to JSON, with each number as the text that was written.
     pub fn to_value_with_text_numbers(&self) -> Value {
-        self.convert(text_value, text_value)
+        self.convert(string_value, string_value)
     }
 
     /// Converts to JSON. Numbers that a floating-point value would change become text.
@@ -167,7 +171,7 @@ impl LocatedValue {
             ValueData::Bool(it) => Value::Bool(*it),
             ValueData::Whole(it) => whole(it),
             ValueData::Float(it) => float(it),
-            ValueData::Text(it) => text_value(it),
+            ValueData::Text(it) => string_value(it),
             ValueData::List(items) => items.iter().map(|it| it.convert(whole, float)).collect(),
             ValueData::Table(entries) => {
                 let mut table = Map::new();
@@ -180,14 +184,14 @@ impl LocatedValue {
     }
 }
 
-fn text_value(text: &str) -> Value {
+fn string_value(text: &str) -> Value {
     Value::String(text.to_owned())
 }
 
 /// Converts a number with a fraction to JSON. One that would then be written differently becomes text.
 fn unchanged_float_value(text: &str) -> Value {
     let number = serde_json::from_str::<serde_json::Number>(text).ok();
-    number.filter(|it| it.to_string() == text).map_or_else(|| text_value(text), Value::Number)
+    number.filter(|it| it.to_string() == text).map_or_else(|| string_value(text), Value::Number)
 }
 
 /// Converts an integer to JSON. One that doesn't fit 64 bits becomes text, which [`Exact`](crate::scoring::Exact)
