@@ -20,20 +20,34 @@ pub enum OpenAnswersError {
 
 /// Opens answers and site cards that are encrypted for one device. It can't sign or write as that device.
 #[derive(Clone)]
-pub struct AnswerOpener(age::x25519::Identity);
+pub struct AnswerOpener(Vec<age::x25519::Identity>);
 
 impl AnswerOpener {
     /// Creates the opener for answers encrypted for the device of `identity`.
     pub fn new(identity: &crate::identity::Identity) -> Self {
-        Self(identity.age_identity().clone())
+        Self(vec![identity.age_identity().clone()])
+    }
+
+    /// Returns an opener that also has the keys `others`.
+    pub(crate) fn with_identities(
+        mut self,
+        others: impl Iterator<Item = age::x25519::Identity>,
+    ) -> Self {
+        self.0.extend(others);
+        self
     }
 
     pub fn open(&self, file: &[u8]) -> Result<Vec<u8>, OpenAnswersError> {
-        let opened = keys::open_age_file(file, &self.0, MAX_CONTENT);
-        opened.map(|it| it.to_vec()).map_err(|err| match err {
-            AgeFileError::OtherKey => OpenAnswersError::OtherDevices,
-            AgeFileError::Damaged | AgeFileError::TooLong => OpenAnswersError::Damaged,
-        })
+        for identity in self.0.iter().rev() {
+            match keys::open_age_file(file, identity, MAX_CONTENT) {
+                Ok(content) => return Ok(content.to_vec()),
+                Err(AgeFileError::OtherKey) => {}
+                Err(AgeFileError::Damaged | AgeFileError::TooLong) => {
+                    return Err(OpenAnswersError::Damaged);
+                }
+            }
+        }
+        Err(OpenAnswersError::OtherDevices)
     }
 }
 

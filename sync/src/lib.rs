@@ -4,7 +4,7 @@
 //! - [`replica`]: one workspace on this device; [`store`]: its log in a database; [`files`]: its attached files
 //! - [`engine`]: the sync protocol as a state machine without I/O; [`wire`]: its messages as bytes
 //! - [`net`], [`relay`]: connections to other devices; the only modules that name iroh
-//! - [`envelope`], [`bundle`], [`ticket`], [`answer_opener`]: signed and encrypted formats
+//! - [`envelope`], [`bundle`], [`ticket`], [`answer_opener`], [`request_book`]: signed and encrypted formats
 //! - [`identity`], [`keys`], [`crypto_provider`]: keys, and what is done with them
 
 pub mod answer_opener;
@@ -21,6 +21,7 @@ pub mod node;
 pub mod refusal;
 pub mod relay;
 pub mod replica;
+pub mod request_book;
 pub mod store;
 pub mod ticket;
 pub mod wire;

@@ -12,6 +12,7 @@ mod device_logs;
 mod erasure;
 mod founding;
 mod framework_packs;
+mod guest_requests;
 mod guests;
 mod ingest;
 mod join;

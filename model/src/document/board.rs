@@ -15,7 +15,7 @@ use self::entry::{
 use super::{AuthoredValue, DocumentEdit, InvalidEdit, PastValue, shared_document::SharedDocument};
 use crate::{
     edit::{Agreement, SharedDecision},
-    ids::{ActionId, DeviceId, EditId, MemberId, NodeId, ReviewId},
+    ids::{ActionId, DeviceId, EditId, KeyId, MemberId, NodeId, ReviewId},
     plan::{ActionEntry, ActionField, ActionState},
     setting::{Setting, SettingKey},
     time::Timestamp,
@@ -53,6 +53,8 @@ pub enum BoardEdit {
     Plan { action: ActionId, entry: ActionEntry },
     /// Writes the status of an action that is assigned to the author, who may have no right to plan.
     ReportStatus { action: ActionId, status: ActionState },
+    /// Adds requests to guests. Their secrets and addresses are sealed with `key`, which only facilitators have.
+    Requests { key: KeyId, sealed: String },
 }
 
 /// Settings by the review in which they were made (`None`: before the first review) and by key. Each has all its
@@ -116,7 +118,9 @@ impl Board<'_> {
                     read_status_report(text).filter(|_| field == ActionField::Status.name());
                 status.is_some_and(|it| !matches!(it, ActionState::Dropped(_)))
             }
-            Some(BoardKey::Agreed(..) | BoardKey::Setting(..)) | None => false,
+            Some(BoardKey::Agreed(..) | BoardKey::Setting(..) | BoardKey::Requests(..)) | None => {
+                false
+            }
         })
     }
 
@@ -124,7 +128,10 @@ impl Board<'_> {
     pub fn questions_in(edit: &DocumentEdit) -> BTreeSet<NodeId> {
         let question = |key: &str| match BoardKey::parse(key)? {
             BoardKey::Agreed(_, question) | BoardKey::Comment(_, question, _) => Some(question),
-            BoardKey::Setting(..) | BoardKey::Action(..) | BoardKey::ActionComment(..) => None,
+            BoardKey::Setting(..)
+            | BoardKey::Action(..)
+            | BoardKey::ActionComment(..)
+            | BoardKey::Requests(..) => None,
         };
         edit.written_keys().filter_map(question).collect()
     }
@@ -210,6 +217,18 @@ impl Board<'_> {
             replaced: it.replaced.iter().map(read).collect(),
         };
         self.0.history(&key, heads).into_iter().map(read_past).collect()
+    }
+
+    /// Returns the sealed requests to guests, each with its key, in the same order on every device.
+    pub fn sealed_requests(self) -> Vec<(KeyId, AuthoredValue<String>)> {
+        let mut requests = Vec::new();
+        for (key, values) in self.entries(None) {
+            let BoardKey::Requests(key, _) = key else { continue };
+            let read =
+                |it: &AuthoredValue<String>| Some((key, it.with_value(from_json(&it.value)?)));
+            requests.extend(values.iter().filter_map(read));
+        }
+        requests
     }
 
     /// Returns the settings as of `heads`, or the current ones for `None`. A value that this version can't read is left
@@ -309,7 +328,8 @@ fn later_decisions(
             | BoardKey::Comment(..)
             | BoardKey::ActionComment(..)
             | BoardKey::Setting(..)
-            | BoardKey::Action(..) => None,
+            | BoardKey::Action(..)
+            | BoardKey::Requests(..) => None,
         };
         let new = values.iter().filter(|it| !known.contains(&it.edit));
         later.extend(new.filter_map(|it| Some(it.with_value(read(&it.value)?))));

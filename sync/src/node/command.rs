@@ -22,6 +22,7 @@ use crate::{
     identity::{RecoverySecret, SignedStatement},
     refusal::EditRefusal,
     replica::{BundleSummary, VerifyProblem, WriteError},
+    request_book::{AskedMember, RequestBook},
     ticket::Ticket,
 };
 
@@ -168,6 +169,10 @@ pub enum NodeCommand {
     },
     /// Returns all answers that were recorded for guests in open reviews.
     GuestHistory { workspace: WorkspaceId },
+    /// Returns the requests that facilitators sent, with their secrets and addresses.
+    RequestBook { workspace: WorkspaceId },
+    /// Records that members are asked for their answers by mail, sheet or web page, and returns all requests.
+    RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> },
     /// Returns all agreed answers, including replaced ones.
     AgreementHistory { workspace: WorkspaceId },
     /// Returns a lane or board as a plain Automerge file.
@@ -322,6 +327,8 @@ pub enum CommandReply {
     Address(DeviceAddress),
     History(QuestionHistory),
     GuestHistory(Arc<GuestHistory>),
+    /// Requests that facilitators sent.
+    RequestBook(Arc<RequestBook>),
     AgreementHistory(Vec<PastAgreement>),
     /// An Automerge file; `None` if this device can read nothing there.
     Document(Option<Vec<u8>>),

@@ -180,7 +180,7 @@ impl Replica {
         self.write_board(assessment, &[BoardEdit::CommentAction { action, text }], now)
     }
 
-    fn write_board(
+    pub(super) fn write_board(
         &mut self,
         assessment: AssessmentId,
         edits: &[BoardEdit],

@@ -288,7 +288,7 @@ impl Replica {
     /// whether anything was written.
     ///
     /// These are confirmations for the logs of removed devices, revocations of leftover stand-in devices, announcements
-    /// of lane keys, renewed submissions, complaints and control keys.
+    /// of lane keys, renewed submissions, complaints, request keys and control keys.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
         // members.
@@ -300,6 +300,7 @@ impl Replica {
             wrote = true;
         }
         wrote |= self.write_complaint()?;
+        wrote |= self.write_due_request_keys()?;
         Ok(self.write_due_keys(now)? || wrote)
     }
 

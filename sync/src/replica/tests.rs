@@ -28,6 +28,7 @@ use crate::{
 mod bundles;
 mod erasure;
 mod gaps;
+mod guest_requests;
 mod guests;
 mod join_by_file;
 mod joining;

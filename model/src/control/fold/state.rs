@@ -312,6 +312,11 @@ impl ControlState {
         cards.filter(move |it| it.recorder.is_none_or(is_recorded))
     }
 
+    /// Returns the devices of facilitators and owners.
+    pub fn facilitator_cards(&self) -> impl Iterator<Item = &DeviceCard> {
+        self.device_cards().filter(|(it, _)| it.role >= Role::Facilitator).map(|(_, card)| card)
+    }
+
     /// Returns every admitted device with its member.
     pub fn device_cards(&self) -> impl Iterator<Item = (&Member, &DeviceCard)> {
         self.members.values().flat_map(|member| member.devices.iter().map(move |it| (member, it)))

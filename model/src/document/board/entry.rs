@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::BoardEdit;
 use crate::{
-    ids::{ActionId, NodeId, ReviewId},
+    ids::{ActionId, KeyId, NodeId, ReviewId},
     plan::{ActionEntry, ActionField, ActionState},
     setting::{Setting, SettingKey},
 };
@@ -19,6 +19,8 @@ pub(super) enum BoardKey {
     Setting(Option<ReviewId>, SettingKey),
     /// A field of an action, by name. A later version may have more fields.
     Action(ActionId, String),
+    /// Requests to guests, with the key that seals them. Like a comment, the entry can't be overwritten.
+    Requests(KeyId, CommentId),
 }
 
 /// Id of a comment, derived from the edit that writes it, so that no later edit can overwrite the comment.
@@ -56,6 +58,7 @@ impl BoardKey {
                 Self::Comment(*review, question.clone(), comment)
             }
             BoardEdit::CommentAction { action, .. } => Self::ActionComment(*action, comment),
+            BoardEdit::Requests { key, .. } => Self::Requests(*key, comment),
             BoardEdit::Set { review, setting } => Self::Setting(*review, setting.key()),
             BoardEdit::Plan { action, entry } => {
                 Self::Action(*action, entry.field().name().to_owned())
@@ -77,10 +80,12 @@ impl BoardKey {
         to_json(self)
     }
 
-    /// Returns the id in the key of a comment; `None` for other keys.
+    /// Returns the id in the key of a comment or of requests; `None` for other keys.
     pub(super) fn comment_id(key: &str) -> Option<CommentId> {
         match Self::parse(key)? {
-            Self::Comment(_, _, id) | Self::ActionComment(_, id) => Some(id),
+            Self::Comment(_, _, id) | Self::ActionComment(_, id) | Self::Requests(_, id) => {
+                Some(id)
+            }
             Self::Agreed(..) | Self::Setting(..) | Self::Action(..) => None,
         }
     }
@@ -95,6 +100,7 @@ pub(super) fn entry_text(edit: &BoardEdit, sort_key: u64) -> String {
         }
         BoardEdit::Set { setting, .. } => to_json(setting),
         BoardEdit::Plan { entry, .. } => to_json(entry),
+        BoardEdit::Requests { sealed, .. } => to_json(sealed),
         BoardEdit::ReportStatus { status, .. } => to_json(&StatusReport::Reported(*status)),
     }
 }

@@ -155,6 +155,15 @@ impl NodeActor {
                 let replica = &mut self.open_workspace(workspace)?.replica;
                 CommandReply::GuestHistory(Arc::new(replica.read_fully(|it| it.guest_history())?))
             }
+            Command::RequestBook { workspace } => {
+                let replica = &self.open_workspace(workspace)?.replica;
+                CommandReply::RequestBook(Arc::new(replica.request_book()))
+            }
+            Command::RecordRequests { workspace, review, asked } => {
+                let open = self.open_workspace(workspace)?;
+                let book = open.write(|it| it.record_requests(review, &asked, clock::now()))?;
+                CommandReply::RequestBook(Arc::new(book))
+            }
             Command::AgreementHistory { workspace } => {
                 let replica = &self.open_workspace(workspace)?.replica;
                 CommandReply::AgreementHistory(replica.agreement_history())

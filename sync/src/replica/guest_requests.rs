@@ -1,0 +1,231 @@
+//! Storage of the [requests](crate::request_book) that facilitators sent, and the keys that seal them.
+//!
+//! Requests are entries of their assessment's board. So only facilitators can write them, and they are erased with the
+//! assessment. All members can read a board, so each entry is sealed with a *request key*. A device creates its own
+//! request key, and replaces it when a device that got a copy may no longer read requests. Copies travel in the keys
+//! stream, to the devices of facilitators and owners and to the recovery key.
+//!
+//! **Invariant:** a key is passed on only if it opens an entry. Otherwise a facilitator could name any key in an
+//! entry, such as another facilitator's lane key in a strict review, and would be sent a copy.
+
+use std::collections::BTreeSet;
+
+use data_encoding::BASE64;
+use muster_model::{
+    control::{
+        fold::{ControlState, RejectReason},
+        op::{DeviceCard, Role},
+    },
+    document::BoardEdit,
+    ids::{AssessmentId, DeviceId, KeyId, ReviewId},
+    time::Timestamp,
+};
+use serde::{Deserialize, Serialize};
+
+use super::{Replica, WriteError, key_distribution::wrap_key_with_id, write::refuse_edit};
+use crate::{
+    answer_opener::AnswerOpener,
+    encoding::decode_exact,
+    keys::{ContentKey, KeysPayload},
+    refusal::EditRefusal,
+    request_book::{AskedMember, RequestBook, RequestExposure, SentRequest},
+};
+
+/// Content of an entry: the requests that were recorded at once.
+#[derive(Serialize, Deserialize)]
+struct RequestBatch {
+    /// Higher than the sort key of every batch that the author had seen.
+    sort_key: u64,
+    requests: Vec<SentRequest>,
+}
+
+/// An entry that this device could open.
+struct OpenedBatch {
+    batch: RequestBatch,
+    key: ContentKey,
+    author: DeviceId,
+    exposure: RequestExposure,
+}
+
+impl Replica {
+    /// Returns the requests that this device can read, without those of removed reviews.
+    pub fn request_book(&self) -> RequestBook {
+        let mut requests = Vec::new();
+        for OpenedBatch { batch, exposure, .. } in self.opened_batches() {
+            requests.extend(batch.requests.into_iter().map(|it| SentRequest { exposure, ..it }));
+        }
+        requests.retain(|it| self.control().review(it.review).is_some());
+        RequestBook::new(requests, AnswerOpener::new(&self.identity))
+    }
+
+    /// Makes sure that each of `asked` has a request in `review`, and that the review has a key for web pages.
+    ///
+    /// A member keeps their code, unless the address changes or the code is [exposed](RequestExposure).
+    pub fn record_requests(
+        &mut self,
+        review: ReviewId,
+        asked: &[AskedMember],
+        now: Timestamp,
+    ) -> Result<RequestBook, WriteError> {
+        self.in_transaction(|it| it.write_requests(review, asked, now))?;
+        Ok(self.request_book())
+    }
+
+    fn write_requests(
+        &mut self,
+        review: ReviewId,
+        asked: &[AskedMember],
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        if self.my_role() < Some(Role::Facilitator) {
+            return refuse_edit(RejectReason::NotFacilitator);
+        }
+        let assessment = self.control().review(review).ok_or(EditRefusal::NoReview)?.assessment;
+        let requests = self.missing_requests(review, asked)?;
+        if requests.is_empty() {
+            return Ok(());
+        }
+        let earlier = self.opened_batches();
+        let sort_key = earlier.last().map_or(0, |it| it.batch.sort_key).saturating_add(1);
+        let me = self.identity.device_id();
+        let own =
+            earlier.iter().rfind(|it| it.author == me && it.exposure == RequestExposure::None);
+        let key = match own {
+            Some(own) => own.key.clone(),
+            None => self.create_request_key()?,
+        };
+        let content = postcard::to_stdvec(&RequestBatch { sort_key, requests }).unwrap_or_default();
+        let sealed = key.seal(self.crypto.random_bytes()?, &batch_context(assessment), &content);
+        let edit = BoardEdit::Requests { key: key.id(), sealed: BASE64.encode(&sealed) };
+        self.write_board(assessment, &[edit], now)?;
+        Ok(())
+    }
+
+    /// Returns new requests for those of `asked` who have no usable one, and for the web pages if they have none.
+    fn missing_requests(
+        &self,
+        review: ReviewId,
+        asked: &[AskedMember],
+    ) -> Result<Vec<SentRequest>, WriteError> {
+        let book = self.request_book();
+        let people = asked.iter().map(|it| {
+            let address = it.address.as_deref().unwrap_or_else(|| book.address(review, it.member));
+            (Some(it.member), address.trim())
+        });
+        let mut missing = Vec::new();
+        for (member, address) in people.chain([(None, "")]) {
+            let exposure = RequestExposure::None;
+            let latest = book.latest(review, member);
+            if latest.is_none_or(|it| it.address != address || it.exposure != exposure) {
+                let (address, secret) = (address.to_owned(), self.crypto.random_bytes()?);
+                missing.push(SentRequest { review, member, address, secret, exposure });
+            }
+        }
+        Ok(missing)
+    }
+
+    /// Creates a request key, and writes a copy of it for each reader.
+    fn create_request_key(&mut self) -> Result<ContentKey, WriteError> {
+        let key = ContentKey::from_bytes(self.crypto.random_bytes()?);
+        let wraps = wrap_key_with_id(&*self.crypto, &key, self.control().facilitator_cards());
+        self.write_keys(&KeysPayload { wraps, links: Vec::new() })?;
+        Ok(key)
+    }
+
+    /// Sends the request keys to the readers that lack them. Returns whether anything was written.
+    pub(super) fn write_due_request_keys(&mut self) -> Result<bool, WriteError> {
+        let (control, me) = (self.control(), self.identity.device_id());
+        // This runs after every change, so the boards are read only if the keys stream shows a reader without a copy.
+        let mut copies = self.state.keys.senders.keys();
+        let may_be_due = copies.any(|(key, device)| {
+            *device == me && !control.names_key(key) && !self.readers_without(*key).is_empty()
+        });
+        if !may_be_due || self.my_role() < Some(Role::Facilitator) {
+            return Ok(false);
+        }
+        let (mut sent, mut wraps) = (BTreeSet::new(), Vec::new());
+        for OpenedBatch { key, .. } in self.opened_batches() {
+            if sent.insert(key.id()) {
+                wraps.extend(wrap_key_with_id(&*self.crypto, &key, self.readers_without(key.id())));
+            }
+        }
+        if wraps.is_empty() {
+            return Ok(false);
+        }
+        self.in_transaction(|it| it.write_keys(&KeysPayload { wraps, links: Vec::new() }))?;
+        Ok(true)
+    }
+
+    /// Returns the readers to which this device should send the request key `key`.
+    fn readers_without(&self, key: KeyId) -> Vec<&DeviceCard> {
+        let (receivers, me) = (self.receivers_of(key), self.identity.device_id());
+        let lacks_key = |it: &&DeviceCard| {
+            !receivers.contains(&it.device) || self.state.keys.should_send(key, it.device, me)
+        };
+        self.control().facilitator_cards().filter(lacks_key).collect()
+    }
+
+    /// Returns the devices that were sent the request key `key`. Copies by members who never were facilitators are
+    /// ignored: they can only be forgeries.
+    fn receivers_of(&self, key: KeyId) -> BTreeSet<DeviceId> {
+        let copies = self.state.keys.senders.iter().filter(|((id, _), senders)| {
+            *id == key && senders.iter().any(|it| was_facilitator(self.control(), it))
+        });
+        copies.map(|((_, device), _)| *device).collect()
+    }
+
+    /// Returns the entries of all boards that this device can open, the oldest first.
+    fn opened_batches(&self) -> Vec<OpenedBatch> {
+        let control = self.control();
+        let mut opened = Vec::new();
+        for assessment in control.assessments.keys() {
+            let Some(board) = self.state.views.board(*assessment) else { continue };
+            for (id, entry) in board.sealed_requests() {
+                let Some(key) = self.state.keys.keyring.get(&id) else { continue };
+                let Some(batch) = open_batch(key, *assessment, &entry.value) else { continue };
+                let holders = self.receivers_of(id).into_iter().chain([entry.device]);
+                let exposure = holders.map(|it| exposure_to(control, it)).max().unwrap_or_default();
+                opened.push(OpenedBatch {
+                    batch,
+                    key: key.clone(),
+                    author: entry.device,
+                    exposure,
+                });
+            }
+        }
+        opened.sort_by_key(|it| it.batch.sort_key);
+        opened
+    }
+}
+
+/// Returns the associated data with which the entries of an assessment are sealed.
+fn batch_context(assessment: AssessmentId) -> Vec<u8> {
+    [b"muster requests v1".as_slice(), assessment.as_bytes()].concat()
+}
+
+fn open_batch(key: &ContentKey, assessment: AssessmentId, text: &str) -> Option<RequestBatch> {
+    let sealed = BASE64.decode(text.as_bytes()).ok()?;
+    decode_exact(&key.open(&batch_context(assessment), &sealed)?)
+}
+
+/// Returns whether `device` belongs or belonged to a member who was a facilitator or an owner at some time.
+fn was_facilitator(control: &ControlState, device: &DeviceId) -> bool {
+    let roles = control.member_id_of(device).and_then(|it| control.role_histories.get(&it));
+    roles.is_some_and(|roles| {
+        roles.first >= Role::Facilitator
+            || roles.later.iter().any(|it| it.role >= Role::Facilitator)
+    })
+}
+
+/// Returns the exposure of a request that `holder` can open.
+fn exposure_to(control: &ControlState, holder: DeviceId) -> RequestExposure {
+    if control.facilitator_cards().any(|it| it.device == holder) {
+        return RequestExposure::None;
+    }
+    match control.member_id_of(&holder).and_then(|it| control.members.get(&it)) {
+        Some(it) if it.removed.is_some() || it.role < Role::Facilitator => {
+            RequestExposure::FormerFacilitator
+        }
+        Some(_) | None => RequestExposure::FormerDevice,
+    }
+}

@@ -1,0 +1,126 @@
+//! Tests of requests to guests: the members who can read their secrets and addresses.
+
+use muster_model::{control::op::WrappedKey, document::BoardEdit, edit::GuestEdit};
+
+use super::*;
+use crate::{
+    keys::{ContentKey, KeysPayload},
+    request_book::{AskedMember, RequestBook},
+};
+
+/// Ana's workspace with an open review and the guest Dora.
+struct Asking {
+    ana: Replica,
+    assessment: AssessmentId,
+    review: ReviewId,
+    dora: MemberId,
+}
+
+impl Asking {
+    fn new() -> Self {
+        let mut ana = new_workspace();
+        let assessment = create_assessment(&mut ana);
+        let (title, secrecy, assignments) = ("H2".to_owned(), Secrecy::Blind, Vec::new());
+        let open = Edit::OpenReview { assessment, title, secrecy, due: None, assignments };
+        ana.commit_edit(open, NOW).unwrap();
+        let add = GuestEdit::Add { name: "Dora".to_owned(), dimensions: Vec::new() };
+        ana.commit_edit(Edit::Guest(add), NOW).unwrap();
+        let workspace = ana.snapshot();
+        let review = *workspace.reviews.keys().next().unwrap();
+        let dora = workspace.members.values().find(|it| it.guest).unwrap().id;
+        Self { ana, assessment, review, dora }
+    }
+
+    fn ask(&mut self, address: Option<&str>) -> RequestBook {
+        let asked = AskedMember { member: self.dora, address: address.map(str::to_owned) };
+        self.ana.record_requests(self.review, &[asked], NOW).unwrap()
+    }
+
+    fn set_role(&mut self, other: &mut Replica, role: Role) {
+        let member = member_id(other);
+        self.ana.commit_edit(Edit::SetRole { member, role }, NOW).unwrap();
+        sync(&mut self.ana, other);
+    }
+}
+
+#[test]
+fn only_facilitators_read_requests_also_those_who_come_later() {
+    let mut it = Asking::new();
+    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
+    let book = it.ask(Some("dora@example.org"));
+    sync(&mut it.ana, &mut ben);
+    assert_eq!(ben.request_book().requests(), []);
+    assert!(matches!(ben.record_requests(it.review, &[], NOW), Err(WriteError::Refused(_))));
+    it.set_role(&mut ben, Role::Facilitator);
+    assert_eq!(ben.request_book().requests(), book.requests());
+    assert_eq!(ben.request_book().address(it.review, it.dora), "dora@example.org");
+    assert!(!it.ana.write_due_operations(NOW).unwrap() && !ben.write_due_operations(NOW).unwrap());
+}
+
+#[test]
+fn a_code_is_random_and_stays_until_the_address_is_corrected() {
+    let (mut it, mut twin) = (Asking::new(), Asking::new());
+    let first = it.ask(Some("dora@example.net"));
+    assert_ne!(first.code(it.review, it.dora), twin.ask(None).code(twin.review, twin.dora));
+    assert_eq!(it.ask(None).requests(), first.requests());
+    assert!(!first.is_shared(&first.requests()[0]));
+    let corrected = it.ask(Some("dora@example.org"));
+    assert_ne!(corrected.code(it.review, it.dora), first.code(it.review, it.dora));
+    assert!(corrected.is_shared(&corrected.requests()[0]));
+}
+
+#[test]
+fn a_former_facilitator_learns_no_new_secret_and_the_old_codes_prove_nothing() {
+    let mut it = Asking::new();
+    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
+    it.set_role(&mut ben, Role::Facilitator);
+    it.ask(None);
+    it.set_role(&mut ben, Role::Respondent);
+    let book = it.ask(None);
+    sync(&mut it.ana, &mut ben);
+    let known = ben.request_book();
+    assert_eq!((known.requests().len(), book.requests().len()), (2, 4));
+    assert_ne!(known.code(it.review, it.dora), book.code(it.review, it.dora));
+    assert_ne!(known.page_key(it.review), book.page_key(it.review));
+    let shared: Vec<bool> = book.requests().iter().map(|it| book.is_shared(it)).collect();
+    assert_eq!(shared, [true, true, false, false]);
+}
+
+#[test]
+fn forged_copies_by_a_respondent_neither_expose_nor_withhold_a_key() {
+    let mut it = Asking::new();
+    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
+    let mut cleo = join(&mut it.ana, "Cleo", 3, JoinAs::NewMember);
+    let book = it.ask(None);
+    let key = it.ana.state.views.board(it.assessment).unwrap().sealed_requests()[0].0;
+    let forge =
+        |to: &Replica| (key, WrappedKey { device: to.identity.device_id(), sealed: vec![1] });
+    let forged = KeysPayload { wraps: vec![forge(&ben), forge(&cleo)], links: Vec::new() };
+    ben.in_transaction(|it| it.write_keys(&forged)).unwrap();
+    sync(&mut it.ana, &mut ben);
+    it.set_role(&mut cleo, Role::Facilitator);
+    assert_eq!(cleo.request_book().requests(), book.requests());
+}
+
+#[test]
+fn a_key_that_an_entry_merely_names_is_not_passed_on() {
+    let mut it = Asking::new();
+    let mut ben = join(&mut it.ana, "Ben", 2, JoinAs::NewMember);
+    it.ask(None);
+    let key = it.ana.state.keys.keyring.insert(ContentKey::from_bytes([7; 32]));
+    let edit = BoardEdit::Requests { key, sealed: "AAAA".to_owned() };
+    it.ana.in_transaction(|ana| ana.write_board(it.assessment, &[edit], NOW)).unwrap();
+    it.set_role(&mut ben, Role::Facilitator);
+    assert!(!ben.request_book().requests().is_empty() && !ben.state.keys.keyring.contains(&key));
+}
+
+#[test]
+fn requests_go_with_a_destroyed_assessment() {
+    let mut it = Asking::new();
+    it.ask(Some("dora@example.org"));
+    for edit in [Edit::CloseReview(it.review), Edit::Destroy(it.assessment)] {
+        it.ana.commit_edit(edit, NOW).unwrap();
+    }
+    assert_eq!(it.ana.request_book().requests(), []);
+    assert!(it.ana.state.erasures.with_payload.is_empty());
+}

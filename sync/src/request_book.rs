@@ -1,0 +1,129 @@
+//! Requests for answers that facilitators sent by mail, sheet or web page, with their secrets and addresses.
+//!
+//! Each request has a random secret. For a person it gives the *code* that their reply has to contain. For a review it
+//! gives the key for which its web pages encrypt the answers. `replica::guest_requests` explains how requests are
+//! stored.
+
+use std::fmt;
+
+use muster_model::ids::{MemberId, ReviewId};
+use serde::{Deserialize, Serialize};
+
+use crate::{answer_opener::AnswerOpener, keys};
+
+/// Characters of a code: Crockford's Base32, in which they are hard to confuse.
+pub const CODE_CHARACTERS: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+/// A member who is about to be asked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AskedMember {
+    pub member: MemberId,
+    /// E-mail address; `None` keeps the last one, and an empty one removes it.
+    pub address: Option<String>,
+}
+
+/// A request to one member, or the key of a review's web pages.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentRequest {
+    pub review: ReviewId,
+    /// The member who was asked; `None` for the key of the web pages.
+    pub member: Option<MemberId>,
+    /// E-mail address at which the member was asked; empty if unknown.
+    pub address: String,
+    pub secret: [u8; 32],
+    /// Derived from the control history on reading.
+    #[serde(skip)]
+    pub exposure: RequestExposure,
+}
+
+/// Readers of a request who have since lost the right to read it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RequestExposure {
+    #[default]
+    None,
+    /// A revoked device of a facilitator, or a replaced recovery code. The secret isn't given out again.
+    FormerDevice,
+    /// A member who is no longer a facilitator. The secret no longer proves who answered, either.
+    FormerFacilitator,
+}
+
+impl SentRequest {
+    /// Returns the code of the request, such as `K7QM-2X9A`. It has 40 random bits.
+    pub fn code(&self) -> String {
+        let bytes = blake3::derive_key("muster request code v1", &self.secret);
+        let character = |byte: &u8| CODE_CHARACTERS.chars().nth(usize::from(byte % 32));
+        let mut code: String = bytes.iter().take(8).filter_map(character).collect();
+        code.insert(4, '-');
+        code
+    }
+
+    fn page_identity(&self) -> age::x25519::Identity {
+        keys::age_identity(&blake3::derive_key("muster page key v1", &self.secret))
+    }
+}
+
+impl fmt::Debug for SentRequest {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SentRequest").field("member", &self.member).finish_non_exhaustive()
+    }
+}
+
+/// The requests of a workspace that this device can read.
+#[derive(Debug, Clone)]
+pub struct RequestBook {
+    /// The oldest first.
+    requests: Vec<SentRequest>,
+    opener: AnswerOpener,
+}
+
+impl RequestBook {
+    /// Creates the book of `requests`, the oldest first. `device` opens answers that are encrypted for this device.
+    pub fn new(requests: Vec<SentRequest>, device: AnswerOpener) -> Self {
+        let pages = requests.iter().filter(|it| it.member.is_none());
+        let opener = device.with_identities(pages.map(SentRequest::page_identity));
+        Self { requests, opener }
+    }
+
+    /// Returns all requests, the oldest first.
+    pub fn requests(&self) -> &[SentRequest] {
+        &self.requests
+    }
+
+    /// Returns the opener for the answers from every web page, and from phones in a room.
+    pub fn opener(&self) -> &AnswerOpener {
+        &self.opener
+    }
+
+    /// Returns the code with which `member` was last asked in `review`.
+    pub fn code(&self, review: ReviewId, member: MemberId) -> Option<String> {
+        self.latest(review, Some(member)).map(SentRequest::code)
+    }
+
+    /// Returns the address at which `member` was last asked in `review`, or else in any review; empty if unknown.
+    pub fn address(&self, review: ReviewId, member: MemberId) -> &str {
+        let in_any_review = || self.requests.iter().rfind(|it| it.member == Some(member));
+        self.latest(review, Some(member)).or_else(in_any_review).map_or("", |it| &it.address)
+    }
+
+    /// Returns the X25519 public key for which new web pages of `review` encrypt the answers.
+    pub fn page_key(&self, review: ReviewId) -> Option<[u8; 32]> {
+        keys::recipient_point(&self.latest(review, None)?.page_identity().to_public().to_string())
+    }
+
+    /// Returns whether the code of `request` may be known to another person than the one who was asked: a former
+    /// facilitator, or the holder of an address that was corrected since.
+    pub fn is_shared(&self, request: &SentRequest) -> bool {
+        let latest = self.latest(request.review, request.member).unwrap_or(request);
+        let is_corrected =
+            !request.address.is_empty() && !request.address.eq_ignore_ascii_case(&latest.address);
+        is_corrected || request.exposure == RequestExposure::FormerFacilitator
+    }
+
+    pub(crate) fn latest(
+        &self,
+        review: ReviewId,
+        member: Option<MemberId>,
+    ) -> Option<&SentRequest> {
+        self.requests.iter().rfind(|it| it.review == review && it.member == member)
+    }
+}
