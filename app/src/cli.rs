@@ -501,7 +501,7 @@ impl DataCommand {
             Self::Assessment(command) => command.run(session, out).await,
             Self::Review(command) => command.run(session, out).await,
             Self::Answer(command) => command.run(session, out).await,
-            Self::Ask(command) => command.run(session, out),
+            Self::Ask(command) => command.run(session, out).await,
             Self::Answers(command) => command.run(session, out).await,
             Self::Evidence(command) => command.run(session, out).await,
             Self::Room(command) => command.run(session, out).await,

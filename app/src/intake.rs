@@ -1,10 +1,9 @@
 //! Answers of people without Muster (guests): requests that a facilitator sends, and the replies that come back.
 //!
 //! `request` and `outbox` write the requests. A reply arrives as a mail, a sheet or the encrypted answers of a web
-//! page. `response_reader` turns each into a [`ReceivedResponse`], `preview` compares it with the recorded answers, and
-//! one edit imports it.
+//! page. `response_reader` turns each into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it
+//! with the recorded answers, and one edit imports it.
 
-pub mod addresses;
 pub mod describe;
 mod html_text;
 mod mail;
@@ -19,6 +18,7 @@ mod reply;
 pub mod request;
 mod request_code;
 mod response_reader;
+pub mod sender;
 
 use std::sync::Arc;
 
@@ -34,6 +34,7 @@ pub use reply::{UnreadLine, UnreadReason};
 pub use response_reader::{
     FileProblem, FileProblemReason, IntakeContext, ReceivedFiles, is_reply, read_files,
 };
+use sender::SenderDoubt;
 
 /// Answers that one person sent back, as read from a file. Nothing is recorded yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -42,10 +43,14 @@ pub struct ReceivedResponse {
     pub source: String,
     /// The mail or file as it arrived; `None` for a phone in the room.
     pub original: Option<Arc<AttachedFile>>,
-    /// The respondent; `None` if the file doesn't name one.
+    /// The respondent; `None` until the user has settled the doubt.
     pub respondent: Option<MemberId>,
-    /// Name or address that the file gives as its sender; empty if it gives none.
+    /// Reason why the file doesn't prove whose answers it contains.
+    pub doubt: Option<SenderDoubt>,
+    /// Name that the mail or the phone gives as its sender; empty if it gives none.
     pub sender: String,
+    /// Address that the mail gives as its sender's; empty if it gives none.
+    pub address: String,
     /// Review that the answers are for.
     pub review: ReviewId,
     /// Whether the file names the review or the user chose it. Otherwise `review` is only a default.
@@ -57,7 +62,7 @@ pub struct ReceivedResponse {
     pub at: Timestamp,
     /// Whether the file names the time of sending.
     pub is_dated: bool,
-    /// Whether the file answers a request of another workspace.
+    /// Whether the file answers a request that isn't known here, such as one of another workspace.
     pub is_foreign: bool,
     pub answers: Vec<(NodeId, AnswerEntry)>,
     /// Questions that were answered with “same as last time”.
@@ -75,6 +80,11 @@ pub struct ReceivedResponse {
 }
 
 impl ReceivedResponse {
+    /// Gives the response to the member whom the user named.
+    pub fn assign_to(&mut self, member: MemberId) {
+        (self.respondent, self.is_foreign) = (Some(member), false);
+    }
+
     /// Returns whether the response contains any answer. “Same as last time” counts as one.
     pub fn has_answers(&self) -> bool {
         !self.answers.is_empty() || !self.repeated.is_empty() || self.repeats_rest.is_some()

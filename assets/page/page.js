@@ -290,7 +290,8 @@ function encryptAnswers() {
   const answers = finalAnswers();
   const guest = data.guest?.id ?? null;
   const name = data.guest?.name ?? entered.name.trim();
-  const content = { format: "muster answers", version: 1, review: data.review, guest, name, at: Date.now(), answers };
+  const secret = data.guest?.secret ?? null;
+  const content = { format: "muster answers", version: 1, review: data.review, guest, secret, name, at: Date.now(), answers };
   const file = seal.encrypt(JSON.stringify(content), data.recipients.map(seal.fromBase64));
   const lines = seal.toBase64(file).match(/.{1,64}/g).join("\n");
   const text = `-----BEGIN AGE ENCRYPTED FILE-----\n${lines}\n-----END AGE ENCRYPTED FILE-----\n`;

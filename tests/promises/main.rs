@@ -72,6 +72,8 @@ mod removals;
 #[cfg(test)]
 mod replies;
 #[cfg(test)]
+mod reply_senders;
+#[cfg(test)]
 mod report_templates;
 #[cfg(test)]
 mod reports;

@@ -10,14 +10,16 @@ use serde_json::Value;
 
 use crate::devices::Device;
 
-/// Returns a review with two guests: Jana answers one dimension, Ben all of them.
-fn review_with_guests(folder: &Path) -> Device {
+/// Returns a review with two guests: Jana answers one dimension, Ben all of them. Their addresses are known.
+pub(crate) fn review_with_guests(folder: &Path) -> Device {
     let ana = Device::new(folder.join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana Sommer"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
     ana.ok(&["review", "open", "2026 H2", "--blind", "--due", "2099-01-31", "--assign", "me=all"]);
     ana.ok(&["members", "add", "Jana Novak", "--dimensions", "staffing"]);
     ana.ok(&["members", "add", "Ben Adler", "--dimensions", "all"]);
+    ana.ok(&["ask", "Jana", "--address", "jana@example.com"]);
+    ana.ok(&["ask", "Ben", "--address", "ben@example.com"]);
     ana
 }
 
@@ -62,7 +64,7 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
     let ana = review_with_guests(temp_dir.path());
     let (drafts, replies) = (temp_dir.path().join("drafts"), temp_dir.path().join("replies"));
     let out = drafts.to_str().unwrap();
-    ana.ok(&["ask", "Jana", "--address", "jana@example.com", "--out", out]);
+    ana.ok(&["ask", "Jana", "--out", out]);
     let draft = fs::read_to_string(drafts.join("Jana Novak.eml")).unwrap();
     assert!(draft.contains("X-Unsent: 1\r\n") && draft.contains("<jana@example.com>"), "{draft}");
     assert_eq!(draft.matches('\n').count(), draft.matches("\r\n").count());
@@ -78,12 +80,12 @@ fn a_guest_answers_by_mail_and_a_reply_counts_once() {
         "{reminder}"
     );
 
-    // The name of the sender doesn't matter: the mail carries the code of the request.
+    // The name of the sender doesn't matter: the mail carries the code of the request, and has her address.
     fs::create_dir(&replies).unwrap();
     let answers = [("S1", "3 two vacancies"), ("S2", "2 or 3")];
     fs::write(
         replies.join("Re Security.eml"),
-        reply(&request, "J. N. <private@example.org>", &answers),
+        reply(&request, "J. N. <jana@example.com>", &answers),
     )
     .unwrap();
     fs::write(replies.join("nothing.eml"), reply(&request, "Jana Novak <jana@example.com>", &[]))
@@ -175,14 +177,14 @@ fn a_reply_that_answers_every_question_is_submitted_automatically() {
     ana.ok(&["review", "reveal", "--yes"]);
 }
 
-/// Returns a mail that Ben sent today, at this second of the day.
-fn mail_of_today(second: usize, text: &str) -> String {
+/// Returns a mail that Ben sent today, at this second of the day, in reply to the request with `code`.
+fn mail_of_today(code: &str, second: usize, text: &str) -> String {
     let today = clock::now().date().to_string();
     let [year, month, day] = today.split('-').collect::<Vec<_>>()[..] else { panic!("{today}") };
     let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec";
     let month = months.split(' ').nth(month.parse::<usize>().unwrap() - 1).unwrap();
     format!(
-        "From: Ben Adler <ben@example.com>\r\nSubject: Answers\r\nDate: {day} {month} {year} 00:00:0{second} +0000\r\n\r\n{text}\r\n"
+        "From: Ben Adler <ben@example.com>\r\nSubject: Re: [{code}]\r\nDate: {day} {month} {year} 00:00:0{second} +0000\r\n\r\n{text}\r\n"
     )
 }
 
@@ -190,13 +192,13 @@ fn mail_of_today(second: usize, text: &str) -> String {
 fn a_reply_that_is_imported_again_changes_nothing() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let code = request_code(&write_drafts(&ana, "Ben Adler.eml")).to_owned();
+    let code = code_of(&ana, "Ben Adler");
     let replies = temp_dir.path().join("replies");
     fs::create_dir(&replies).unwrap();
     let sheet = format!("Code: {code}\n\nID,Level,Comment\nS1,1,two vacancies\nS4,,no idea\n");
     fs::write(replies.join("ben.csv"), sheet).unwrap();
-    fs::write(replies.join("first.eml"), mail_of_today(1, "S2 1\r\nS3 2")).unwrap();
-    fs::write(replies.join("second.eml"), mail_of_today(2, "S2 3")).unwrap();
+    fs::write(replies.join("first.eml"), mail_of_today(&code, 1, "S2 1\r\nS3 2")).unwrap();
+    fs::write(replies.join("second.eml"), mail_of_today(&code, 2, "S2 3")).unwrap();
     let import = || ana.json(&["answers", "import", replies.to_str().unwrap()]);
     let imported = import();
     assert_eq!(imported["changed"], 4, "{imported}");
@@ -221,7 +223,7 @@ fn a_mail_restores_the_answers_that_a_phone_replaced() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(1, "S1 3, two vacancies")).unwrap();
+    fs::write(&mail, mail_of_today(&code_of(&ana, "Ben Adler"), 1, "S1 3, two vacancies")).unwrap();
     let import = ["answers", "import", mail.to_str().unwrap()];
     ana.ok(&import);
     ana.ok(&["answer", "S1", "1", "--for", "Ben", "--via", "room"]);
@@ -238,7 +240,15 @@ fn an_encrypted_text_that_is_cut_off_is_reported_as_incomplete() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(1, "-----BEGIN AGE ENCRYPTED FILE-----\r\nYWdlLWVu")).unwrap();
+    fs::write(
+        &mail,
+        mail_of_today(
+            &code_of(&ana, "Ben Adler"),
+            1,
+            "-----BEGIN AGE ENCRYPTED FILE-----\r\nYWdlLWVu",
+        ),
+    )
+    .unwrap();
     let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
     assert!(output.contains("reply.eml: the encrypted text is incomplete; ask for"), "{output}");
 }
@@ -248,7 +258,7 @@ fn the_original_of_a_reply_is_attached_on_request_and_only_once() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(1, "S1 3\r\nS2 2")).unwrap();
+    fs::write(&mail, mail_of_today(&code_of(&ana, "Ben Adler"), 1, "S1 3\r\nS2 2")).unwrap();
     let import = ["answers", "import", mail.to_str().unwrap(), "--attach-original"];
     assert_eq!(ana.json(&import)["changed"], 2);
     assert_eq!(ana.json(&import)["changed"], 0);
@@ -266,7 +276,7 @@ fn a_reply_replaces_only_older_answers_with_their_notes() {
     let long_ago = ["--note", "by phone", "--on", "2026-01-05"];
     ana.ok(&[&["answer", "S2", "4", "--for", "Ben"][..], &long_ago].concat());
     let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(1, "S1 2\r\nS2 2")).unwrap();
+    fs::write(&mail, mail_of_today(&code_of(&ana, "Ben Adler"), 1, "S1 2\r\nS2 2")).unwrap();
     let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
     assert!(
         output.contains("(the recorded answer is kept: level 4, Managed, “by phone”)"),
@@ -284,7 +294,7 @@ fn a_reply_replaces_only_older_answers_with_their_notes() {
 fn a_sheet_that_may_be_older_than_a_correction_by_phone_replaces_it_only_on_request() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let code = request_code(&write_drafts(&ana, "Ben Adler.eml")).to_owned();
+    let code = code_of(&ana, "Ben Adler");
     ana.ok(&["answer", "S2", "5", "--for", "Ben", "--note", "by phone"]);
     let replies = temp_dir.path().join("replies");
     fs::create_dir(&replies).unwrap();
@@ -306,7 +316,7 @@ fn a_sheet_that_may_be_older_than_a_correction_by_phone_replaces_it_only_on_requ
 }
 
 #[test]
-fn an_exported_sheet_in_a_folder_counts_for_the_person_it_names() {
+fn an_exported_sheet_in_a_folder_is_asked_about_and_keeps_newer_answers() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
     let sheets = temp_dir.path().join("sheets");
@@ -315,7 +325,10 @@ fn an_exported_sheet_in_a_folder_counts_for_the_person_it_names() {
     let path = sheets.join("Ben Adler.csv");
     ana.ok(&["answers", "export", path.to_str().unwrap(), "--for", "Jana"]);
     ana.ok(&["answer", "S1", "4", "--for", "Jana"]);
-    let output = ana.json(&["answers", "import", sheets.to_str().unwrap()]);
+    let import = ["answers", "import", sheets.to_str().unwrap()];
+    let asked = ana.run(&import);
+    assert!(asked.code == 3 && asked.err.contains("the name “Jana Novak”"), "{asked:?}");
+    let output = ana.json(&[&import[..], &["--for", "Jana"]].concat());
     assert_eq!((&output["changed"], &output["responses"][0]["outdated"]), (&0.into(), &1.into()));
     assert!(ana.ok(&["answer", "S1", "--for", "Ben"]).contains("no answer"));
 }
@@ -324,7 +337,7 @@ fn an_exported_sheet_in_a_folder_counts_for_the_person_it_names() {
 fn a_reply_is_recorded_only_for_its_sender() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let code = request_code(&write_drafts(&ana, "Ben Adler.eml")).to_owned();
+    let code = code_of(&ana, "Ben Adler");
     let write = |name: &str, text: String| {
         let path = temp_dir.path().join(name);
         fs::write(&path, text).unwrap();
@@ -382,8 +395,8 @@ fn a_guest_can_repeat_all_last_answers_with_one_sentence() {
 
     let code = request_code(&draft);
     let mail = temp_dir.path().join("reply.eml");
-    let text = mail_of_today(1, "Everything as last time.\r\n\r\nThanks\r\nJana");
-    fs::write(&mail, text.replace("Answers", &format!("Re: Security [{code}]"))).unwrap();
+    let text = mail_of_today(code, 1, "Everything as last time.\r\n\r\nThanks\r\nJana");
+    fs::write(&mail, text.replace("ben@", "jana@")).unwrap();
     let import = || ana.ok(&["answers", "import", mail.to_str().unwrap()]);
     let output = import();
     assert!(output.contains("2 answers from Jana Novak, 2 as last time"), "{output}");
@@ -397,27 +410,32 @@ fn a_guest_can_repeat_all_last_answers_with_one_sentence() {
 fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = review_with_guests(temp_dir.path());
-    let code = request_code(&write_drafts(&ana, "Ben Adler.eml")).to_owned();
+    let code = code_of(&ana, "Ben Adler");
     let mail = temp_dir.path().join("reply.eml");
-    fs::write(&mail, mail_of_today(1, "S1 3\r\n\r\nIt was a pleasure.")).unwrap();
+    fs::write(&mail, mail_of_today("", 1, "S1 3\r\n\r\nIt was a pleasure.")).unwrap();
     let import = ["answers", "import", mail.to_str().unwrap()];
-    let preview = ana.ok(&[&import[..], &["--dry-run"]].concat());
+    let for_ben = [&import[..], &["--for", "Ben"]].concat();
+    let preview = ana.ok(&[&for_ben[..], &["--dry-run"]].concat());
     assert!(preview.contains("1 answer from Ben Adler, for “2026 H2”"), "{preview}");
     assert!(preview.contains("1 line without an answer"), "{preview}");
     ana.ok(&["review", "open", "Plants"]);
-    let output = ana.run(&import);
+    let output = ana.run(&for_ben);
     assert!(output.code == 3 && output.err.contains("which one it answers"), "{output:?}");
     assert!(ana.ok(&["answer", "S1", "--for", "Ben", "--review", "2026 H2"]).contains("no answer"));
-    ana.ok(&[&import[..], &["--review", "2026 H2"]].concat());
+    ana.ok(&[&for_ben[..], &["--review", "2026 H2"]].concat());
 
     // A code is enough, also while other assessments have reviews.
     ana.ok(&["assessment", "create", "--framework", "security-engineering", "--title", "Software"]);
     ana.ok(&["review", "open", "Q4", "--assessment", "Software"]);
-    fs::write(&mail, mail_of_today(2, "S2 2").replace("Answers", &format!("Re: [{code}]")))
-        .unwrap();
+    fs::write(&mail, mail_of_today(&code, 2, "S2 2")).unwrap();
     let output = ana.ok(&import);
     assert!(output.contains("1 answer from Ben Adler, for “2026 H2”"), "{output}");
     assert!(output.contains("1 answer taken over"), "{output}");
+}
+
+/// Asks all guests, and returns the code of the one called `name`.
+pub(crate) fn code_of(ana: &Device, name: &str) -> String {
+    request_code(&write_drafts(ana, &format!("{name}.eml"))).to_owned()
 }
 
 /// Returns the code of the request in the subject of a draft.

@@ -29,7 +29,7 @@ fn answered_review() -> (TempDir, Device) {
     }
     let path = temp_dir.path().join("answers.csv");
     fs::write(&path, sheet).unwrap();
-    ana.ok(&["answers", "import", path.to_str().unwrap()]);
+    ana.ok(&["answers", "import", path.to_str().unwrap(), "--for", "me"]);
     ana.ok(&["answer", "S2", "3"]);
     ana.ok(&["answer", "S2", "2", "--for", "Jana"]);
     (temp_dir, ana)

@@ -86,6 +86,7 @@ fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
     ana.ok(&["answer", "S1", "3", "--for", "Dora"]);
     ana.ok(&["review", "close", "--yes"]);
     ana.ok(&["review", "open", "2027 H1"]);
+    ana.ok(&["members", "role", "Ben", "facilitator"]);
     ben.sync_with(ana);
     let has_answer = |folder: &Path| {
         let mut files = read_files(folder).into_iter();

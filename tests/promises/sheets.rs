@@ -80,7 +80,7 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
 
         // Rows that weren't edited change nothing.
         for name in ["monday.csv", "monday.xlsx"] {
-            let output = ana.ok(&["answers", "import", &file(name)]);
+            let output = ana.ok(&[&["answers", "import", &file(name)], respondent].concat());
             assert!(output.contains("0 new, 0 changed") && output.contains("3 older"), "{output}");
             assert!(output.contains("the recorded answer is kept: level 5"), "{output}");
             assert_eq!(levels(), newer, "{name}");
@@ -92,13 +92,14 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
         assert!([roles, skills].iter().all(|it| sheet.contains(it)), "{sheet}");
         let sheet = sheet.replace(skills, "staffing.skills,3,");
         fs::write(file("edited.csv"), &sheet).unwrap();
-        let output = ana.ok(&["answers", "import", &file("edited.csv")]);
+        let output = ana.ok(&[&["answers", "import", &file("edited.csv")], respondent].concat());
         assert!(output.contains("1 new, 0 changed"), "{output}");
         assert_eq!(levels()[0], newer[0]);
 
         // A newer answer is named, and only replaced if the user says so.
         fs::write(file("edited.csv"), sheet.replace(roles, "staffing.roles,level3")).unwrap();
-        let import = ["answers", "import", &file("edited.csv")];
+        let edited = file("edited.csv");
+        let import = [&["answers", "import", &edited], respondent].concat();
         let preview = ana.ok(&[&import[..], &["--dry-run"]].concat());
         let asked = ana.run(&import);
         assert!(asked.code == 3 && asked.err.contains("1 answer that may be newer"), "{asked:?}");
@@ -128,7 +129,7 @@ fn an_anonymous_report_is_refused_and_unknown_columns_are_reported() {
         assert_eq!(output.err.lines().count(), 2, "{output:?}");
     }
     fs::write(file("own.csv"), "ID,Level,My remarks\nS3,3,ask Tom\n").unwrap();
-    let output = ana.run(&["answers", "import", &file("own.csv")]);
+    let output = ana.run(&["answers", "import", &file("own.csv"), "--for", "me"]);
     assert!(output.code == 0 && output.err.contains("no column “My remarks”"), "{output:?}");
 }
 
@@ -188,11 +189,9 @@ fn levels_of_an_imported_list_keep_their_numbers_also_in_sheets_of_guests() {
     for sheet in ["horst.csv", "horst.xlsx"] {
         let sheet = file(sheet);
         ana.ok(&["answers", "export", &sheet, "--for", "Horst", "--language", "de"]);
-        assert_eq!(
-            ana.json(&["answers", "import", &sheet])["same"],
-            1,
-            "the sheet names its respondent"
-        );
+        let asked = ana.run(&["answers", "import", &sheet]);
+        assert!(asked.code == 3 && asked.err.contains("names “Horst Maier”"), "{asked:?}");
+        assert_eq!(ana.json(&["answers", "import", &sheet, "--for", "Horst"])["same"], 1);
     }
     ana.ok(&["answers", "export", &file("ana.csv")]);
     let foreign = ana.run(&["answers", "import", &file("ana.csv"), "--for", "Horst"]);

@@ -3,10 +3,17 @@
 use std::{
     fs,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
-use muster_model::{control::op::Secrecy, workspace::ReviewState};
-use muster_sync::node::clock;
+use muster_model::{control::op::Secrecy, ids::MemberId, workspace::ReviewState};
+use muster_sync::{
+    node::{
+        clock,
+        command::{CommandReply, NodeCommand},
+    },
+    request_book::{AskedMember, RequestBook},
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -14,15 +21,15 @@ use super::{
     files, find,
     language::LanguageOption,
     out::CliOutput,
-    session::{CliSession, ReviewContext},
+    session::{CliSession, ReviewContext, unexpected_reply},
     words,
 };
 use crate::{
     intake::{
-        addresses::{AddressBook, is_address},
         outbox::{self, OutgoingFile},
-        page::PageRequest,
+        page::{PageDestination, PageRequest},
         request::{self, MissingRespondent, RequestContext},
+        sender::is_address,
     },
     text::{i18n, i18n::tr},
 };
@@ -32,12 +39,15 @@ use crate::{
 /// Guests get their questions and answer by reply. Members get a reminder. Muster never sends a mail: open the drafts
 /// with your mail program. More than 20 questions are in an attached Excel sheet. If the review has a due date, a
 /// calendar entry is written, too. `muster answers import` imports the replies.
+///
+/// Each guest's mail, sheet or page contains a secret code. A reply counts as theirs if it has this code and, for a mail,
+/// comes from their address; otherwise the import asks whose it is.
 #[derive(Debug, clap::Args)]
 pub(super) struct AskCommand {
     /// Members to ask [default: all members with unanswered questions who haven't submitted]
     #[arg(value_name = "NAME")]
     names: Vec<String>,
-    /// E-mail address of the one member named; it is kept on this device
+    /// E-mail address of the one member named; only facilitators and owners can read it
     #[arg(long, value_name = "ADDRESS")]
     address: Option<String>,
     /// Write an Excel sheet for each guest to this folder, and no mails
@@ -47,7 +57,7 @@ pub(super) struct AskCommand {
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// Write a web page to this file on which the guest named can answer; without a name, any guest can
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["address", "sheets", "out"])]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["sheets", "out"])]
     page: Option<PathBuf>,
     #[command(flatten)]
     language: LanguageOption,
@@ -57,7 +67,11 @@ pub(super) struct AskCommand {
 }
 
 impl AskCommand {
-    pub(super) fn run(&self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    pub(super) async fn run(
+        &self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
         let context = session.context()?.in_language(self.language);
         if context.review.state != ReviewState::Open {
             let headline =
@@ -68,20 +82,22 @@ impl AskCommand {
             ));
         }
         if let Some(path) = &self.page {
-            return self.write_page(&context, path, out);
+            return self.write_page(session, &context, path, out).await;
         }
         let workspace_folder = session.folder_of(context.workspace().id);
         let missing = request::missing(context.workspace(), &context.review, &context.framework);
         let recipients = self.find_recipients(&context, missing)?;
-        let addresses = self.update_addresses(&recipients, &workspace_folder)?;
+        let members: Vec<MemberId> = recipients.iter().map(|it| it.member.id).collect();
+        let requests = self.record_requests(session, &context, &members).await?;
         let request_context = RequestContext {
             workspace: context.workspace(),
             review: &context.review,
             framework: &context.framework,
+            requests: &requests,
         };
         let composed = i18n::with_locale(self.language.locale(), || match &self.sheets {
             Some(_) => outbox::compose_sheets(request_context, &recipients),
-            None => outbox::compose(request_context, &recipients, &addresses, clock::now()),
+            None => outbox::compose(request_context, &recipients, clock::now()),
         });
         let files = composed
             .map_err(|err| Failure::failed(format!("The requests can't be composed: {err}"), ""))?;
@@ -92,8 +108,8 @@ impl AskCommand {
                 || "the day on which answers are due".to_owned(),
                 |it| words::count(it.questions.len(), "question", "questions"),
             );
-            let no_address = recipient
-                .is_some_and(|it| self.sheets.is_none() && addresses.get(it.member.id).is_empty());
+            let address = file.member.map(|it| requests.address(context.review.id, it));
+            let no_address = self.sheets.is_none() && address == Some("");
             let note = if no_address { ", without an address" } else { "" };
             out.line(format!("{}  {subject}{note}", path.display()))?;
         }
@@ -110,8 +126,9 @@ impl AskCommand {
     }
 
     /// Writes a web page for the answers of one guest, or of all guests.
-    fn write_page(
+    async fn write_page(
         &self,
+        session: &CliSession,
         context: &ReviewContext,
         path: &Path,
         out: &mut CliOutput,
@@ -144,19 +161,21 @@ impl AskCommand {
             None => review.questions(framework),
         };
         let n = words::count(questions.len(), "question", "questions");
-        let page = PageRequest { workspace, review, framework, guest, questions, deliver_to: None };
+        let members = Vec::from_iter(guest.map(|it| it.id));
+        let requests = self.record_requests(session, context, &members).await?;
+        let destination = PageDestination::Reply(&requests);
+        let page = PageRequest { workspace, review, framework, guest, questions, destination };
         files::write_file(path, page.write().as_bytes(), self.force.into())?;
         out.line(format!("{}  {n}", path.display()))?;
         out.note(
             "Put it where the guest can open it in a browser; mail programs and phones often block such attachments. \
              `muster answers import` imports the replies",
         )?;
-        if let Some(guest) = guest
-            && !request::last_answers(workspace, review, guest.id).is_empty()
-        {
-            let name = &guest.name;
-            out.note(format!("It shows the last answers of {name}, so give it only to them"))?;
-        }
+        out.note(match guest {
+            Some(guest) => format!("The page is personal, so give it only to {}", guest.name),
+            None => "The page can't prove who answers, so you will be asked whose each reply is"
+                .to_owned(),
+        })?;
         out.json(json!({ "files": [{ "file": path, "member": guest.map(|it| it.id) }] }))
     }
 
@@ -185,27 +204,29 @@ impl AskCommand {
         Ok(missing)
     }
 
-    /// Returns the address book, after saving the address from `--address` in it.
-    fn update_addresses(
+    /// Records the requests to `members`, with the address from `--address`, and returns all requests.
+    async fn record_requests(
         &self,
-        recipients: &[MissingRespondent<'_>],
-        workspace_folder: &Path,
-    ) -> Result<AddressBook, Failure> {
-        let to_failure = |err: std::io::Error| Failure::file("used", workspace_folder, &err);
-        let mut addresses = AddressBook::read(workspace_folder).map_err(to_failure)?;
-        let Some(address) = &self.address else { return Ok(addresses) };
-        let [only] = recipients else {
+        session: &CliSession,
+        context: &ReviewContext,
+        members: &[MemberId],
+    ) -> Result<Arc<RequestBook>, Failure> {
+        if self.address.is_some() && members.len() != 1 {
             return Err(Failure::usage(
                 "--address is for one member",
                 "Name the member: `muster ask NAME --address ADDRESS`",
             ));
-        };
-        if !is_address(address) {
+        }
+        if let Some(address) = self.address.as_ref().filter(|it| !is_address(it)) {
             return Err(Failure::usage(format!("“{address}” isn't an e-mail address"), ""));
         }
-        addresses.set(only.member.id, address);
-        addresses.write(workspace_folder).map_err(to_failure)?;
-        Ok(addresses)
+        let asked =
+            members.iter().map(|it| AskedMember { member: *it, address: self.address.clone() });
+        let (workspace, review) = (context.workspace().id, context.review.id);
+        let command = NodeCommand::RecordRequests { workspace, review, asked: asked.collect() };
+        let reply = session.call_node(command).await?;
+        let CommandReply::RequestBook(book) = reply else { return Err(unexpected_reply(&reply)) };
+        Ok(book)
     }
 
     /// Writes the drafts or sheets, and returns their paths.

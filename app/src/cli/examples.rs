@@ -207,6 +207,10 @@ const EXAMPLES: &CommandExamples = &[
                 "Import a folder of e-mail replies and returned sheets",
                 "muster answers import replies",
             ),
+            (
+                "Say whose answers a mail from an unknown address contains",
+                "muster answers import reply.eml --for Jana",
+            ),
             ("See what a sheet would change", "muster answers import answers.csv --dry-run"),
         ],
     ),

@@ -63,6 +63,12 @@ impl ForGuest {
         Self { guest, via: None, on: None }
     }
 
+    /// Returns whether `--for` names the user.
+    pub(super) fn is_me(&self, workspace: &Workspace) -> bool {
+        let member = self.guest.as_ref().and_then(|it| find::member(workspace, it).ok());
+        member.is_some_and(|it| workspace.me == Some(it.id))
+    }
+
     /// Returns the guest that the arguments name. `default_route` is used if they name no route.
     pub(super) fn find(
         &self,

@@ -8,10 +8,11 @@ use muster_model::{
 use muster_sync::answer_opener::OpenAnswersError;
 
 use super::{
-    UnreadLine, UnreadReason,
+    ReceivedResponse, UnreadLine, UnreadReason,
     page_answers::PageAnswersError,
     preview::{AnswerChange, IntakeObstacle, PreviewedResponse},
     response_reader::{FileProblem, FileProblemReason},
+    sender::{DoubtReason, SenderDoubt},
 };
 use crate::text::{explain::describe_answer_error, i18n::tr, labels};
 
@@ -20,8 +21,7 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     let response = &preview.response;
     let name = match response.respondent {
         Some(member) => labels::member_label(workspace, member).name,
-        None if response.sender.is_empty() => tr!("ask-unknown").to_owned(),
-        None => response.sender.clone(),
+        None => tr!("ask-unknown").to_owned(),
     };
     let n = preview.changes.len() + preview.same + preview.outdated.len();
     let mut parts = vec![tr!("ask-answers", n = n, name = &name)];
@@ -32,8 +32,6 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));
     let outdated = preview.outdated.len();
     parts.extend((outdated > 0).then(|| tr!("ask-outdated", n = outdated)));
-    let has_other_sender = !response.sender.is_empty() && response.sender != name;
-    parts.extend(has_other_sender.then(|| tr!("ask-from", name = &response.sender)));
     parts.extend(preview.is_complete.then(|| tr!("ask-complete").to_owned()));
     let open_reviews = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
     let is_review_obvious = response.is_review_named && open_reviews.count() < 2;
@@ -44,12 +42,50 @@ pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
     parts.join(", ")
 }
 
+/// Names the file of a response and, for a mail, its sender: “reply.eml, sent from ben@example.com (“Ben Adler”)”.
+///
+/// The address comes first, because the name can imitate one.
+pub fn origin(response: &ReceivedResponse) -> String {
+    let ReceivedResponse { source, sender, address, .. } = response;
+    if address.is_empty() {
+        source.clone()
+    } else if sender == address {
+        tr!("ask-from", file = source, address = address)
+    } else {
+        tr!("ask-from-named", file = source, address = address, name = sender)
+    }
+}
+
+/// Explains why a response doesn't prove whose answers it contains; `None` if it does.
+pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<String> {
+    let (asked, reason) = match response.doubt.as_ref()? {
+        SenderDoubt::NoCode { name } if name.is_empty() => {
+            return Some(tr!("ask-doubt-no-code").to_owned());
+        }
+        SenderDoubt::NoCode { name } => return Some(tr!("ask-doubt-only-name", name = name)),
+        SenderDoubt::Unconfirmed { asked, reason } => (*asked, reason),
+    };
+    let name = labels::member_label(workspace, asked).name;
+    Some(match reason {
+        DoubtReason::SharedCode => tr!("ask-doubt-shared-code", name = name),
+        DoubtReason::NoAddress => tr!("ask-doubt-no-address", name = name),
+        DoubtReason::AskedWithoutAddress => tr!("ask-doubt-unknown-address", name = name),
+        DoubtReason::OtherAddress(address) => {
+            tr!("ask-doubt-other-address", name = name, address = address)
+        }
+        DoubtReason::FailedCheck => tr!("ask-doubt-failed-check", name = name),
+        DoubtReason::Forwarded(by) => tr!("ask-doubt-forwarded", name = name, address = by),
+    })
+}
+
 /// Explains why a response can’t be imported.
 pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<String> {
     let member = preview.response.respondent;
     let name = member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
     Some(match preview.obstacle? {
-        IntakeObstacle::UnknownRespondent => tr!("ask-who").to_owned(),
+        IntakeObstacle::UnknownRespondent => {
+            doubt(workspace, &preview.response).unwrap_or_else(|| tr!("ask-who").to_owned())
+        }
         IntakeObstacle::OtherWorkspace => tr!("ask-other-workspace").to_owned(),
         IntakeObstacle::UnclearReview => tr!("ask-which-review").to_owned(),
         IntakeObstacle::NotAGuest => tr!("ask-not-a-guest", name = name),

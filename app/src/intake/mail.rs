@@ -14,6 +14,8 @@ pub(crate) struct ReceivedMail {
     pub sender: String,
     /// Address of the sender; empty if unknown.
     pub address: String,
+    /// Whether a mail server noted in the header that the mail failed the DMARC check of the sender's domain.
+    pub has_failed_dmarc: bool,
     pub subject: String,
     /// Time of sending, in milliseconds since 1970.
     pub sent_ms: Option<u64>,
@@ -88,10 +90,20 @@ fn read_headers(parsed: &ParsedMail<'_>) -> ReceivedMail {
     ReceivedMail {
         sender: name.unwrap_or_else(|| address.clone()),
         address,
+        has_failed_dmarc: has_failed_dmarc(parsed),
         subject: value("Subject"),
         sent_ms: sent.and_then(|it| it.checked_mul(1000)),
         ..ReceivedMail::default()
     }
+}
+
+/// Returns whether any header with results of checks (RFC 8601) reports a DMARC failure. The sender can add such headers
+/// too, so a reported success proves nothing.
+fn has_failed_dmarc(parsed: &ParsedMail<'_>) -> bool {
+    parsed.headers.get_all_values("Authentication-Results").iter().any(|results| {
+        let compact: String = results.split_whitespace().collect();
+        compact.to_lowercase().contains("dmarc=fail")
+    })
 }
 
 /// Returns the name of an attached file; empty if it has none.

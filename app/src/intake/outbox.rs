@@ -9,7 +9,6 @@ use std::{
 use muster_model::{ids::MemberId, time::Timestamp};
 
 use super::{
-    addresses::AddressBook,
     mail::AttachedFile,
     mail_draft::MailDraft,
     request::{MAX_IN_TEXT, MissingRespondent, RequestContext},
@@ -34,7 +33,6 @@ pub fn folder(workspace: &Path) -> PathBuf {
 pub fn compose(
     context: RequestContext<'_>,
     respondents: &[MissingRespondent<'_>],
-    addresses: &AddressBook,
     now: Timestamp,
 ) -> io::Result<Vec<OutgoingFile>> {
     let (mut files, mut names) = (Vec::new(), BTreeSet::new());
@@ -45,7 +43,7 @@ pub fn compose(
         let sheet = if needs_sheet { Some(context.sheet(respondent)?) } else { None };
         let draft = MailDraft {
             name: member.name.clone(),
-            address: addresses.get(member.id).to_owned(),
+            address: context.requests.address(context.review.id, member.id).to_owned(),
             text: context.write(respondent),
             sheet: sheet.map(|bytes| AttachedFile { name: format!("{name}.xlsx"), bytes }),
         };

@@ -53,6 +53,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<ReceivedMail> {
     Some(ReceivedMail {
         sender: if sender.is_empty() { address.clone() } else { sender },
         address,
+        has_failed_dmarc: headers.has_failed_dmarc,
         subject: subject.unwrap_or(headers.subject),
         sent_ms: headers.sent_ms.or_else(|| file.delivered_ms()),
         texts: plain.into_iter().chain(html).filter(|it| !it.trim().is_empty()).collect(),

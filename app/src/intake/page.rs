@@ -1,5 +1,5 @@
 //! The web page on which guests answer: one file that works on phones, offline and without a server. It encrypts the
-//! answers for the devices of the facilitators.
+//! answers with a key that only facilitators have.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use muster_model::{
     ids::{MemberId, NodeId, OptionId, ReviewId},
     workspace::{Member, Review, Workspace},
 };
-use muster_sync::answer_opener::public_key;
+use muster_sync::{answer_opener::public_key, request_book::RequestBook};
 use serde::Serialize;
 
 use super::request::last_answers;
@@ -35,8 +35,16 @@ pub struct PageRequest<'a> {
     /// The guest; `None` if the page asks for a name.
     pub guest: Option<&'a Member>,
     pub questions: Vec<&'a Node>,
-    /// Address to which the page delivers the answers; `None` if the guest sends them back.
-    pub deliver_to: Option<&'a str>,
+    pub destination: PageDestination<'a>,
+}
+
+/// The way in which the answers of a page come back.
+#[derive(Debug, Clone, Copy)]
+pub enum PageDestination<'a> {
+    /// The page delivers them to the computer that serves it.
+    Room,
+    /// The guest sends them back as a text. The request must have been recorded in this book.
+    Reply(&'a RequestBook),
 }
 
 /// Content of a page, as its script (`assets/page/page.js`) reads it.
@@ -49,7 +57,7 @@ struct PageData<'a> {
     guest: Option<PageGuest<'a>>,
     /// On the page of a room (`muster room`), the members whose names can be entered. Empty on a page for one guest.
     people: Vec<PagePerson<'a>>,
-    /// X25519 keys of the devices that can open the answers.
+    /// X25519 keys that can open the answers.
     recipients: Vec<String>,
     deliver_to: Option<&'a str>,
     /// Texts of the page by language and key.
@@ -61,6 +69,8 @@ struct PageData<'a> {
 struct PageGuest<'a> {
     id: MemberId,
     name: &'a str,
+    /// Code of the guest's request. The page returns it with the answers.
+    secret: Option<String>,
 }
 
 /// A member who may enter their name on the page.
@@ -112,7 +122,14 @@ impl<'a> PageRequest<'a> {
         framework: &'a Framework,
     ) -> Self {
         let questions = review.questions(framework);
-        Self { workspace, review, framework, guest: None, questions, deliver_to: Some(DELIVER_TO) }
+        Self {
+            workspace,
+            review,
+            framework,
+            guest: None,
+            questions,
+            destination: PageDestination::Room,
+        }
     }
 
     /// Returns the page as HTML.
@@ -122,7 +139,16 @@ impl<'a> PageRequest<'a> {
         // Members whose devices can decrypt the answers.
         let is_reader = |it: &&Member| it.removed.is_none() && it.role >= Role::Facilitator;
         let readers: Vec<&Member> = self.workspace.members.values().filter(is_reader).collect();
-        let keys = readers.iter().flat_map(|it| &it.devices).filter_map(public_key);
+        let (keys, secret, deliver_to) = match self.destination {
+            PageDestination::Room => {
+                let keys = readers.iter().flat_map(|it| &it.devices).filter_map(public_key);
+                (keys.collect(), None, Some(DELIVER_TO))
+            }
+            PageDestination::Reply(book) => {
+                let secret = self.guest.and_then(|it| book.code(self.review.id, it.id));
+                (Vec::from_iter(book.page_key(self.review.id)), secret, None)
+            }
+        };
         let last = self.guest.map(|it| last_answers(self.workspace, self.review, it.id));
         let last = last.unwrap_or_default();
         let names: Vec<&str> = readers.iter().map(|it| it.name.as_str()).collect();
@@ -131,10 +157,10 @@ impl<'a> PageRequest<'a> {
             workspace: &self.workspace.name,
             title: format!("{assessment}, {}", self.review.title),
             review: self.review.id,
-            guest: self.guest.map(|it| PageGuest { id: it.id, name: &it.name }),
+            guest: self.guest.map(|it| PageGuest { id: it.id, name: &it.name, secret }),
             people: self.people(),
-            recipients: keys.map(|it| BASE64.encode(&it)).collect(),
-            deliver_to: self.deliver_to,
+            recipients: keys.iter().map(|it| BASE64.encode(it)).collect(),
+            deliver_to,
             words: BTreeMap::from(words),
             sections: self.sections(&last),
         };

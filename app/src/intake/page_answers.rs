@@ -31,6 +31,8 @@ pub struct PageAnswers {
     pub review: ReviewId,
     /// The guest for whom the page was made; `None` if it asked for the name.
     pub guest: Option<MemberId>,
+    /// Code of the guest's request; `None` if the page asked for the name.
+    pub secret: Option<String>,
     /// Name of the guest, as the page has it.
     pub name: String,
     /// Time at which the answers were encrypted, by the clock of the guest’s device.
@@ -92,8 +94,8 @@ impl PageAnswers {
         }
     }
 
-    /// Returns the answers as a response. `source` is the name of the file. A time of sending in the future is
-    /// replaced with `now`.
+    /// Returns the answers as a response without a respondent. `source` is the name of the file. A time of sending in
+    /// the future is replaced with `now`.
     pub fn into_response(
         self,
         workspace: &Workspace,
@@ -113,8 +115,10 @@ impl PageAnswers {
         Ok(ReceivedResponse {
             source: source.to_owned(),
             original: None,
-            respondent: self.respondent(workspace),
+            respondent: None,
+            doubt: None,
             sender: self.name,
+            address: String::new(),
             review: self.review,
             is_review_named: true,
             route: AnswerRoute::WebPage,
@@ -131,8 +135,7 @@ impl PageAnswers {
         })
     }
 
-    /// Returns the respondent: the guest for whom the page was made, or the only member with the entered
-    /// name.
+    /// Returns the member whom a phone in the room names: by id, or as the only member with the entered name.
     pub fn respondent(&self, workspace: &Workspace) -> Option<MemberId> {
         if let Some(guest) = self.guest {
             return workspace.members.contains_key(&guest).then_some(guest);

@@ -55,9 +55,9 @@ pub struct AnswerChange {
 /// A reason why a response can’t be imported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IntakeObstacle {
-    /// The respondent is unknown.
+    /// The file doesn't prove whose answers it contains, and the user hasn't said so.
     UnknownRespondent,
-    /// The file answers a request of another workspace.
+    /// The file answers a request that isn't known here, such as one of another workspace.
     OtherWorkspace,
     /// Several reviews are open, and neither the file nor the user names one.
     UnclearReview,
@@ -400,13 +400,13 @@ impl RecordedAnswers<'_> {
         if response.is_foreign {
             return Some(IntakeObstacle::OtherWorkspace);
         }
-        let member = response.respondent.and_then(|it| self.workspace.members.get(&it));
-        let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
-        let review = self.workspace.reviews.get(&response.review)?;
         let open = self.workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
         if !response.is_review_named && open.count() > 1 {
             return Some(IntakeObstacle::UnclearReview);
         }
+        let member = response.respondent.and_then(|it| self.workspace.members.get(&it));
+        let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
+        let review = self.workspace.reviews.get(&response.review)?;
         if member.removed.is_some() {
             Some(IntakeObstacle::Removed)
         } else if !member.guest {

@@ -11,8 +11,9 @@ use muster_model::{
     import::sheet::{QuestionnaireHeadings, QuestionnaireTexts, write_questionnaire},
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
+use muster_sync::request_book::RequestBook;
 
-use super::{question_text, request_code};
+use super::question_text;
 use crate::text::{i18n::tr, labels};
 
 /// Maximum number of questions in the text of a mail. More are asked in an attached sheet.
@@ -105,6 +106,8 @@ pub struct RequestContext<'a> {
     pub review: &'a Review,
     /// In the language of the mails.
     pub framework: &'a Arc<Framework>,
+    /// Codes and addresses. The requests must have been recorded.
+    pub requests: &'a RequestBook,
 }
 
 impl RequestContext<'_> {
@@ -117,7 +120,7 @@ impl RequestContext<'_> {
     /// Writes the request to a member, in the current language.
     pub fn write(&self, respondent: &MissingRespondent<'_>) -> RequestText {
         let member = respondent.member;
-        let code = request_code::request_code(self.review.id, member.id);
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
         let (n, title, review) = (respondent.questions.len(), self.title(), &self.review.title);
         let subject = tr!("ask-subject", title = title, review = review, n = n);
         let mut paragraphs = vec![tr!("ask-hello", name = &member.name), self.opening(respondent)];
@@ -152,7 +155,7 @@ impl RequestContext<'_> {
             let words = labels::describe_statement(self.framework, question, value);
             Some((question.id.clone(), words))
         });
-        let code = request_code::request_code(self.review.id, member.id);
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
         let mut titles = vec![
             self.opening(respondent),
             tr!("ask-sheet-how").to_owned(),

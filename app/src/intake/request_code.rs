@@ -1,63 +1,45 @@
-//! Codes in mails and sheets that identify the respondent and the review.
+//! Codes in mails and sheets: secrets that identify the respondent and the review.
 
 use std::collections::BTreeMap;
 
-use muster_model::{
-    ids::{MemberId, ReviewId},
-    workspace::Workspace,
-};
+use muster_sync::request_book::{CODE_CHARACTERS, RequestBook, SentRequest};
 
-/// Characters of Crockford's Base32, which are hard to confuse.
-const CHARACTERS: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+/// Maximum number of different words of a text that are compared with the codes. A long mail could otherwise try
+/// millions of codes at once.
+const MAX_GUESSES: usize = 100;
 
-/// Returns the code of a request, such as `K7QM-2X9A`. It identifies the request, and doesn't authenticate the sender.
-pub(crate) fn request_code(review: ReviewId, member: MemberId) -> String {
-    let hash = blake3::hash(format!("muster request {review} {member}").as_bytes());
-    let letters = hash
-        .as_bytes()
-        .iter()
-        .take(8)
-        .filter_map(|byte| CHARACTERS.chars().nth(usize::from(byte % 32)));
-    let mut code: String = letters.collect();
-    code.insert(4, '-');
-    code
-}
-
-/// Review and member that a request is about.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct RequestKey {
-    pub review: ReviewId,
-    pub member: MemberId,
-}
-
-/// Codes of all possible requests of a workspace.
+/// Codes of the requests that were sent.
 #[derive(Debug)]
-pub(crate) struct RequestCodes(BTreeMap<String, RequestKey>);
+pub(crate) struct RequestCodes<'a>(BTreeMap<String, &'a SentRequest>);
 
-impl RequestCodes {
-    pub(crate) fn new(workspace: &Workspace) -> Self {
-        let reviews = workspace.reviews.keys();
-        let keys = reviews.flat_map(|review| {
-            let members = workspace.members.keys();
-            members.map(|member| RequestKey { review: *review, member: *member })
-        });
-        Self(keys.map(|it| (request_code(it.review, it.member), it)).collect())
+impl<'a> RequestCodes<'a> {
+    pub(crate) fn new(book: &'a RequestBook) -> Self {
+        let personal = book.requests().iter().filter(|it| it.member.is_some());
+        Self(personal.map(|it| (it.code(), it)).collect())
     }
 
     /// Returns the request whose code `text` contains, and the code as written there.
-    pub(crate) fn find<'a>(&self, text: &'a str) -> Option<(RequestKey, &'a str)> {
-        split_words(text).find_map(|word| {
-            let plain: String = word.chars().filter(char::is_ascii_alphanumeric).collect();
-            let (first, second) = plain.split_at_checked(4).filter(|it| it.1.len() == 4)?;
-            let code = format!("{first}-{second}").to_uppercase();
-            self.0.get(&code).map(|it| (*it, word))
-        })
+    pub(crate) fn find<'t>(&self, text: &'t str) -> Option<(&'a SentRequest, &'t str)> {
+        let mut tried = Vec::new();
+        for word in split_words(text) {
+            let Some(code) = normalize(word).filter(|it| !tried.contains(it)) else { continue };
+            if let Some(request) = self.0.get(&code) {
+                return Some((request, word));
+            }
+            tried.push(code);
+            if tried.len() >= MAX_GUESSES {
+                break;
+            }
+        }
+        None
     }
+}
 
-    /// Returns whether `text` contains a code that doesn't belong to this workspace, and no code that does.
-    pub(crate) fn is_foreign(&self, text: &str) -> bool {
-        self.find(text).is_none() && split_words(text).any(has_code_format)
-    }
+/// Returns whether `text` contains a word that looks like a code. Years such as `2026-2027` don't.
+pub(crate) fn contains_code(text: &str) -> bool {
+    split_words(text).any(|word| {
+        normalize(word).is_some_and(|it| it == word) && word.contains(char::is_alphabetic)
+    })
 }
 
 fn split_words(text: &str) -> impl Iterator<Item = &str> {
@@ -65,11 +47,10 @@ fn split_words(text: &str) -> impl Iterator<Item = &str> {
     text.split(move |it| !is_part(it))
 }
 
-/// Returns whether a word looks like a code. Years such as `2026-2027` don't.
-fn has_code_format(word: &str) -> bool {
-    let parts = word.split_once('-').filter(|it| it.0.len() == 4 && it.1.len() == 4);
-    parts.is_some_and(|(first, second)| {
-        let mut characters = first.chars().chain(second.chars());
-        characters.all(|it| CHARACTERS.contains(it)) && word.contains(char::is_alphabetic)
-    })
+/// Returns a word in upper case and with a plain hyphen; `None` if it can't be a code.
+fn normalize(word: &str) -> Option<String> {
+    let characters = word.chars().filter(char::is_ascii_alphanumeric);
+    let plain: String = characters.map(|it| it.to_ascii_uppercase()).collect();
+    let (first, second) = plain.split_at_checked(4).filter(|it| it.1.len() == 4)?;
+    plain.chars().all(|it| CODE_CHARACTERS.contains(it)).then(|| format!("{first}-{second}"))
 }

@@ -11,23 +11,22 @@ use std::{
 use muster_model::{
     answer::{AnswerRoute, AnswerValue},
     framework::{Framework, Node, OpenAnswerKind},
-    ids::{MemberId, NodeId, ReviewId},
+    ids::{NodeId, ReviewId},
     import::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem, parse_number_answer},
-    names::is_same_name,
     time::{Date, Timestamp},
     workspace::{Review, Workspace},
 };
-use muster_sync::answer_opener::AnswerOpener;
+use muster_sync::request_book::{RequestBook, SentRequest};
 
 use super::{
     QuotedAnswer, ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason,
-    addresses::AddressBook,
     mail::{self, AttachedFile, ReceivedMail},
     outlook,
     page_answers::{self, PageAnswers, PageAnswersError},
     question_text,
     reply::{AskedQuestions, ParsedReply, ReplyAnswer, Statement},
-    request_code::{RequestCodes, RequestKey},
+    request_code::{RequestCodes, contains_code},
+    sender::{ReplyDelivery, SenderDoubt, identify_respondent},
 };
 use crate::system::local_time;
 
@@ -72,9 +71,8 @@ pub enum FileProblemReason {
 #[derive(Debug, Clone, Copy)]
 pub struct IntakeContext<'a> {
     pub workspace: &'a Workspace,
-    /// Keys that open the encrypted answers of web pages.
-    pub opener: &'a AnswerOpener,
-    pub addresses: &'a AddressBook,
+    /// The requests that were sent: their codes and addresses, and the keys of web pages.
+    pub requests: &'a RequestBook,
     /// The review for files that name none.
     pub review: ReviewId,
     /// Whether the user chose this review.
@@ -85,21 +83,20 @@ pub struct IntakeContext<'a> {
 
 /// Returns whether a file should be read as a guest's reply: a sheet that contains a request code (even of another
 /// workspace), or any other file except JSON.
-pub fn is_reply(workspace: &Workspace, path: &Path) -> bool {
+pub fn is_reply(path: &Path) -> bool {
     if !is_sheet(&path.to_string_lossy()) {
         let is_json = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
         return path.is_file() && !is_json;
     }
     let titles = fs::read(path).map(|it| sheet::read_titles(&it)).unwrap_or_default();
-    let codes = RequestCodes::new(workspace);
-    titles.iter().any(|it| codes.find(it).is_some() || codes.is_foreign(it))
+    titles.iter().any(|it| contains_code(it))
 }
 
 /// Reads files and the files in folders.
 pub fn read_files(context: IntakeContext<'_>, paths: &[PathBuf]) -> ReceivedFiles {
     let mut reader = ResponseReader {
         context,
-        codes: RequestCodes::new(context.workspace),
+        codes: RequestCodes::new(context.requests),
         asked: BTreeMap::new(),
         received: ReceivedFiles::default(),
     };
@@ -118,7 +115,7 @@ struct ReviewQuestions {
 /// Reads one file after another and collects their responses.
 struct ResponseReader<'a> {
     context: IntakeContext<'a>,
-    codes: RequestCodes,
+    codes: RequestCodes<'a>,
     /// Questions of the reviews that were answered so far.
     asked: BTreeMap<ReviewId, Arc<ReviewQuestions>>,
     received: ReceivedFiles,
@@ -129,6 +126,7 @@ struct ResponseOrigin<'a> {
     source: &'a str,
     sender: &'a str,
     address: &'a str,
+    delivery: ReplyDelivery<'a>,
     sent: Option<Timestamp>,
     /// Time of the file on disk.
     modified: Option<Timestamp>,
@@ -137,7 +135,14 @@ struct ResponseOrigin<'a> {
 impl<'a> ResponseOrigin<'a> {
     /// Creates the origin of a response that names neither sender nor time.
     fn of_file(source: &'a str, modified: Option<Timestamp>) -> Self {
-        Self { source, sender: "", address: "", sent: None, modified }
+        Self {
+            source,
+            sender: "",
+            address: "",
+            delivery: ReplyDelivery::File,
+            sent: None,
+            modified,
+        }
     }
 }
 
@@ -185,7 +190,7 @@ impl ResponseReader<'_> {
         if outlook::is_compound_file(bytes)
             && let Some(mail) = outlook::read(bytes)
         {
-            return self.read_mail_responses(source, &mail);
+            return self.read_mail_responses(source, &mail, ReplyDelivery::File);
         }
         if is_sheet(source) {
             return self.read_sheet_response(&ResponseOrigin::of_file(source, modified), bytes);
@@ -197,7 +202,7 @@ impl ResponseReader<'_> {
             for bytes in mails {
                 let Some(mail) = mail::read(bytes) else { continue };
                 let first = self.received.responses.len();
-                self.read_mail_responses(source, &mail);
+                self.read_mail_responses(source, &mail, ReplyDelivery::File);
                 self.set_original(
                     first,
                     AttachedFile { name: name.clone(), bytes: bytes.to_vec() },
@@ -221,21 +226,26 @@ impl ResponseReader<'_> {
 }
 
 impl ResponseReader<'_> {
-    /// Reads the responses in a mail: its text, attachments and forwarded mails.
-    fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail) {
+    /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the delivery of the file or
+    /// mail that contains it.
+    fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail, outer: ReplyDelivery<'_>) {
         // A time in the future is from a wrong clock.
         let sent = mail.sent_ms.map(Timestamp).filter(|it| *it <= self.context.now);
         let (sender, address) = (mail.sender.as_str(), mail.address.as_str());
-        let origin = ResponseOrigin { source, sender, address, sent, modified: None };
+        let delivery = outer.of_part(mail);
+        let origin = ResponseOrigin { source, sender, address, delivery, sent, modified: None };
         let count_before = self.received.responses.len() + self.received.problems.len();
         for sheet in mail.attachments.iter().filter(|it| is_sheet(&it.name)) {
             self.read_sheet_response(&origin, &sheet.bytes);
         }
         for other in mail.attachments.iter().filter(|it| !is_sheet(&it.name)) {
-            self.read_encrypted_text(source, &[String::from_utf8_lossy(&other.bytes).into_owned()]);
+            self.read_encrypted_text(
+                &origin,
+                &[String::from_utf8_lossy(&other.bytes).into_owned()],
+            );
         }
         for inner in &mail.forwarded {
-            self.read_mail_responses(source, inner);
+            self.read_mail_responses(source, inner, delivery);
         }
         let has_attached_answers =
             self.received.responses.len() + self.received.problems.len() > count_before;
@@ -253,21 +263,21 @@ impl ResponseReader<'_> {
         subject: &str,
         texts: &[String],
     ) -> Option<ReceivedResponse> {
-        if self.read_encrypted_text(origin.source, texts) {
+        if self.read_encrypted_text(origin, texts) {
             return None;
         }
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));
-        let key = found.map(|it| it.0);
-        let review = key.map_or(self.context.review, |it| it.review);
+        let request = found.map(|it| it.0);
+        let review = request.map_or(self.context.review, |it| it.review);
         let Some(questions) = self.questions(review) else {
             self.add_problem(origin.source, FileProblemReason::NoFramework);
             return None;
         };
         let code = found.map(|it| it.1.to_owned()).unwrap_or_default();
         let reply = parse_best_text(&questions.asked, origin.sender, texts, &code);
-        let mut response = self.empty_response(origin, key, AnswerRoute::Mail);
-        response.is_foreign = key.is_none() && self.codes.is_foreign(subject);
+        let mut response = self.empty_response(origin, request, AnswerRoute::Mail);
+        response.is_foreign = request.is_none() && contains_code(subject);
         (response.unread, response.remarks) = (reply.unread, reply.remarks);
         response.repeats_rest = reply.repeats_rest;
         for answer in &reply.answers {
@@ -296,42 +306,64 @@ impl ResponseReader<'_> {
     }
 
     /// Reads the encrypted answers in a text that exists in several formats. Returns whether it has any, even cut off.
-    fn read_encrypted_text(&mut self, source: &str, texts: &[String]) -> bool {
+    fn read_encrypted_text(&mut self, origin: &ResponseOrigin<'_>, texts: &[String]) -> bool {
         if let Some(file) = texts.iter().find_map(|it| page_answers::find(it).pop()) {
-            self.read_page_response(source, &file);
+            self.read_page_response(origin, &file);
             return true;
         }
         let is_cut_off = texts.iter().any(|it| page_answers::is_cut_off(it));
         if is_cut_off {
-            self.add_problem(source, FileProblemReason::Page(PageAnswersError::Incomplete));
+            self.add_problem(origin.source, FileProblemReason::Page(PageAnswersError::Incomplete));
         }
         is_cut_off
     }
 
     /// Reads the encrypted answers of a web page.
-    fn read_page_response(&mut self, source: &str, file: &[u8]) {
-        let IntakeContext { workspace, opener, now, .. } = self.context;
-        let answers = PageAnswers::open(file, opener);
-        match answers.and_then(|it| it.into_response(workspace, source, now)) {
+    fn read_page_response(&mut self, origin: &ResponseOrigin<'_>, file: &[u8]) {
+        let answers = PageAnswers::open(file, self.context.requests.opener());
+        match answers.and_then(|it| self.page_response(origin, it)) {
             Ok(response) => self.received.responses.push(response),
-            Err(err) => self.add_problem(source, FileProblemReason::Page(err)),
+            Err(err) => self.add_problem(origin.source, FileProblemReason::Page(err)),
         }
+    }
+
+    /// Converts the answers of a web page to a response. Only the code inside them counts, not one in the mail.
+    fn page_response(
+        &self,
+        origin: &ResponseOrigin<'_>,
+        answers: PageAnswers,
+    ) -> Result<ReceivedResponse, PageAnswersError> {
+        let IntakeContext { workspace, requests, now, .. } = self.context;
+        let found = answers.secret.as_deref().and_then(|it| self.codes.find(it));
+        let request = found.map(|it| it.0).filter(|it| it.review == answers.review);
+        let respondent = match request {
+            Some(_) => {
+                identify_respondent(requests, request, origin.delivery, AnswerRoute::WebPage)
+            }
+            None => Err(SenderDoubt::NoCode { name: answers.name.clone() }),
+        };
+        Ok(ReceivedResponse {
+            respondent: respondent.as_ref().ok().copied(),
+            doubt: respondent.err(),
+            sender: origin.sender.to_owned(),
+            address: origin.address.to_owned(),
+            ..answers.into_response(workspace, origin.source, now)?
+        })
     }
 
     /// Reads the response in a sheet, which may be a file or attached to a mail.
     fn read_sheet_response(&mut self, origin: &ResponseOrigin<'_>, bytes: &[u8]) {
         let titles = sheet::read_titles(bytes);
-        let key = titles.iter().find_map(|it| self.codes.find(it)).map(|it| it.0);
-        let review = key.map_or(self.context.review, |it| it.review);
+        let request = titles.iter().find_map(|it| self.codes.find(it)).map(|it| it.0);
+        let review = request.map_or(self.context.review, |it| it.review);
         let Some(questions) = self.questions(review) else {
             return self.add_problem(origin.source, FileProblemReason::NoFramework);
         };
         match sheet::read_valid_rows(bytes, &questions.framework) {
             Ok((read, problems)) => {
-                let mut response = self.empty_response(origin, key, AnswerRoute::Sheet);
-                response.is_foreign =
-                    key.is_none() && titles.iter().any(|it| self.codes.is_foreign(it));
-                if key.is_none() {
+                let mut response = self.empty_response(origin, request, AnswerRoute::Sheet);
+                if request.is_none() {
+                    response.is_foreign = titles.iter().any(|it| contains_code(it));
                     self.add_named_origin(&mut response, &read, &questions.framework);
                 }
                 response.answers = read.entries;
@@ -350,24 +382,21 @@ impl ResponseReader<'_> {
     fn empty_response(
         &self,
         origin: &ResponseOrigin<'_>,
-        key: Option<RequestKey>,
+        request: Option<&SentRequest>,
         route: AnswerRoute,
     ) -> ReceivedResponse {
-        let IntakeContext { now, .. } = self.context;
+        let IntakeContext { requests, now, .. } = self.context;
         let at = origin.sent.or(origin.modified).unwrap_or(now).min(now);
-        let stem = Path::new(origin.source).file_stem().map(|it| it.to_string_lossy().into_owned());
-        let respondent = key
-            .map(|it| it.member)
-            .or_else(|| self.context.addresses.owner(origin.address))
-            .or_else(|| self.find_member(origin.sender))
-            .or_else(|| self.find_member(&stem.unwrap_or_default()));
+        let respondent = identify_respondent(requests, request, origin.delivery, route);
         ReceivedResponse {
             source: origin.source.to_owned(),
             original: None,
-            respondent,
+            respondent: respondent.as_ref().ok().copied(),
+            doubt: respondent.err(),
             sender: origin.sender.to_owned(),
-            review: key.map_or(self.context.review, |it| it.review),
-            is_review_named: key.is_some() || self.context.is_review_chosen,
+            address: origin.address.to_owned(),
+            review: request.map_or(self.context.review, |it| it.review),
+            is_review_named: request.is_some() || self.context.is_review_chosen,
             route,
             on: local_time::local_day(at).min(self.context.today),
             at,
@@ -382,7 +411,7 @@ impl ResponseReader<'_> {
         }
     }
 
-    /// Adds the respondent and the review that an exported sheet names. They must be in this workspace.
+    /// Adds the name and the review that an exported sheet gives. The review must be in this workspace.
     fn add_named_origin(
         &self,
         response: &mut ReceivedResponse,
@@ -390,8 +419,7 @@ impl ResponseReader<'_> {
         framework: &Framework,
     ) {
         if let Some(name) = &sheet.respondent {
-            response.respondent = self.find_member(name);
-            response.sender.clone_from(name);
+            response.doubt = Some(SenderDoubt::NoCode { name: name.clone() });
         }
         let Some(title) = &sheet.review else { return };
         let workspace = self.context.workspace;
@@ -403,13 +431,6 @@ impl ResponseReader<'_> {
             Some(review) => (response.review, response.is_review_named) = (review.id, true),
             None => response.is_foreign = true,
         }
-    }
-
-    /// Returns the member with this name, if exactly one has it. Removed members don't count.
-    fn find_member(&self, name: &str) -> Option<MemberId> {
-        let members = self.context.workspace.members.values();
-        let mut found = members.filter(|it| it.removed.is_none() && is_same_name(&it.name, name));
-        found.next().map(|it| it.id).filter(|_| found.next().is_none())
     }
 
     /// Returns the prepared questions of a review; `None` if its framework isn’t here.

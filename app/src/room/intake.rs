@@ -97,12 +97,12 @@ impl RoomIntake {
     pub fn take_edits(&mut self, workspace: &Workspace, now: Timestamp) -> Vec<Edit> {
         let (mut edits, mut responses) = (Vec::new(), Vec::new());
         for mut answers in std::mem::take(&mut self.pending) {
-            if answers.respondent(workspace).is_some() {
+            if let respondent @ Some(_) = answers.respondent(workspace) {
                 // The order of arrival counts, whatever the clock of the phone says.
                 answers.at = now;
                 let response = answers.into_response(workspace, "", now).ok();
-                responses
-                    .extend(response.map(|it| ReceivedResponse { route: AnswerRoute::Room, ..it }));
+                let route = AnswerRoute::Room;
+                responses.extend(response.map(|it| ReceivedResponse { respondent, route, ..it }));
                 continue;
             }
             if !self.added.contains(&answers.name) {

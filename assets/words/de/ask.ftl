@@ -39,7 +39,7 @@ ask-answers = { $n ->
    *[other] { $n } Antworten von { $name }
 }
 ask-repeated = { $n } wie letztes Mal
-ask-unknown = unbekannt
+ask-unknown = einem unbestätigten Absender
 ask-not-understood = { $n ->
     [one] 1 Zeile nicht verstanden
    *[other] { $n } Zeilen nicht verstanden
@@ -57,11 +57,22 @@ ask-outdated = { $n ->
     [one] 1 bleibt wie erfasst
    *[other] { $n } bleiben wie erfasst
 }
-ask-from = gesendet von { $name }
+ask-from = { $file }, gesendet von { $address }
+ask-from-named = { $file }, gesendet von { $address } („{ $name }“)
 ask-complete = alle Fragen beantwortet, wird abgegeben
 ask-for-review = für „{ $review }“
 ask-who = Es ist nicht klar, wer geantwortet hat
-ask-other-workspace = Es beantwortet eine Anfrage aus einem anderen Arbeitsbereich
+ask-doubt-no-code = Es enthält keinen Code einer Anfrage und könnte daher von jeder Person stammen
+ask-doubt-only-name = Es nennt den Namen „{ $name }“, enthält aber keinen persönlichen Code und könnte daher von jeder Person stammen
+ask-doubt-shared-code = Es enthält den Code von { $name }, den auch eine frühere Moderation oder eine frühere Adresse erhalten hat
+ask-doubt-no-address = Es enthält den Code von { $name }, aber keine Absenderadresse
+ask-doubt-unknown-address = Es enthält den Code von { $name }, aber die Adresse dieser Person ist nicht bekannt
+ask-doubt-other-address = Es enthält den Code von { $name }, aber die Anfrage ging an eine andere Adresse: { $address }
+ask-doubt-failed-check = Es enthält den Code von { $name }, aber laut Mailserver könnte der Absender gefälscht sein (DMARC)
+ask-doubt-forwarded = Es enthält den Code von { $name }, wurde aber von { $address } weitergeleitet
+ask-whose = Wessen Antworten sind das?
+ask-whose-of = Wessen Antworten stehen in { $origin }?
+ask-other-workspace = Es beantwortet eine Anfrage aus einem anderen Arbeitsbereich oder eine, die dieses Gerät noch nicht erhalten hat
 ask-which-review = Mehrere Durchgänge sind offen, und es geht nicht daraus hervor, welcher gemeint ist
 ask-not-a-guest = { $name } hat Muster und antwortet dort
 ask-removed = { $name } ist nicht mehr Mitglied
@@ -88,7 +99,7 @@ ask-reminder-about = Per Mail gefragt: { $names }
 
 ask-title = Per Mail fragen
 ask-hint = Eine Mail an alle schreiben, die noch Fragen zu beantworten haben
-ask-about = Muster schreibt für jede Person einen Entwurf, das Mailprogramm sendet ihn. Adressen bleiben auf diesem Gerät.
+ask-about = Muster schreibt für jede Person einen Entwurf, das Mailprogramm sendet ihn. Nur Moderation und Leitung können die Adressen lesen.
 ask-nobody = Niemand hat offene Fragen.
 ask-why-not = Andere fragen nur Moderation und Leitung
 ask-no-open-review = Kein Durchgang ist offen
@@ -118,7 +129,7 @@ ask-sheets-written-about = Jedem Gast die eigene Tabelle senden. Später die aus
 ask-page-written = Die Webseite ist bereit
 ask-page-written-about =
     Dort ablegen, wo Gäste sie im Browser öffnen können; Mailprogramme sperren solche Anhänge oft. Später die Antworten auf
-    dieses Fenster ziehen.
+    dieses Fenster ziehen und bei jeder angeben, von wem sie ist.
 ask-import = Antworten einlesen…
 ask-import-hint = Eine Mail, einen Text oder eine Tabelle wählen. Antworten lassen sich auch auf das Fenster ziehen
 ask-import-folder = Ordner mit Antworten einlesen…

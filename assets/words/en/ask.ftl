@@ -37,7 +37,7 @@ ask-answers = { $n ->
    *[other] { $n } answers from { $name }
 }
 ask-repeated = { $n } as last time
-ask-unknown = an unknown sender
+ask-unknown = an unconfirmed sender
 ask-not-understood = { $n ->
     [one] 1 line not understood
    *[other] { $n } lines not understood
@@ -52,11 +52,22 @@ ask-differ = { $n ->
 }
 ask-same = { $n } already recorded
 ask-outdated = { $n } kept as recorded
-ask-from = sent by { $name }
+ask-from = { $file }, sent from { $address }
+ask-from-named = { $file }, sent from { $address } (“{ $name }”)
 ask-complete = every question is answered and will be submitted
 ask-for-review = for “{ $review }”
 ask-who = It isn’t clear who answered
-ask-other-workspace = It answers a request from another workspace
+ask-doubt-no-code = It has no code of a request, so anyone could have written it
+ask-doubt-only-name = It gives the name “{ $name }”, but has no personal code, so anyone could have written it
+ask-doubt-shared-code = It has the code of { $name }, which a former facilitator or the holder of a former address knows too
+ask-doubt-no-address = It has the code of { $name }, but no sender’s address
+ask-doubt-unknown-address = It has the code of { $name }, whose address isn’t known
+ask-doubt-other-address = It has the code of { $name }, who was asked at another address: { $address }
+ask-doubt-failed-check = It has the code of { $name }, but the mail server reports that the sender may be forged (DMARC)
+ask-doubt-forwarded = It has the code of { $name }, but was forwarded from { $address }
+ask-whose = Whose answers are these?
+ask-whose-of = Whose answers are in { $origin }?
+ask-other-workspace = It answers a request from another workspace, or one that this device hasn’t received yet
 ask-which-review = Several reviews are open, and it doesn’t say which one it answers
 ask-not-a-guest = { $name } answers directly in Muster
 ask-removed = { $name } isn’t a member any more
@@ -83,7 +94,7 @@ ask-reminder-about = Asked by mail: { $names }
 
 ask-title = Ask by mail
 ask-hint = Write a mail to everyone who still has questions to answer
-ask-about = Muster writes a draft for each person, and your mail program sends it. Addresses stay on this device.
+ask-about = Muster writes a draft for each person, and your mail program sends it. Only facilitators and owners can read the addresses.
 ask-nobody = Nobody has open questions.
 ask-why-not = Only facilitators and owners can request answers
 ask-no-open-review = No review is open
@@ -113,7 +124,7 @@ ask-sheets-written-about = Send each guest their sheet. Later, drop the returned
 ask-page-written = The web page is ready
 ask-page-written-about =
     Put it where guests can open it in a browser; mail programs often block such attachments. Later, drop their replies on
-    this window.
+    this window and say whose each one is.
 ask-import = Import replies…
 ask-import-hint = Choose a mail, text or sheet. You can also drop replies on the window
 ask-import-folder = Import a folder of replies…

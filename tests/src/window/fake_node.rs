@@ -38,6 +38,7 @@ use muster_sync::{
         command::{CommandReply, NetworkMode, NodeCommand},
         state::{NodeEvent, NodeState, PeerDevice, SyncState, SyncedWorkspace, UnopenedWorkspace},
     },
+    request_book::{RequestBook, RequestExposure, SentRequest},
 };
 
 /// State of the fake node, and the requests it received.
@@ -53,6 +54,8 @@ pub(super) struct FakeNodeState {
     pub(super) events: Vec<NodeEvent>,
     /// Unsaved text of each workspace, as the window last stored it.
     pub(super) drafts: BTreeMap<WorkspaceId, Vec<u8>>,
+    /// Requests to guests that the window has recorded.
+    sent_requests: Vec<SentRequest>,
     /// Whether the node has crashed, so that `is_alive` returns `false`.
     pub(super) broken: bool,
     /// Changes that were requested, in order.
@@ -150,14 +153,27 @@ impl NodeBridge for FakeNode {
         Arc::clone(&self.0.borrow().node_state)
     }
 
-    /// Replies immediately to `AnswerOpener`, `Sign` and `GuestHistory`. Lists all other requests in `requested`, for
-    /// the test to answer.
+    /// Replies immediately to `AnswerOpener`, `Sign`, `GuestHistory` and those about requests to guests. Lists all
+    /// other requests in `requested`, for the test to answer.
     fn send(&mut self, command: NodeCommand, purpose: RequestPurpose) {
         let mut node = self.0.borrow_mut();
         if let NodeCommand::AnswerOpener { workspace } = command {
             let opener = AnswerOpener::new(&identity());
             let reply = CommandReply::AnswerOpener { workspace, opener };
             return node.replies.push((purpose, Ok(reply)));
+        }
+        if let NodeCommand::RecordRequests { review, asked, .. } = &command {
+            node.sent_requests.extend(asked.iter().zip(1..).map(|(it, number)| SentRequest {
+                review: *review,
+                member: Some(it.member),
+                address: it.address.clone().unwrap_or_default(),
+                secret: [number; 32],
+                exposure: RequestExposure::None,
+            }));
+        }
+        if let NodeCommand::RequestBook { .. } | NodeCommand::RecordRequests { .. } = command {
+            let book = RequestBook::new(node.sent_requests.clone(), AnswerOpener::new(&identity()));
+            return node.replies.push((purpose, Ok(CommandReply::RequestBook(Arc::new(book)))));
         }
         if let NodeCommand::Sign { bytes, .. } = &command {
             let statement = SignedStatement::sign(identity().signer(), bytes);

@@ -4,8 +4,8 @@
 use std::fs;
 
 use egui::{Key, accesskit::Role};
-use egui_kittest::kittest::Queryable as _;
-use muster::text::screen::Screen;
+use egui_kittest::{Harness, kittest::Queryable as _};
+use muster::{text::screen::Screen, window::app::App};
 use muster_model::{
     answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
@@ -29,6 +29,15 @@ pub(super) fn with_guest(secrecy: Secrecy) -> TestReview {
     // The guest's device is a stand-in, which the device `recorder` holds.
     guest.devices[0].recorder = Some(recorder);
     test_review
+}
+
+/// Answers the question whose answers the reply from `origin` contains.
+fn give_to_jonas(window: &mut Harness<'_, App>, origin: &str) {
+    let question = format!("Whose answers are in {origin}?");
+    wait_for(window, &question);
+    press(window, &question);
+    window.get_by_role_and_label(Role::Button, "Jonas Weber").click();
+    window.run();
 }
 
 #[test]
@@ -71,7 +80,7 @@ fn a_strict_review_offers_no_guests() {
 }
 
 #[test]
-fn mail_drafts_are_written_for_all_who_have_not_answered() {
+fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognised() {
     let data_folder = tempfile::tempdir().unwrap();
     let folder =
         muster_sync::node::workspace_folder(data_folder.path(), fake_node::workspace_id(1));
@@ -80,12 +89,21 @@ fn mail_drafts_are_written_for_all_who_have_not_answered() {
     window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
     open_workspace_on(&mut window, Screen::People);
     press_anywhere(&mut window, "Ask by mail");
+    wait_for(&mut window, "E-mail address of Jonas Weber");
     type_into(&mut window, "E-mail address of Jonas Weber", "jonas@example.com");
     press(&mut window, "Write drafts");
     wait_for(&mut window, "The drafts are ready");
     let draft = fs::read_to_string(folder.join("requests/Jonas Weber.eml")).unwrap();
     assert!(draft.contains("To: \"Jonas Weber\" <jonas@example.com>"), "{draft}");
     assert!(shows(&window, "Open Li Na.eml"), "members with Muster are reminded");
+    press(&mut window, "Close");
+
+    let code = draft.split(['[', ']']).nth(1).unwrap();
+    let reply = data_folder.path().join("reply.eml");
+    fs::write(&reply, format!("From: jonas@example.com\nSubject: Re: {code}\n\nS1 3\n")).unwrap();
+    drop_file(&mut window, &reply);
+    wait_for(&mut window, "1 answer from Jonas Weber");
+    assert!(shows(&window, "reply.eml, sent from jonas@example.com"));
 }
 
 #[test]
@@ -96,6 +114,9 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
     let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
     open_workspace_on(&mut window, Screen::Overview);
     drop_file(&mut window, &reply);
+    wait_for(&mut window, "It has no code of a request, so anyone could have written it");
+    assert!(!shows(&window, "Import 1 answer"), "the name of the file proves nothing");
+    give_to_jonas(&mut window, "Jonas Weber.txt");
     wait_for(&mut window, "1 answer from Jonas Weber, 1 line not understood, for “2026 H2”");
     assert!(shows(&window, "S2 2 or 3 (unclear)"));
     assert!(shows_text(&window, ": level 3, Defined, “two vacancies”"));
@@ -122,6 +143,7 @@ fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_ticks_it() {
     let (mut window, fake_node) = open(test_review.node_state());
     open_workspace_on(&mut window, Screen::Overview);
     drop_file(&mut window, &reply);
+    give_to_jonas(&mut window, "Jonas Weber.csv");
     let summary =
         "1 answer from Jonas Weber, 1 line not understood, 1 kept as recorded, for “2026 H2”";
     wait_for(&mut window, summary);
@@ -147,6 +169,8 @@ fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
     wait_for(&mut window, "Which review do they answer?");
     window.get_by_role_and_label(Role::RadioButton, "2026 H2").click();
     window.run();
+    wait_for(&mut window, "1 answer from an unconfirmed sender, for “2026 H2”");
+    give_to_jonas(&mut window, "Jonas Weber.txt");
     wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
     press(&mut window, "1 line without an answer");
     assert!(shows(&window, "It was a pleasure to meet you."));
@@ -183,5 +207,6 @@ fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
     let (sender, files) = std::sync::mpsc::sync_channel(1);
     sender.send(reply).unwrap();
     window.state_mut().open_files(files);
+    give_to_jonas(&mut window, "reply.eml, sent from jonas@example.com (“Jonas Weber”)");
     wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
 }

@@ -1,15 +1,14 @@
-//! `muster answers import` for a sheet: the user's own answers, or those of a guest for whom it was exported. Other
+//! `muster answers import` for a sheet: the user's own answers, or those of the guest whom `--for` names. Other
 //! replies of guests are in `replies`.
 
 use std::{collections::BTreeMap, path::Path};
 
 use muster_model::{
-    answer::AnswerRoute,
+    control::op::Role,
     evidence::Evidence,
     ids::NodeId,
     import::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem},
     names::is_same_name,
-    workspace::Member,
 };
 use serde_json::{Value, json};
 
@@ -22,7 +21,6 @@ use crate::{
         UserConsent,
         failure::Failure,
         files,
-        guest::ForGuest,
         out::CliOutput,
         session::{CliSession, ReviewContext},
         words,
@@ -53,7 +51,10 @@ pub(super) struct AnswerSource<'a> {
     pub(super) file: &'a Path,
     /// Respondent, if the file has answers of several people.
     pub(super) respondent: Option<&'a str>,
-    /// Consent (`--yes`) to import answers of another review or person, and to replace answers that may be newer.
+    /// Whether the user said that the answers are their own (`--for me`).
+    pub(super) is_for_me: bool,
+    /// Consent (`--yes`) to replace answers that may be newer, and to import those of another review. With `--for`, also
+    /// those of another person.
     pub(super) consent: UserConsent,
 }
 
@@ -70,11 +71,9 @@ pub(super) async fn import_answers(
         Ok(sheet) => sheet,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
     };
-    let guest = find_sheet_guest(context, &sheet)?;
-    if let Some(guest) = guest.as_ref().and_then(|it| it.guest.as_ref()) {
-        out.note(format!("These are the answers of {}.", guest.name))?;
+    if context.guest.is_none() && !source.is_for_me {
+        check_own_sheet(context, sheet.respondent.as_deref())?;
     }
-    let context = guest.as_ref().unwrap_or(context);
     let comparison = match SheetComparison::new(context, &sheet, source.respondent) {
         Ok(comparison) => comparison,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
@@ -136,24 +135,35 @@ fn ask_about_origin(
     Some(Failure::decision(headline, remedy))
 }
 
-/// Returns a context for the guest whose name is in the sheet; `None` if the sheet names no guest, or if `--for` has
-/// chosen one already.
-fn find_sheet_guest(
-    context: &ReviewContext,
-    sheet: &AnswerSheet,
-) -> Result<Option<ReviewContext>, Failure> {
-    let is_named = |it: &&Member| {
-        let is_theirs = sheet.respondent.as_ref().is_some_and(|name| is_same_name(name, &it.name));
-        it.guest && it.removed.is_none() && is_theirs
-    };
-    let mut guests = context.workspace().members.values().filter(is_named);
-    match (guests.next(), guests.next()) {
-        (Some(guest), None) if context.guest.is_none() => {
-            let guest = ForGuest::named(Some(guest.id.to_string()));
-            context.clone().for_guest(&guest, AnswerRoute::Sheet).map(Some)
+/// Asks whose answers a sheet contains, unless they can only be the user's own. `named` is the respondent in the sheet.
+///
+/// A guest's sheet without its code looks like one that the user made, so a facilitator is asked about both.
+fn check_own_sheet(context: &ReviewContext, named: Option<&str>) -> Result<(), Failure> {
+    let (workspace, me) = (context.workspace(), respondent_name(context).unwrap_or_default());
+    let mut guests = workspace.members.values().filter(|it| it.guest);
+    let Some(name) = named else {
+        if workspace.my_role() < Some(Role::Facilitator) || guests.next().is_none() {
+            return Ok(());
         }
-        (_, _) => Ok(None),
+        return Err(Failure::decision(
+            "Whose answers are these? The sheet has neither a code nor a name",
+            "Nothing was changed. Use --for NAME if they are a guest's, or --for me if they are your own",
+        ));
+    };
+    if is_same_name(name, me) {
+        return Ok(());
     }
+    Err(if guests.any(|it| is_same_name(&it.name, name)) {
+        Failure::decision(
+            format!("Whose answers are these? The sheet names “{name}”, but has no personal code"),
+            format!("Nothing was changed. If it is from {name}, use --for \"{name}\""),
+        )
+    } else {
+        Failure::decision(
+            format!("These are the answers of “{name}”, not of {me}"),
+            "Nothing was changed. To take them as your own, use --for me --yes",
+        )
+    })
 }
 
 /// Returns the error that ends the import of a sheet with problems. A single problem becomes its headline; several are

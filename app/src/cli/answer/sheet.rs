@@ -18,7 +18,7 @@ use super::{
     confirm,
     import::{self, AnswerSource, SheetImportMode},
     own_answers,
-    replies::{self, ReplyImport},
+    replies::{self, ReplyImport, is_reply},
 };
 use crate::cli::{
     correct,
@@ -39,6 +39,10 @@ pub(in crate::cli) enum AnswersCommand {
     /// Replies of guests are imported as far as they can be read; every line that can't is shown. The same file twice
     /// changes nothing. `muster ask` writes the mails and sheets that they answer.
     ///
+    /// A reply counts for a guest if it has the secret code of their request and, for a mail, comes from the address at
+    /// which they were asked. Otherwise it isn't imported, and the exit code is 3: say whose it is with --for NAME. If
+    /// the workspace has guests, a facilitator's own sheet needs --for me, unless it was exported with their name.
+    ///
     /// Your own sheet (CSV or XLSX) is imported completely or not at all. Columns: question, level, na, `dont_know`,
     /// note, basis, date, evidence, text; `na` holds the reason why the question does not apply. A column that is not
     /// in the sheet changes nothing, except that a changed level resets the basis. An empty cell clears the note, basis
@@ -58,7 +62,8 @@ pub(in crate::cli) enum AnswersCommand {
         /// Respondent, if the sheet is from a report with the answers of several people
         #[arg(long, value_name = "NAME")]
         respondent: Option<String>,
-        /// Import answers even if the file is from another review, workspace or person, and replace newer ones
+        /// Replace answers that may be newer, and import those of another review. With --for: also those that are
+        /// from another workspace or person
         #[arg(long)]
         yes: bool,
         /// Attach each guest's mail or file as evidence to the first answer that it changes; all who can read the
@@ -125,20 +130,20 @@ impl AnswersCommand {
         let context = self.find_context(session)?;
         match self {
             Self::Import { files, dry_run, respondent, yes, attach_original, guest } => {
-                let context = context.for_guest(&guest, AnswerRoute::Sheet)?;
                 let (mode, consent) = (SheetImportMode::from(dry_run), yes.into());
-                let is_sheet = |file: &Path| {
-                    respondent.is_some() || !replies::is_reply(context.workspace(), file)
-                };
                 match files.as_slice() {
-                    [file] if !attach_original && is_sheet(file) => {
-                        let context =
-                            session.unclosed_context()?.for_guest(&guest, AnswerRoute::Sheet)?;
+                    [file] if !attach_original && (respondent.is_some() || !is_reply(file)) => {
+                        let mut context = session.unclosed_context()?;
+                        let is_for_me = guest.is_me(context.workspace());
+                        if !is_for_me {
+                            context = context.for_guest(&guest, AnswerRoute::Sheet)?;
+                        }
                         let respondent = respondent.as_deref();
-                        let source = AnswerSource { file, respondent, consent };
+                        let source = AnswerSource { file, respondent, is_for_me, consent };
                         import::import_answers(session, &context, source, mode, out).await
                     }
                     files => {
+                        let context = context.for_guest(&guest, AnswerRoute::Sheet)?;
                         let options = ReplyImport { mode, consent, attach_original };
                         replies::import(session, &context, files, options, out).await
                     }

@@ -8,9 +8,9 @@ pub mod data;
 mod mails;
 mod replies;
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
-use egui::{ScrollArea, Ui};
+use egui::{Context, ScrollArea, Ui};
 
 use crate::{
     text::i18n::tr,
@@ -23,7 +23,7 @@ use crate::{
 };
 
 use super::{PageContext, files::BackgroundTask};
-use data::{AskRow, DroppedReplies, ReceivedReplies, WrittenRequests};
+use data::{AskRow, DroppedReplies, ReceivedReplies, RequestMedium, WrittenRequests};
 
 pub use mails::begin;
 pub use replies::{accepts_dropped, open_reply, receive_replies};
@@ -52,16 +52,26 @@ enum AskStage {
     Picking(BackgroundTask<PathBuf>),
     /// Replies were opened with Muster. They are read as soon as a workspace is shown.
     Opened(Vec<PathBuf>),
-    /// The keys and the guests' recorded answers are requested from the node after this frame. This stage lasts one
-    /// frame, so that the results of an earlier request aren't mistaken for the new ones.
-    Requesting(DroppedReplies),
-    /// The node's results are awaited. The replies can't be read without them.
-    Waiting(DroppedReplies),
+    /// The requests to guests are read or recorded by the node after this frame. This stage lasts one frame, so that
+    /// the results of an earlier request aren't mistaken for the new ones.
+    Requesting(AskStep),
+    /// The node's results are awaited.
+    Waiting(AskStep),
     /// Replies are being read.
     Reading(BackgroundTask<ReceivedReplies>),
     /// Replies are shown; nothing is changed yet.
     Previewed(ReceivedReplies),
     Failed(String),
+}
+
+/// A step that needs the requests to guests, with their codes and addresses.
+#[derive(Debug)]
+enum AskStep {
+    /// Lists the members who can be asked.
+    Choose,
+    /// Writes the files for these members.
+    Write(RequestMedium, Vec<AskRow>),
+    Read(DroppedReplies),
 }
 
 /// Draws the dialog, whatever page is shown.
@@ -84,11 +94,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             Some(Some(Err(sentence))) => AskStage::Failed(sentence),
         },
         AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths),
-        AskStage::Requesting(dropped) => {
+        AskStage::Requesting(step) => {
             ui.ctx().request_repaint();
-            AskStage::Waiting(dropped)
+            AskStage::Waiting(step)
         }
-        AskStage::Waiting(dropped) => replies::read_replies(ui.ctx(), cx, dropped),
+        AskStage::Waiting(step) => continue_with(ui.ctx(), cx, step),
         AskStage::Reading(pending) => match pending.result() {
             None => AskStage::Reading(pending),
             Some(None) => AskStage::Closed,
@@ -98,6 +108,23 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         AskStage::Previewed(replies) => replies::draw_preview(ui, cx, replies),
         AskStage::Failed(sentence) => draw_failure(ui, sentence),
     };
+}
+
+/// Takes `step` once the node has sent the requests to guests.
+fn continue_with(ctx: &Context, cx: &PageContext<'_>, step: AskStep) -> AskStage {
+    let requested = &cx.state.requests.request_book;
+    if let Some(error) = requested.error() {
+        return AskStage::Failed(error.headline.clone());
+    }
+    let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
+        return AskStage::Failed(tr!("ask-no-open-review").to_owned());
+    };
+    let Some(book) = requested.result().map(Arc::clone) else { return AskStage::Waiting(step) };
+    match step {
+        AskStep::Choose => AskStage::Choosing(data::rows_to_ask(workspace, review, &book)),
+        AskStep::Write(medium, rows) => mails::write_requests(ctx, cx, medium, rows, book),
+        AskStep::Read(dropped) => replies::read_replies(ctx, cx, dropped, book),
+    }
 }
 
 /// Draws a list that scrolls, so that the buttons below stay in sight.

@@ -12,6 +12,7 @@ use muster_sync::{
     identity::SignedStatement,
     node::command::{CommandError, CommandReply, InvitePreview, JoinFile, SyncSummary},
     replica::BundleSummary,
+    request_book::RequestBook,
     ticket::Ticket,
 };
 
@@ -63,6 +64,8 @@ pub enum RequestPurpose {
     Past,
     /// Reads the answers that were recorded for guests.
     GuestHistory,
+    /// Reads or records the requests to guests.
+    RequestBook,
     /// Verifies everything that is stored.
     Verify,
     /// Removes a workspace from this device.
@@ -81,7 +84,7 @@ pub enum RequestPurpose {
     OpenFile,
     /// Reads the draft of a workspace.
     Draft,
-    /// Reads the keys that decrypt guests' replies and site cards.
+    /// Reads the keys that decrypt the answers of phones, and site cards.
     AnswerOpener,
     /// Any other request. Only a failure is shown.
     Quiet,
@@ -235,6 +238,8 @@ pub struct RequestResults {
     pub signature: Option<SignedStatement>,
     /// Answers that were recorded for guests.
     pub guest_history: RequestState<Arc<GuestHistory>>,
+    /// Requests that were sent to guests.
+    pub request_book: RequestState<Arc<RequestBook>>,
     /// Export of an assessment before it is destroyed.
     pub final_export: RequestState<()>,
     /// Progress of the example or of the export, as a sentence.
@@ -263,6 +268,7 @@ impl RequestResults {
         swap(&mut self.attached_file, &mut other.attached_file);
         swap(&mut self.answer_opener, &mut other.answer_opener);
         swap(&mut self.guest_history, &mut other.guest_history);
+        swap(&mut self.request_book, &mut other.request_book);
         swap(&mut self.final_export, &mut other.final_export);
         swap(&mut self.signature, &mut other.signature);
     }
@@ -277,6 +283,7 @@ impl RequestResults {
             (RequestPurpose::OpenFile, self.attached_file.is_waiting()),
             (RequestPurpose::AnswerOpener, self.answer_opener.is_waiting()),
             (RequestPurpose::GuestHistory, self.guest_history.is_waiting()),
+            (RequestPurpose::RequestBook, self.request_book.is_waiting()),
             (RequestPurpose::FinalExport, self.final_export.is_waiting()),
         ];
         requests.iter().any(|(it, is_waiting)| it == purpose && *is_waiting)
@@ -294,6 +301,7 @@ impl RequestResults {
             purpose,
             RequestPurpose::Sync
                 | RequestPurpose::GuestHistory
+                | RequestPurpose::RequestBook
                 | RequestPurpose::OpenFile
                 | RequestPurpose::AnswerOpener
         );
@@ -313,6 +321,7 @@ impl RequestResults {
             RequestPurpose::History => self.question_history = state.to_request_state(),
             RequestPurpose::Past => self.past_workspace = state.to_request_state(),
             RequestPurpose::GuestHistory => self.guest_history = state.to_request_state(),
+            RequestPurpose::RequestBook => self.request_book = state.to_request_state(),
             RequestPurpose::Example => self.example = state.to_request_state(),
             RequestPurpose::FinalExport => self.final_export = state.to_request_state(),
             RequestPurpose::ExportBundle => self.exported_bundle = state.to_request_state(),
@@ -364,6 +373,7 @@ impl RequestResults {
             CommandReply::Signed(it) => self.signature = Some(it),
             CommandReply::PastWorkspace(it) => self.past_workspace = RequestState::Ready(it),
             CommandReply::GuestHistory(it) => self.guest_history = RequestState::Ready(it),
+            CommandReply::RequestBook(it) => self.request_book = RequestState::Ready(it),
             CommandReply::Verified(_)
             | CommandReply::Address(_)
             | CommandReply::Saved { .. }

@@ -13,17 +13,16 @@ use muster_model::{
     time::Timestamp,
     workspace::{GuestHistory, Review, ReviewState, Workspace},
 };
-use muster_sync::{answer_opener::AnswerOpener, node::state::SyncedWorkspace};
+use muster_sync::request_book::RequestBook;
 
 use crate::{
     intake::{
-        IntakeContext,
-        addresses::{AddressBook, is_address},
-        describe, outbox,
-        page::PageRequest,
+        IntakeContext, ReceivedResponse, describe, outbox,
+        page::{PageDestination, PageRequest},
         preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
         read_files,
-        request::{self, RequestContext},
+        request::{self, MissingRespondent, RequestContext},
+        sender::is_address,
     },
     system::local_time,
     text::i18n::{self, tr},
@@ -39,6 +38,15 @@ pub struct AskRow {
     /// Number of unanswered questions, as text.
     pub unanswered_label: String,
     pub address: String,
+}
+
+/// The kind of files with which members are asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RequestMedium {
+    Mails,
+    Sheets,
+    /// One web page for all guests.
+    Page,
 }
 
 /// A file that was written, for the user to send.
@@ -61,6 +69,11 @@ pub struct WrittenRequests {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ResponseRow {
     pub title: String,
+    /// The file, and the sender of a mail.
+    pub origin: String,
+    /// Whether the user has to say whose answers these are.
+    pub is_in_doubt: bool,
+    pub respondent: Option<MemberId>,
     /// Reason why it can’t be accepted, if there is one.
     pub obstacle: Option<String>,
     /// New answers with their comments.
@@ -90,6 +103,10 @@ pub struct ReceivedReplies {
     pub rows: Vec<ResponseRow>,
     /// The open reviews, if the user has to choose the one that the replies answer.
     pub choices: Vec<ReviewChoice>,
+    /// The guests to whom the user can give a reply, with their names.
+    pub guests: Vec<(MemberId, String)>,
+    /// Answers that were recorded for guests.
+    pub history: Arc<GuestHistory>,
     pub files: DroppedReplies,
     pub problems: Vec<String>,
     pub preview: IntakePreview,
@@ -112,11 +129,11 @@ pub fn why_not(workspace: &Workspace, review: Option<&Review>) -> Option<&'stati
 }
 
 /// Returns the members who have unanswered questions and haven’t submitted.
-pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBook) -> Vec<AskRow> {
+pub fn rows_to_ask(workspace: &Workspace, review: &Review, book: &RequestBook) -> Vec<AskRow> {
     let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
     let missing = request::missing(workspace, review, framework);
     let asked = missing.into_iter().filter(|it| !it.has_submitted);
-    let row = |it: request::MissingRespondent<'_>| AskRow {
+    let row = |it: MissingRespondent<'_>| AskRow {
         member: it.member.id,
         name: it.member.name.clone(),
         is_guest: it.member.guest,
@@ -125,7 +142,7 @@ pub fn rows_to_ask(workspace: &Workspace, review: &Review, addresses: &AddressBo
         } else {
             tr!("ask-row-member", n = it.questions.len())
         },
-        address: addresses.get(it.member.id).to_owned(),
+        address: book.address(review.id, it.member.id).to_owned(),
     };
     asked.map(row).collect()
 }
@@ -136,72 +153,76 @@ pub fn wrong_address(rows: &[AskRow]) -> Option<String> {
     wrong.map(|it| tr!("ask-address-wrong", name = &it.name))
 }
 
-/// Writes a mail draft for each of `rows` into the workspace's `folder`, and saves the addresses.
-pub fn write_mails(
-    synced: &Arc<SyncedWorkspace>,
-    review: ReviewId,
-    rows: &[AskRow],
-    folder: &Path,
-    now: Timestamp,
-) -> Result<WrittenRequests, String> {
-    let to_sentence = |err: io::Error| tr!("ask-not-written", why = err.to_string());
-    let workspace = &synced.workspace;
-    let (review, framework) = find_review(workspace, review)?;
-    let mut addresses = AddressBook::read(folder).map_err(to_sentence)?;
-    for row in rows {
-        addresses.set(row.member, &row.address);
-    }
-    addresses.write(folder).map_err(to_sentence)?;
-    let context = RequestContext { workspace, review, framework: &framework };
-    let mut missing = request::missing(workspace, review, &framework);
-    missing.retain(|it| rows.iter().any(|row| row.member == it.member.id));
-    let files = outbox::compose(context, &missing, &addresses, now).map_err(to_sentence)?;
-    let paths = outbox::replace(&outbox::folder(folder), &files).map_err(to_sentence)?;
-    let written =
-        files.into_iter().zip(paths).map(|(file, path)| WrittenFile { name: file.name, path });
-    let (title, about) = (tr!("ask-written"), tr!("ask-written-about"));
-    Ok(WrittenRequests { title, about, files: written.collect() })
+/// Requests that the node has recorded, and whose files are still to be written.
+#[derive(Debug)]
+pub struct RecordedRequests {
+    pub workspace: Arc<Workspace>,
+    pub review: ReviewId,
+    pub rows: Vec<AskRow>,
+    pub book: Arc<RequestBook>,
 }
 
-/// Writes a sheet for each guest with unanswered questions into `folder`. Replaces no file: it could be a returned sheet.
-pub fn write_sheets(
-    workspace: &Workspace,
-    review: ReviewId,
-    folder: &Path,
-) -> Result<WrittenRequests, String> {
-    let (review, framework) = find_review(workspace, review)?;
-    let mut missing = request::missing(workspace, review, &framework);
-    missing.retain(|it| !it.has_submitted);
-    let context = RequestContext { workspace, review, framework: &framework };
-    let sheets = outbox::compose_sheets(context, &missing)
-        .map_err(|err| tr!("ask-not-written", why = err.to_string()))?;
-    if let Some(existing) = sheets.iter().find(|it| folder.join(&it.name).exists()) {
-        return Err(tr!("ask-sheet-exists", name = &existing.name));
+impl RecordedRequests {
+    /// Writes a mail draft for each member into the workspace's `folder`.
+    pub fn write_mails(&self, folder: &Path, now: Timestamp) -> Result<WrittenRequests, String> {
+        let files = self.compose(|context, missing| outbox::compose(context, missing, now))?;
+        let paths =
+            outbox::replace(&outbox::folder(folder), &files).map_err(|it| not_written(&it))?;
+        let written =
+            files.into_iter().zip(paths).map(|(file, path)| WrittenFile { name: file.name, path });
+        let (title, about) = (tr!("ask-written"), tr!("ask-written-about"));
+        Ok(WrittenRequests { title, about, files: written.collect() })
     }
-    let mut written = Vec::new();
-    for sheet in sheets {
-        let path = files::write_file(&folder.join(&sheet.name), &sheet.bytes)?;
-        written.push(WrittenFile { name: sheet.name, path });
+
+    /// Writes a sheet for each guest into `folder`. Replaces no file: it could be a returned sheet.
+    pub fn write_sheets(&self, folder: &Path) -> Result<WrittenRequests, String> {
+        let sheets = self.compose(outbox::compose_sheets)?;
+        if let Some(existing) = sheets.iter().find(|it| folder.join(&it.name).exists()) {
+            return Err(tr!("ask-sheet-exists", name = &existing.name));
+        }
+        let mut written = Vec::new();
+        for sheet in sheets {
+            let path = files::write_file(&folder.join(&sheet.name), &sheet.bytes)?;
+            written.push(WrittenFile { name: sheet.name, path });
+        }
+        let (title, about) = (tr!("ask-sheets-written"), tr!("ask-sheets-written-about"));
+        Ok(WrittenRequests { title, about, files: written })
     }
-    let (title, about) = (tr!("ask-sheets-written"), tr!("ask-sheets-written-about"));
-    Ok(WrittenRequests { title, about, files: written })
+
+    /// Writes the web page on which any guest can answer into `folder`.
+    pub fn write_page(&self, folder: &Path) -> Result<WrittenRequests, String> {
+        // Not translated: a file name.
+        let name = format!("muster-{}.html", self.review.short());
+        let workspace = self.workspace.as_ref();
+        let (review, framework) = find_review(workspace, self.review)?;
+        let (framework, questions) = (framework.as_ref(), review.questions(&framework));
+        let destination = PageDestination::Reply(&self.book);
+        let page =
+            PageRequest { workspace, review, framework, guest: None, questions, destination };
+        let path = files::write_file(&folder.join(&name), page.write().as_bytes())?;
+        let (title, about) = (tr!("ask-page-written"), tr!("ask-page-written-about"));
+        Ok(WrittenRequests { title, about, files: vec![WrittenFile { name, path }] })
+    }
+
+    /// Calls `compose` with the members of `rows` who still have questions to answer.
+    fn compose(
+        &self,
+        compose: impl FnOnce(
+            RequestContext<'_>,
+            &[MissingRespondent<'_>],
+        ) -> io::Result<Vec<outbox::OutgoingFile>>,
+    ) -> Result<Vec<outbox::OutgoingFile>, String> {
+        let (workspace, requests) = (self.workspace.as_ref(), self.book.as_ref());
+        let (review, framework) = find_review(workspace, self.review)?;
+        let mut missing = request::missing(workspace, review, &framework);
+        missing.retain(|it| self.rows.iter().any(|row| row.member == it.member.id));
+        let context = RequestContext { workspace, review, framework: &framework, requests };
+        compose(context, &missing).map_err(|it| not_written(&it))
+    }
 }
 
-/// Writes the web page on which any guest can answer into `folder`.
-pub fn write_page(
-    workspace: &Workspace,
-    review: ReviewId,
-    folder: &Path,
-) -> Result<WrittenRequests, String> {
-    // Not translated: a file name.
-    let name = format!("muster-{}.html", review.short());
-    let (review, framework) = find_review(workspace, review)?;
-    let (framework, questions) = (framework.as_ref(), review.questions(&framework));
-    let page =
-        PageRequest { workspace, review, framework, guest: None, questions, deliver_to: None };
-    let path = files::write_file(&folder.join(&name), page.write().as_bytes())?;
-    let (title, about) = (tr!("ask-page-written"), tr!("ask-page-written-about"));
-    Ok(WrittenRequests { title, about, files: vec![WrittenFile { name, path }] })
+fn not_written(err: &io::Error) -> String {
+    tr!("ask-not-written", why = err.to_string())
 }
 
 /// Returns a review, and its framework in the user's language.
@@ -225,57 +246,76 @@ pub struct DroppedReplies {
 /// Data that the node provides for reading replies.
 #[derive(Debug, Clone)]
 pub struct IntakeInputs {
-    /// Keys that open encrypted answers.
-    pub opener: AnswerOpener,
+    pub requests: Arc<RequestBook>,
     /// Answers that were recorded for guests.
     pub history: Arc<GuestHistory>,
 }
 
 /// Reads replies and compares them with what is recorded.
 pub fn read_replies(
-    synced: &Arc<SyncedWorkspace>,
+    workspace: &Workspace,
     inputs: &IntakeInputs,
     review: ReviewId,
-    folder: &Path,
     files: &DroppedReplies,
 ) -> ReceivedReplies {
-    let workspace = &synced.workspace;
     let now = files.now;
-    let addresses = AddressBook::read(folder).unwrap_or_default();
     let context = IntakeContext {
         workspace,
-        opener: &inputs.opener,
-        addresses: &addresses,
+        requests: &inputs.requests,
         review: files.review.unwrap_or(review),
         is_review_chosen: files.review.is_some(),
         today: local_time::local_day(now),
         now,
     };
     let received = read_files(context, &files.paths);
-    let preview = IntakePreview::with_history(workspace, &inputs.history, received.responses);
-    let rows = preview.responses.iter().map(|it| ResponseRow {
-        title: describe::summarize(workspace, it),
-        obstacle: describe::obstacle(workspace, it),
-        added: describe::new_answers(workspace, it),
-        replaced: describe::replaced_answers(workspace, it),
-        unread: describe::lines_to_read(workspace, it),
-        remarks_title: describe::remarks_title(it),
-        remarks: it.response.remarks.clone(),
-        is_expanded: false,
-    });
-    let is_unclear = |it: &PreviewedResponse| it.obstacle == Some(IntakeObstacle::UnclearReview);
-    let mut choices = Vec::new();
-    if preview.responses.iter().any(is_unclear) {
-        let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
-        choices.extend(open.map(|it| ReviewChoice { review: it.id, title: it.title.clone() }));
-    }
-    ReceivedReplies {
-        rows: rows.collect(),
-        choices,
+    let guests = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
+    let mut replies = ReceivedReplies {
+        guests: guests.map(|it| (it.id, it.name.clone())).collect(),
+        history: Arc::clone(&inputs.history),
         files: files.clone(),
         problems: received.problems.iter().map(describe::file_problem).collect(),
-        preview,
-        replaces_newer: false,
-        attaches_originals: false,
+        ..ReceivedReplies::default()
+    };
+    replies.guests.sort_by_key(|it| it.1.to_lowercase());
+    replies.compare(workspace, received.responses);
+    replies
+}
+
+impl ReceivedReplies {
+    /// Gives the reply in the row `index` to `guest`, and compares the replies again.
+    pub fn assign(&mut self, workspace: &Workspace, index: usize, guest: MemberId) {
+        let previewed = std::mem::take(&mut self.preview.responses);
+        let mut responses: Vec<_> = previewed.into_iter().map(|it| it.response).collect();
+        if let Some(response) = responses.get_mut(index) {
+            response.assign_to(guest);
+        }
+        self.compare(workspace, responses);
+    }
+
+    /// Compares `responses` with the recorded answers, and makes a row for each.
+    fn compare(&mut self, workspace: &Workspace, responses: Vec<ReceivedResponse>) {
+        self.preview = IntakePreview::with_history(workspace, &self.history, responses);
+        let rows = self.preview.responses.iter().map(|it| ResponseRow {
+            title: describe::summarize(workspace, it),
+            origin: describe::origin(&it.response),
+            is_in_doubt: it.response.doubt.is_some() && it.response.has_answers(),
+            respondent: it.response.respondent,
+            obstacle: describe::obstacle(workspace, it),
+            added: describe::new_answers(workspace, it),
+            replaced: describe::replaced_answers(workspace, it),
+            unread: describe::lines_to_read(workspace, it),
+            remarks_title: describe::remarks_title(it),
+            remarks: it.response.remarks.clone(),
+            is_expanded: false,
+        });
+        self.rows = rows.collect();
+        let is_unclear =
+            |it: &PreviewedResponse| it.obstacle == Some(IntakeObstacle::UnclearReview);
+        self.choices.clear();
+        if self.preview.responses.iter().any(is_unclear) {
+            let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+            self.choices
+                .extend(open.map(|it| ReviewChoice { review: it.id, title: it.title.clone() }));
+        }
     }
 }

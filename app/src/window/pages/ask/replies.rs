@@ -2,11 +2,12 @@
 
 use std::{path::PathBuf, sync::Arc};
 
-use egui::{Context, Ui};
-use muster_sync::node::command::NodeCommand;
+use egui::{ComboBox, Context, Ui};
+use muster_model::ids::MemberId;
+use muster_sync::{node::command::NodeCommand, request_book::RequestBook};
 
 use super::{
-    AskStage, DIALOG_WIDTH,
+    AskStage, AskStep, DIALOG_WIDTH,
     data::{self, DroppedReplies, IntakeInputs, ReceivedReplies, ResponseRow},
     draw_list,
 };
@@ -90,13 +91,13 @@ pub(super) fn request_inputs(
 ) -> AskStage {
     let Some(workspace) = cx.workspace().map(|it| it.id) else { return AskStage::Opened(paths) };
     cx.push_intent(Intent::CallNode(
-        NodeCommand::AnswerOpener { workspace },
-        RequestPurpose::AnswerOpener,
+        NodeCommand::RequestBook { workspace },
+        RequestPurpose::RequestBook,
     ));
     let history = NodeCommand::GuestHistory { workspace };
     cx.push_intent(Intent::CallNode(history, RequestPurpose::GuestHistory));
     ctx.request_repaint();
-    AskStage::Requesting(DroppedReplies { paths, now: cx.now, review: None })
+    AskStage::Requesting(AskStep::Read(DroppedReplies { paths, now: cx.now, review: None }))
 }
 
 /// Begins to read replies, or waits for data from the node.
@@ -104,22 +105,19 @@ pub(super) fn read_replies(
     ctx: &Context,
     cx: &PageContext<'_>,
     dropped: DroppedReplies,
+    requests: Arc<RequestBook>,
 ) -> AskStage {
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return AskStage::Failed(tr!("ask-no-open-review").to_owned());
     };
-    let requests = &cx.state.requests;
-    if let Some(error) = requests.answer_opener.error().or(requests.guest_history.error()) {
+    let history = &cx.state.requests.guest_history;
+    if let Some(error) = history.error() {
         return AskStage::Failed(error.headline.clone());
     }
-    let opener = requests.answer_opener.result().filter(|(id, _)| *id == synced.workspace.id);
-    let (Some((_, opener)), Some(history)) = (opener, requests.guest_history.result()) else {
-        return AskStage::Waiting(dropped);
-    };
-    let inputs = IntakeInputs { opener: opener.clone(), history: Arc::clone(history) };
-    let (synced, review) = (synced.clone(), review.id);
-    let folder = cx.state.workspace_folder().unwrap_or_default();
-    let read = move || Some(Ok(data::read_replies(&synced, &inputs, review, &folder, &dropped)));
+    let Some(history) = history.result() else { return AskStage::Waiting(AskStep::Read(dropped)) };
+    let inputs = IntakeInputs { requests, history: Arc::clone(history) };
+    let (workspace, review) = (Arc::clone(&synced.workspace), review.id);
+    let read = move || Some(Ok(data::read_replies(&workspace, &inputs, review, &dropped)));
     AskStage::Reading(files::run_in_background(ctx.clone(), read))
 }
 
@@ -130,7 +128,7 @@ pub(super) fn draw_preview(
     mut replies: ReceivedReplies,
 ) -> AskStage {
     let read_only = cx.read_only();
-    let mut chosen_review = None;
+    let (mut chosen_review, mut chosen_guest) = (None, None);
     let result = dialog::show(ui, tr!("ask-replies"), DIALOG_WIDTH, |ui| {
         dialog::head(ui, tr!("ask-replies"), tr!("ask-replies-about"));
         if !replies.choices.is_empty() {
@@ -139,8 +137,9 @@ pub(super) fn draw_preview(
             chosen_review = picker::segmented(ui, tr!("ask-choose-review"), &titles, None);
         }
         draw_list(ui, |ui| {
-            for row in &mut replies.rows {
-                draw_response(ui, row);
+            for (index, row) in replies.rows.iter_mut().enumerate() {
+                let chosen = ui.push_id(index, |ui| draw_response(ui, row, &replies.guests)).inner;
+                chosen_guest = chosen.map(|it| (index, it)).or(chosen_guest);
             }
             for problem in &replies.problems {
                 text::body(ui, problem);
@@ -164,7 +163,10 @@ pub(super) fn draw_preview(
     if let Some(choice) = chosen_review.and_then(|it| replies.choices.get(it)) {
         let files = DroppedReplies { review: Some(choice.review), ..replies.files };
         ui.ctx().request_repaint();
-        return AskStage::Waiting(files);
+        return AskStage::Waiting(AskStep::Read(files));
+    }
+    if let (Some((index, guest)), Some(workspace)) = (chosen_guest, cx.workspace()) {
+        replies.assign(workspace, index, guest);
     }
     match result {
         DialogResult::Open => return AskStage::Previewed(replies),
@@ -191,12 +193,18 @@ fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) {
 }
 
 /// Draws a reply: its summary, the answers that it would replace, the lines that weren't understood, the new
-/// answers, and on request the lines without answers.
-fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
+/// answers, and on request the lines without answers. Returns the one of `guests` to whom the user gave it.
+fn draw_response(
+    ui: &mut Ui,
+    row: &mut ResponseRow,
+    guests: &[(MemberId, String)],
+) -> Option<MemberId> {
     text::strong(ui, &row.title);
+    text::small(ui, &row.origin);
     if let Some(reason) = &row.obstacle {
         feedback::warning_card(ui, tr!("ask-not-taken"), reason);
     }
+    let chosen = if row.is_in_doubt { draw_guest_choice(ui, row, guests) } else { None };
     for line in row.replaced.iter().chain(&row.unread) {
         text::body(ui, line);
     }
@@ -213,6 +221,26 @@ fn draw_response(ui: &mut Ui, row: &mut ResponseRow) {
         }
     }
     ui.add_space(theme::S);
+    chosen
+}
+
+/// Asks whose answers a reply contains. No guest is preselected. Returns the one that the user has just chosen.
+fn draw_guest_choice(
+    ui: &mut Ui,
+    row: &ResponseRow,
+    guests: &[(MemberId, String)],
+) -> Option<MemberId> {
+    let mut chosen = row.respondent;
+    let current = guests.iter().find(|(id, _)| Some(*id) == chosen);
+    let name = current.map_or(tr!("ask-whose"), |(_, name)| name.as_str());
+    let list = ComboBox::from_id_salt("respondent").width(260.0).truncate().selected_text(name);
+    let list = list.show_ui(ui, |ui| {
+        for (id, name) in guests {
+            picker::value_entry(ui, &mut chosen, Some(*id), name);
+        }
+    });
+    picker::finish_form_list(ui, list.response, &tr!("ask-whose-of", origin = &row.origin));
+    chosen.filter(|_| chosen != row.respondent)
 }
 
 /// Offers to replace recorded answers that may be newer than the reply, if there are any. Returns the number of answers

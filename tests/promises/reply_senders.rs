@@ -1,0 +1,211 @@
+//! A reply belongs to the person who was asked: by their secret code and, for a mail, by their address. When in doubt,
+//! the import asks and changes nothing.
+
+use std::fs;
+
+use data_encoding::BASE64;
+use muster_sync::{keys::encrypt_for, node::clock};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::{
+    devices::{Device, Team},
+    replies::{code_of, review_with_guests},
+};
+
+const BEN: &str = "From: Ben Adler <ben@example.com>\r\n";
+
+/// A review in which Ana has asked Ben and Jana, and has imported Ben's level 4 for S1.
+struct Inbox {
+    folder: TempDir,
+    ana: Device,
+    /// Ben's code.
+    code: String,
+}
+
+impl Inbox {
+    fn new() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let ana = review_with_guests(folder.path());
+        let code = code_of(&ana, "Ben Adler");
+        let inbox = Self { folder, ana, code };
+        let mail = inbox.mail("From: B. <Ben@Example.com>\r\n", "S1 4");
+        let output = inbox.ana.ok(&["answers", "import", &mail]);
+        assert!(output.contains("sent from Ben@Example.com (“B.”)"), "{output}");
+        inbox
+    }
+
+    fn write(&self, name: &str, text: &str) -> String {
+        let path = self.folder.path().join(name);
+        fs::write(&path, text).unwrap();
+        path.to_str().unwrap().to_owned()
+    }
+
+    /// Writes a mail with Ben's code in its subject.
+    fn mail(&self, headers: &str, text: &str) -> String {
+        self.write("reply.eml", &format!("{headers}Subject: Re: [{}]\r\n\r\n{text}\r\n", self.code))
+    }
+
+    /// Returns the levels of Ben, Jana and Ana for S1.
+    fn levels(&self) -> Value {
+        json!([&["--for", "Ben"][..], &["--for", "Jana"], &[]].map(|it| level(&self.ana, it)))
+    }
+
+    /// Checks that the import of `file` asks with `words` and changes nothing, even with `--yes`.
+    fn assert_asks(&self, file: &str, words: &str) {
+        let output = self.ana.run(&["answers", "import", file, "--yes"]);
+        assert!(output.code == 3 && output.err.contains(words), "{words}: {output:?}");
+        assert_eq!(self.levels(), json!(["level4", null, null]), "{words}");
+    }
+
+    /// Returns the data of a new web page; `names` is empty for the page for everybody.
+    fn page(&self, names: &[&str]) -> Value {
+        write_page(&self.ana, names)
+    }
+}
+
+fn level(device: &Device, options: &[&str]) -> Value {
+    let answer = device.json(&[&["answer", "S1"], options].concat());
+    answer["values"][0]["answer"]["said"]["option"].clone()
+}
+
+fn write_page(device: &Device, names: &[&str]) -> Value {
+    let path = device.dir.with_extension("html");
+    device.ok(&[&["ask", "--force", "--page", path.to_str().unwrap()], names].concat());
+    let html = fs::read_to_string(path).unwrap();
+    let (_, data) = html.split_once(r#"{"workspace":"#).unwrap();
+    serde_json::from_str(&format!(r#"{{"workspace":{}"#, data.split_once("</script>").unwrap().0))
+        .unwrap()
+}
+
+/// Returns the text that `page` gives for level 1 of S1. `guest` has the id, name and secret that it contains.
+fn answer_on_page(page: &Value, guest: &Value) -> String {
+    let content = json!({
+        "format": "muster answers", "version": 1, "review": page["review"], "at": clock::now(),
+        "guest": guest["id"], "name": guest["name"], "secret": guest["secret"],
+        "answers": [["staffing.roles", { "option": "level1" }, ""]],
+    });
+    let key = BASE64.decode(page["recipients"][0].as_str().unwrap().as_bytes()).unwrap();
+    let recipient = bech32::encode::<bech32::Bech32>(bech32::Hrp::parse("age").unwrap(), &key);
+    let file = encrypt_for(&recipient.unwrap(), content.to_string().as_bytes()).unwrap();
+    let text = BASE64.encode(&file);
+    format!("-----BEGIN AGE ENCRYPTED FILE-----\n{text}\n-----END AGE ENCRYPTED FILE-----\n")
+}
+
+#[test]
+fn a_mail_without_the_code_or_from_another_address_replaces_nothing() {
+    let inbox = Inbox::new();
+    let without_code = inbox.write("Ben Adler.eml", &format!("{BEN}Subject: Hi\r\n\r\nS1 1\r\n"));
+    inbox.assert_asks(&without_code, "no code");
+    let forged = inbox.mail("From: Ben Adler <ben@example.net>\r\n", "S1 1");
+    inbox.assert_asks(&forged, "sent from ben@example.net");
+    let shown = inbox.ana.json_undecided(&["answers", "import", &forged]);
+    assert!(shown.to_string().contains(r#""address":"ben@example.net""#), "{shown}");
+    let failed = format!("{BEN}Authentication-Results: mx.example.com;\r\n DMARC = fail\r\n");
+    inbox.assert_asks(&inbox.mail(&failed, "S1 1"), "may be forged");
+    inbox.assert_asks(&inbox.mail("To: ana@example.com\r\n", "S1 1"), "no sender’s address");
+    inbox
+        .assert_asks(&inbox.write("copied.txt", &format!("S1 1\n\n{}", inbox.code)), "no sender’s");
+    let inner = fs::read_to_string(inbox.mail(BEN, "S1 1")).unwrap();
+    let outer = format!(
+        "From: tom@example.com\r\nSubject: Fw\r\nContent-Type: message/rfc822\r\n\r\n{inner}"
+    );
+    inbox.assert_asks(&inbox.write("outer.eml", &outer), "forwarded from tom@example.com");
+}
+
+#[test]
+fn a_long_list_of_guesses_does_not_find_the_code() {
+    let inbox = Inbox::new();
+    let guesses: Vec<String> = (1000..1200).map(|it| format!("AAAA-{it}")).collect();
+    let text = format!("{BEN}Subject: Hi\r\n\r\nS1 1\r\n\r\n{} {}", guesses.join(" "), inbox.code);
+    inbox.assert_asks(&inbox.write("guesses.eml", &text), "no code");
+}
+
+#[test]
+fn the_reply_of_a_colleague_to_a_forwarded_request_counts_for_the_person_named() {
+    let inbox = Inbox::new();
+    let mail = inbox.mail("From: Jana Novak <jana@example.com>\r\n", "S1 1");
+    inbox.assert_asks(&mail, "who was asked at another address: ben@example.com");
+    let own = inbox.write("own.eml", &format!("{BEN}Subject: Hi\r\n\r\nS2 1\r\n"));
+    let both = inbox.ana.run(&["answers", "import", &mail, &own, "--for", "Ben"]);
+    assert!(both.code == 3 && both.err.contains("different people"), "{both:?}");
+    inbox.ana.ok(&["answers", "import", &mail, "--for", "Jana"]);
+    assert_eq!(inbox.levels(), json!(["level4", "level1", null]));
+}
+
+#[test]
+fn a_mail_from_a_guest_who_was_asked_without_an_address_is_asked_about() {
+    let mut inbox = Inbox::new();
+    inbox.ana.ok(&["members", "add", "Tom Berg", "--dimensions", "staffing"]);
+    inbox.code = code_of(&inbox.ana, "Tom Berg");
+    let mail = inbox.mail("From: Tom Berg <tom@example.com>\r\n", "S1 1");
+    inbox.assert_asks(&mail, "whose address isn’t known");
+    inbox.ana.ok(&["ask", "Tom", "--address", "tom@example.com"]);
+    assert_eq!(inbox.ana.json(&["answers", "import", &mail])["changed"], 1);
+}
+
+#[test]
+fn a_sheet_without_a_code_is_neither_the_users_nor_that_of_the_guest_it_names() {
+    let inbox = Inbox::new();
+    let sheet = inbox.write("Ben Adler.csv", "ID,Level,Comment\nS1,1,\n");
+    inbox.assert_asks(&sheet, "neither a code nor a name");
+    let named =
+        |name| inbox.write("named.csv", &format!("question,level,respondent\nS1,2,{name}\n"));
+    inbox.assert_asks(&named("Ben Adler"), "no personal code");
+    inbox.assert_asks(&named("Horst Maier"), "--for me --yes");
+    let folder = inbox.folder.path().join("sheets");
+    fs::create_dir(&folder).unwrap();
+    fs::copy(&sheet, folder.join("Ben Adler.csv")).unwrap();
+    inbox.assert_asks(folder.to_str().unwrap(), "no code");
+
+    inbox.ana.ok(&["answers", "import", &sheet, "--for", "me"]);
+    assert_eq!(inbox.levels(), json!(["level4", null, "level1"]));
+    inbox.ana.ok(&["answers", "import", &named("Ana Sommer"), "--yes"]);
+    inbox.ana.ok(&["answers", "import", &sheet, "--for", "Jana"]);
+    assert_eq!(inbox.levels(), json!(["level4", "level1", "level2"]));
+}
+
+#[test]
+fn only_the_text_of_a_personal_page_counts_without_a_question() {
+    let inbox = Inbox::new();
+    let (personal, shared) = (inbox.page(&["Ben"]), inbox.page(&[]));
+    assert!(!shared.to_string().contains(&inbox.code));
+    let claimed = json!({ "id": personal["guest"]["id"], "name": "Ben Adler" });
+    let text = answer_on_page(&shared, &claimed);
+    inbox.assert_asks(&inbox.write("answers.txt", &text), "It gives the name “Ben Adler”");
+    let text = answer_on_page(&personal, &personal["guest"]);
+    inbox.assert_asks(&inbox.mail("From: tom@example.com\r\n", &text), "another address");
+    inbox.ana.ok(&["answers", "import", &inbox.mail(BEN, &text)]);
+    assert_eq!(inbox.levels(), json!(["level1", null, null]));
+}
+
+#[test]
+fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
+    ana.ok(&["ask", "Dora", "--address", "dora@example.org"]);
+    let page = write_page(ana, &["Dora"]);
+    let reply = ana.dir.with_extension("eml");
+    let text = answer_on_page(&page, &page["guest"]);
+    fs::write(&reply, format!("From: dora@example.org\nSubject: Re\n\n{text}")).unwrap();
+    let import = ["answers", "import", reply.to_str().unwrap()];
+    ben.sync_with(ana);
+    assert!(ben.ok(&import).contains("encrypted for other devices"));
+    assert_eq!(ben.run(&["ask", "Dora"]).code, 1);
+    ana.ok(&["members", "role", "Ben", "facilitator"]);
+    ben.sync_with(ana);
+    ben.ok(&import);
+    assert_eq!(level(ben, &["--for", "Dora"]), "level1");
+    ben.sync_with(ana);
+
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["assessment", "destroy", "--without-export", "--yes"]);
+    for (path, bytes) in crate::devices::read_files(&ana.dir) {
+        assert!(!String::from_utf8_lossy(&bytes).contains("dora@example"), "{path:?}");
+    }
+    ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Next"]);
+    ana.ok(&["review", "open", "2027"]);
+    assert!(ana.ok(&["ask", "Dora"]).contains("without an address"));
+    assert!(ana.ok(&import).contains("encrypted for other devices"));
+}
