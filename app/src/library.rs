@@ -21,6 +21,8 @@ use muster_model::{
     import::{SourceFile, read_crosswalks},
 };
 
+use crate::system::input_files;
+
 /// Maximum size of a framework or crosswalk, in bytes.
 const MAX_FILE_SIZE: u64 = 64 << 20;
 /// Maximum number of frameworks, and of crosswalks, that are read.
@@ -102,11 +104,7 @@ fn files_in(roots: &[PathBuf], extension: &str) -> Vec<PathBuf> {
 
 /// Returns the content of the file at `path`, unless it is too large.
 fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
-    let size = fs::metadata(path).map_err(|err| err.to_string())?.len();
-    if size > MAX_FILE_SIZE {
-        return Err("it is larger than any pack may be".to_owned());
-    }
-    fs::read(path).map_err(|err| err.to_string())
+    input_files::read_file(path, MAX_FILE_SIZE).map_err(|err| err.to_string())
 }
 
 fn read_crosswalk(path: &Path) -> Result<Vec<Arc<Crosswalk>>, String> {

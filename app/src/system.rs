@@ -2,6 +2,7 @@
 
 pub(crate) mod desktop;
 pub(crate) mod fonts;
+pub(crate) mod input_files;
 pub(crate) mod installation;
 pub mod keychain;
 pub mod local_time;

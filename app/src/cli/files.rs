@@ -10,7 +10,10 @@ use muster_model::evidence::size_in_words;
 use muster_sync::bundle::Passphrase;
 
 use super::failure::Failure;
-use crate::system::installation;
+use crate::system::{
+    input_files::{self, ListingError, is_stream},
+    installation,
+};
 
 /// Returns the data directory: the given one, the one beside a portable program, or else the default for this user.
 pub(super) fn data_dir(given: Option<&Path>) -> Result<PathBuf, Failure> {
@@ -62,48 +65,21 @@ pub(super) fn read_checked_file(
     limit: u64,
     check: impl FnOnce(&[u8]) -> Result<(), Failure>,
 ) -> Result<Vec<u8>, Failure> {
-    let to_failure = |err: io::Error| Failure::file("read", path, &err);
-    let (mut file, mut bytes) = (open_file(path)?, Vec::new());
+    let to_failure = |err: io::Error| {
+        if err.kind() == io::ErrorKind::FileTooLarge {
+            too_large(limit, &path.display().to_string())
+        } else if err.kind() == io::ErrorKind::InvalidInput && is_stream(path) {
+            let headline = format!("{} is a pipe or a device, not a file", path.display());
+            Failure::failed(headline, "Write to a file first, and name that")
+        } else {
+            Failure::file("read", path, &err)
+        }
+    };
+    let (mut file, mut bytes) = (input_files::open_file(path).map_err(to_failure)?, Vec::new());
     (&mut file).take(64).read_to_end(&mut bytes).map_err(to_failure)?;
     check(&bytes)?;
-    check_size(&file, limit, path)?;
-    // One byte more than allowed shows that the file is too large.
-    file.take(limit.saturating_add(1)).read_to_end(&mut bytes).map_err(to_failure)?;
-    check_length(bytes, limit, &path.display().to_string())
-}
-
-/// Checks the size of a file before it is read. Pipes and devices have no size yet.
-fn check_size(file: &fs::File, limit: u64, path: &Path) -> Result<(), Failure> {
-    match file.metadata() {
-        Ok(it) if it.is_file() && it.len() > limit => {
-            Err(too_large(limit, &path.display().to_string()))
-        }
-        Ok(_) | Err(_) => Ok(()),
-    }
-}
-
-/// Opens a file for reading. Named pipes are refused, because the command would wait for a writer.
-fn open_file(path: &Path) -> Result<fs::File, Failure> {
-    let to_failure = |err: io::Error| Failure::file("read", path, &err);
-    if is_named_pipe(path) {
-        let headline = format!("{} is a pipe, not a file", path.display());
-        return Err(Failure::failed(headline, "Write to a file first, and name that"));
-    }
-    fs::File::open(path).map_err(to_failure)
-}
-
-/// Returns whether the path is a named pipe. The pipes that a shell makes for `<(command)` don't count: they have a
-/// writer already, so opening them doesn't block.
-#[cfg(unix)]
-fn is_named_pipe(path: &Path) -> bool {
-    use std::os::unix::fs::FileTypeExt as _;
-    let is_shell_pipe = ["/dev", "/proc"].iter().any(|it| path.starts_with(it));
-    !is_shell_pipe && fs::metadata(path).is_ok_and(|it| it.file_type().is_fifo())
-}
-
-#[cfg(not(unix))]
-fn is_named_pipe(_path: &Path) -> bool {
-    false
+    input_files::read_rest(file, &mut bytes, limit).map_err(to_failure)?;
+    Ok(bytes)
 }
 
 /// Returns the format that the extension of `path` names, in upper or lower case. Without an extension it is the
@@ -187,34 +163,19 @@ pub(super) fn read_all(
     let mut size = 0_usize;
     for root in paths {
         let base = if root.is_dir() { root.as_path() } else { root.parent().unwrap_or(root) };
-        let mut to_visit = vec![root.clone()];
-        while let Some(path) = to_visit.pop() {
-            let to_failure = |err: io::Error| Failure::file("read", &path, &err);
-            // Only a link that the user named is followed.
-            let metadata =
-                if path == *root { fs::metadata(&path) } else { fs::symlink_metadata(&path) };
-            let metadata = metadata.map_err(to_failure)?;
-            if metadata.is_dir() {
-                let mut entries: Vec<PathBuf> = Vec::new();
-                for entry in fs::read_dir(&path).map_err(to_failure)? {
-                    let entry = entry.map_err(to_failure)?;
-                    if !entry.file_name().to_string_lossy().starts_with('.') {
-                        entries.push(entry.path());
-                    }
-                }
-                entries.sort();
-                to_visit.extend(entries.into_iter().rev());
-            } else if metadata.is_file() {
-                let remaining = u64::try_from(max_bytes.saturating_sub(size)).unwrap_or(u64::MAX);
-                let bytes = read_file(&path, remaining)?;
-                size = size.saturating_add(bytes.len());
-                let name = path.strip_prefix(base).unwrap_or(&path).display().to_string();
-                found.push((name, bytes));
-            }
-            if found.len() > max_files {
+        let listing = input_files::list_files(root, max_files.saturating_sub(found.len()));
+        let listing = listing.map_err(|err| match err {
+            ListingError::Unreadable(path, err) => Failure::file("read", &path, &err),
+            ListingError::TooManyFiles => {
                 let headline = format!("{} holds more than {max_files} files", root.display());
-                return Err(Failure::failed(headline, "Name the folder of one framework"));
+                Failure::failed(headline, "Name the folder of one framework")
             }
+        })?;
+        for path in listing.files {
+            let remaining = u64::try_from(max_bytes.saturating_sub(size)).unwrap_or(u64::MAX);
+            let bytes = read_file(&path, remaining)?;
+            size = size.saturating_add(bytes.len());
+            found.push((path.strip_prefix(base).unwrap_or(&path).display().to_string(), bytes));
         }
     }
     Ok(found)
@@ -255,11 +216,6 @@ pub(super) fn check_can_write(path: &Path, overwrite: Overwrite) -> Result<(), F
     let target = resolve_target(path, overwrite)?;
     let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(folder_of(&target));
     temporary.map(drop).map_err(|err| Failure::file("written", path, &err))
-}
-
-/// Returns whether the path is a pipe or a device, to which output is written directly.
-fn is_stream(path: &Path) -> bool {
-    fs::metadata(path).is_ok_and(|it| !it.is_file() && !it.is_dir())
 }
 
 /// Returns the path to write to. A symbolic link is followed, so that it is kept.

@@ -2,17 +2,18 @@
 
 use std::{
     collections::BTreeMap,
+    ffi::OsStr,
     fs, io,
     path::{Path, PathBuf},
 };
 
-use crate::report::{
-    slides::template::shipped_presentation,
-    template::{MAX_BYTES, MAX_FILES, ReportTemplate, SHIPPED, SLIDES_FILE, TemplateError},
+use crate::{
+    report::{
+        slides::template::shipped_presentation,
+        template::{MAX_BYTES, MAX_FILES, ReportTemplate, SHIPPED, SLIDES_FILE, TemplateError},
+    },
+    system::input_files::{self, ListingError},
 };
-
-/// Maximum number of nested folders.
-const MAX_DEPTH: usize = 4;
 
 /// A template folder can't be used.
 #[derive(Debug, thiserror::Error)]
@@ -48,82 +49,43 @@ pub fn read_default(data_dir: &Path) -> Result<Option<ReportTemplate>, FolderErr
     if folder.is_dir() { read_template(&folder).map(Some) } else { Ok(None) }
 }
 
-/// Reads the template at `path`, which is a folder or a PowerPoint presentation. In a folder, links, hidden files and
-/// folders more than four levels deep are ignored.
+/// Reads the template at `path`, which is a folder or a PowerPoint presentation. In a folder, links and hidden files
+/// are ignored.
 pub fn read_template(path: &Path) -> Result<ReportTemplate, FolderError> {
-    if path.is_file() {
+    if !path.is_dir() {
         return read_presentation(path);
     }
-    let mut content = FolderContent { files: BTreeMap::new(), remaining_bytes: MAX_BYTES };
-    read_folder(path, "", MAX_DEPTH, &mut content)?;
-    ReportTemplate::new(content.files)
-        .map_err(|why| FolderError::Template { path: path.to_owned(), why })
+    let no_template = |why| FolderError::Template { path: path.to_owned(), why };
+    let listing = input_files::list_files(path, MAX_FILES).map_err(|err| match err {
+        ListingError::Unreadable(path, why) => FolderError::Read { path, why },
+        ListingError::TooManyFiles => no_template(TemplateError::TooLarge),
+    })?;
+    let (mut files, mut remaining) = (BTreeMap::new(), MAX_BYTES);
+    for file in listing.files {
+        let steps = file.strip_prefix(path).unwrap_or(&file).iter().map(OsStr::to_str);
+        let Some(steps) = steps.collect::<Option<Vec<&str>>>() else { continue };
+        let bytes = read_file(&file, remaining, path)?;
+        remaining = remaining.saturating_sub(bytes.len());
+        files.insert(steps.join("/"), bytes);
+    }
+    ReportTemplate::new(files).map_err(no_template)
 }
 
 /// Reads a presentation whose masters and layouts slides should use.
 pub fn read_presentation(path: &Path) -> Result<ReportTemplate, FolderError> {
-    let no_template = |why| FolderError::Template { path: path.to_owned(), why };
-    let read_error = |why| FolderError::Read { path: path.to_owned(), why };
-    let len = fs::metadata(path).map_err(read_error)?.len();
-    if usize::try_from(len).map_or(true, |it| it > MAX_BYTES) {
-        return Err(no_template(TemplateError::TooLarge));
-    }
-    let bytes = fs::read(path).map_err(read_error)?;
-    ReportTemplate::from_presentation(bytes).map_err(no_template)
+    ReportTemplate::from_presentation(read_file(path, MAX_BYTES, path)?)
+        .map_err(|why| FolderError::Template { path: path.to_owned(), why })
 }
 
-/// Files that were read so far.
-struct FolderContent {
-    files: BTreeMap<String, Vec<u8>>,
-    /// Number of bytes that may still be read.
-    remaining_bytes: usize,
-}
-
-/// Adds the files of `folder` to `content`, with `prefix` before their names. Folders are read up to `depth` levels
-/// below.
-fn read_folder(
-    folder: &Path,
-    prefix: &str,
-    depth: usize,
-    content: &mut FolderContent,
-) -> Result<(), FolderError> {
-    let read_error = |path: &Path| {
-        let path = path.to_owned();
-        move |why| FolderError::Read { path, why }
-    };
-    let too_large =
-        || FolderError::Template { path: folder.to_owned(), why: TemplateError::TooLarge };
-    for entry in fs::read_dir(folder).map_err(read_error(folder))? {
-        let entry = entry.map_err(read_error(folder))?;
-        let kind = entry.file_type().map_err(read_error(&entry.path()))?;
-        let Ok(name) = entry.file_name().into_string() else { continue };
-        if name.starts_with('.') {
-            continue;
+/// Reads a file of `template` that has at most `limit` bytes.
+fn read_file(path: &Path, limit: usize, template: &Path) -> Result<Vec<u8>, FolderError> {
+    input_files::read_file(path, u64::try_from(limit).unwrap_or(u64::MAX)).map_err(|why| {
+        if why.kind() == io::ErrorKind::FileTooLarge {
+            FolderError::Template { path: template.to_owned(), why: TemplateError::TooLarge }
+        } else {
+            FolderError::Read { path: path.to_owned(), why }
         }
-        let name_in_template = format!("{prefix}{name}");
-        if kind.is_dir() && depth > 0 {
-            read_folder(
-                &entry.path(),
-                &format!("{name_in_template}/"),
-                depth.saturating_sub(1),
-                content,
-            )?;
-        } else if kind.is_file() {
-            let len = entry.metadata().map_err(read_error(&entry.path()))?.len();
-            let len = usize::try_from(len).unwrap_or(usize::MAX);
-            content.remaining_bytes =
-                content.remaining_bytes.checked_sub(len).ok_or_else(too_large)?;
-            // The message is the same for too many files and for too many bytes.
-            if content.files.len() >= MAX_FILES {
-                return Err(too_large());
-            }
-            content.files.insert(
-                name_in_template,
-                fs::read(entry.path()).map_err(read_error(&entry.path()))?,
-            );
-        }
-    }
-    Ok(())
+    })
 }
 
 /// Writes the shipped template into `folder` as a starting point for changes. Existing files are kept.

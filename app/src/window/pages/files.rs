@@ -3,7 +3,7 @@
 mod chooser;
 
 use std::{
-    fs::{self, File},
+    fs,
     io::{self, Read as _, Write as _},
     path::{Path, PathBuf},
     sync::mpsc,
@@ -14,7 +14,7 @@ use egui::{Context, Ui};
 use tempfile::TempDir;
 
 use crate::{
-    system::desktop,
+    system::{desktop, input_files},
     text::i18n::tr,
     theme::icon,
     window::{
@@ -262,15 +262,18 @@ pub fn read_checked(
     check: impl FnOnce(&[u8]) -> Result<(), String>,
 ) -> Result<FileContent, String> {
     let name = path.file_name().map_or_else(String::new, |it| it.to_string_lossy().into_owned());
-    let to_sentence = |err: io::Error| tr!("files-not-read", name = &name, why = err.to_string());
+    let to_sentence = |err: io::Error| {
+        if err.kind() == io::ErrorKind::FileTooLarge {
+            tr!("files-too-large", name = &name, most = limit >> 20)
+        } else {
+            tr!("files-not-read", name = &name, why = err.to_string())
+        }
+    };
     let mut bytes = Vec::new();
-    let mut file = File::open(path).map_err(to_sentence)?;
+    let mut file = input_files::open_file(path).map_err(to_sentence)?;
     (&mut file).take(START_BYTES).read_to_end(&mut bytes).map_err(to_sentence)?;
     check(&bytes)?;
-    file.take(limit.saturating_add(1)).read_to_end(&mut bytes).map_err(to_sentence)?;
-    if u64::try_from(bytes.len()).is_ok_and(|it| it > limit) {
-        return Err(tr!("files-too-large", name = &name, most = limit >> 20));
-    }
+    input_files::read_rest(file, &mut bytes, limit).map_err(to_sentence)?;
     Ok(FileContent { name, bytes })
 }
 

@@ -1,10 +1,6 @@
 //! Reads the files of an imported framework from the disk, and recognises their format. Runs on background threads.
 
-use std::{
-    fs, io,
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{io, path::Path, sync::Arc};
 
 use muster_model::{
     crosswalk::Crosswalk,
@@ -17,11 +13,11 @@ use muster_model::{
 
 use crate::{
     library,
+    system::input_files::{self, ListingError},
     text::{
         i18n::{self, tr, tr_or},
         labels::capitalize,
     },
-    window::pages::files,
 };
 
 /// Files of one framework: path relative to the chosen folder, and content.
@@ -192,37 +188,23 @@ fn collect_files(root: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
             why = crate::text::advice::io_message(err)
         )
     };
-    // The queue also holds folders and links, so it may exceed `MAX_FILES`. This limit stops early in a huge folder.
-    let max_queued = import::MAX_FILES.saturating_mul(4);
+    let listing = input_files::list_files(root, import::MAX_FILES).map_err(|err| match err {
+        ListingError::Unreadable(path, err) => read_error(&path, &err),
+        ListingError::TooManyFiles => tr!("frameworks-too-many", n = import::MAX_FILES),
+    })?;
     let mut contents: Vec<(String, Vec<u8>)> = Vec::new();
-    let mut bytes_left = u64::try_from(import::MAX_BYTES).unwrap_or(u64::MAX);
-    let mut to_visit = vec![root.to_owned()];
-    while let Some(path) = to_visit.pop() {
-        let metadata =
-            if path == *root { fs::metadata(&path) } else { fs::symlink_metadata(&path) };
-        let metadata = metadata.map_err(|err| read_error(&path, &err))?;
-        if metadata.is_dir() {
-            let mut entries: Vec<PathBuf> = Vec::new();
-            for entry in fs::read_dir(&path).map_err(|err| read_error(&path, &err))? {
-                let entry = entry.map_err(|err| read_error(&path, &err))?;
-                if !entry.file_name().to_string_lossy().starts_with('.') {
-                    entries.push(entry.path());
-                }
+    let mut bytes_left = import::MAX_BYTES;
+    for path in listing.files {
+        let read = input_files::read_file(&path, u64::try_from(bytes_left).unwrap_or(u64::MAX));
+        let bytes = read.map_err(|err| {
+            if err.kind() == io::ErrorKind::FileTooLarge {
+                tr!("frameworks-too-large", name = relative(root), most = import::MAX_BYTES >> 20)
+            } else {
+                read_error(&path, &err)
             }
-            entries.sort();
-            to_visit.extend(entries.into_iter().rev());
-        } else if metadata.is_file() {
-            if metadata.len() > bytes_left {
-                let most = import::MAX_BYTES >> 20;
-                return Err(tr!("frameworks-too-large", name = relative(root), most = most));
-            }
-            let read = files::read_within(&path, bytes_left)?;
-            bytes_left = bytes_left.saturating_sub(metadata.len());
-            contents.push((relative(&path), read.bytes));
-        }
-        if contents.len() > import::MAX_FILES || to_visit.len() > max_queued {
-            return Err(tr!("frameworks-too-many", n = import::MAX_FILES));
-        }
+        })?;
+        bytes_left = bytes_left.saturating_sub(bytes.len());
+        contents.push((relative(&path), bytes));
     }
     if contents.is_empty() {
         return Err(tr!("frameworks-no-file").to_owned());
