@@ -1,7 +1,9 @@
 //! Calls to `muster-pdf`, the program that typesets PDF files and draws charts as pictures.
 //!
 //! It is installed beside `muster`, and started once for each call. It reads one [`PdfRequest`] from its standard input
-//! and writes one `Result<_, PdfError>` to its standard output, both encoded with postcard.
+//! and writes one `Result<_, PdfError>` to its standard output, both encoded with postcard. The request follows its
+//! length, and the caller keeps the standard input open. The input ends with the caller, even if that is killed, and
+//! then the program ends too.
 //!
 //! As a program of its own it isn't needed to build or run the rest of Muster. A report's memory is returned when it
 //! ends, and a user's template that crashes it loses no work.
@@ -11,7 +13,7 @@ use std::{
     env,
     io::{self, Read, Write as _},
     path::{Path, PathBuf},
-    process::{Command, Output, Stdio},
+    process::{self, Command, Output, Stdio},
     sync::mpsc,
     thread,
     time::Duration,
@@ -124,6 +126,29 @@ pub fn draw_png(svg: String) -> Result<DrawnPng, PdfError> {
     call_program(&PdfRequest::DrawPng(svg))
 }
 
+/// Reads the request in the program, and ends the program as soon as its caller has ended.
+#[expect(clippy::exit, reason = "typesetting can't be interrupted, and its result has no reader")]
+pub fn receive_request() -> io::Result<Vec<u8>> {
+    read_request(io::stdin(), || process::exit(1))
+}
+
+/// Reads a request after its length. `on_end` is called in another thread when `input` ends.
+fn read_request(
+    mut input: impl Read + Send + 'static,
+    on_end: impl FnOnce() + Send + 'static,
+) -> io::Result<Vec<u8>> {
+    let mut length = [0; size_of::<usize>()];
+    input.read_exact(&mut length)?;
+    let mut request = Vec::new();
+    let length = u64::try_from(usize::from_le_bytes(length)).unwrap_or(u64::MAX);
+    input.by_ref().take(length).read_to_end(&mut request)?;
+    in_thread(move || {
+        drop(io::copy(&mut input, &mut io::sink()));
+        on_end();
+    })?;
+    Ok(request)
+}
+
 fn call_program<T: DeserializeOwned>(request: &PdfRequest) -> Result<T, PdfError> {
     let program = find_program().ok_or(PdfError::NotInstalled)?;
     let limit = if matches!(request, PdfRequest::Typeset(_)) { TYPESET_LIMIT } else { SHORT_LIMIT };
@@ -139,7 +164,8 @@ fn send_request<T: DeserializeOwned>(
     request: &PdfRequest,
     limit: Duration,
 ) -> Result<T, String> {
-    let input = postcard::to_stdvec(request).map_err(|err| format!("can't be called: {err}"))?;
+    let request = postcard::to_stdvec(request).map_err(|err| format!("can't be called: {err}"))?;
+    let input = [&request.len().to_le_bytes(), request.as_slice()].concat();
     let output = run_with_input(Command::new(program).arg(VERSION_ARGUMENT), input, limit);
     let Output { status, stdout, stderr } = output
         .map_err(|err| format!("can't be started: {err}"))?
@@ -161,7 +187,8 @@ fn run_with_input(
     let mut child = command.spawn()?;
     let stdin = child.stdin.take();
     // If the program ends early, its own message says more than the broken pipe.
-    in_thread(move || stdin.map(|mut it| it.write_all(&input)))?;
+    // The pipe comes back through the channel, and stays open until this function returns.
+    let _stdin = in_thread(move || stdin.map(|mut it| (it.write_all(&input), it)))?;
     let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
     let stdout = in_thread(move || read_pipe(stdout))?;
     let stderr = in_thread(move || read_pipe(stderr))?;
@@ -198,6 +225,23 @@ mod tests {
         let more_than_a_pipe_holds = vec![0; 1 << 20];
         let limit = Duration::from_millis(50);
         let output = run_with_input(Command::new("sleep").arg("60"), more_than_a_pipe_holds, limit);
+        assert_eq!(output.unwrap(), None);
+    }
+
+    #[test]
+    fn the_program_notices_when_its_caller_ends() {
+        let (input, mut caller) = io::pipe().unwrap();
+        caller.write_all(&[&3_usize.to_le_bytes(), &b"abc"[..]].concat()).unwrap();
+        let (end, ended) = mpsc::sync_channel(1);
+        assert_eq!(read_request(input, move || end.send(()).unwrap()).unwrap(), b"abc");
+        ended.recv_timeout(Duration::from_millis(50)).unwrap_err();
+        drop(caller);
+        ended.recv_timeout(SHORT_LIMIT).unwrap();
+    }
+
+    #[test]
+    fn the_input_of_the_program_stays_open_while_it_runs() {
+        let output = run_with_input(&mut Command::new("cat"), vec![0], Duration::from_millis(300));
         assert_eq!(output.unwrap(), None);
     }
 

@@ -8,7 +8,7 @@ mod typeset;
 
 use std::{
     error::Error,
-    io::{self, Read as _, Write as _},
+    io::{self, Write as _},
     process::ExitCode,
 };
 
@@ -31,8 +31,7 @@ fn answer_request() -> Result<(), Box<dyn Error>> {
             format!("Only Muster {version} can use this program: see `muster report`.").into()
         );
     }
-    let mut input = Vec::new();
-    io::stdin().read_to_end(&mut input)?;
+    let input = muster_pdf::receive_request()?;
     let reply = match postcard::from_bytes(&input)? {
         PdfRequest::FindGlyphs(characters, source) => {
             postcard::to_stdvec(&Ok::<_, PdfError>(fonts::find_glyphs(characters, source)))
