@@ -160,6 +160,42 @@ fn slides_use_only_the_design_of_a_presentation() {
 }
 
 #[test]
+fn a_presentation_can_not_bring_external_files_or_odd_names_into_a_report() {
+    let test = TemplateTest::new();
+    let folder = tempfile::tempdir().unwrap();
+    template_folder::write_shipped(folder.path()).unwrap();
+    let shipped = archive_files(&fs::read(folder.path().join(SLIDES_FILE)).unwrap());
+    let report = |part: &str, old: &str, new: &str| {
+        let mut files = shipped.clone();
+        assert!(files[part].contains(old), "{old}");
+        files.insert(part.to_owned(), shipped[part].replace(old, new));
+        let template = Some(Arc::new(ReportTemplate::from_presentation(archive(&files)).unwrap()));
+        let options = ReportOptions { template, ..ReportOptions::default() };
+        test.report(&options, ReportFormat::Pptx).map(drop).map_err(|err| err.to_string())
+    };
+    let with_link = |kind: &str, target: &str, mode: &str| {
+        let link = format!(
+            r#"<Relationship Id="r9" Type="x/{kind}" Target="{target}" TargetMode="{mode}"/></Relationships>"#
+        );
+        report("ppt/slideMasters/_rels/slideMaster1.xml.rels", "</Relationships>", &link)
+    };
+    with_link("hyperlink", "https://example.org", "External").unwrap();
+    for (kind, target, mode, why) in [
+        ("image", "https://example.org/a.png", "External", "external file"),
+        ("hyperlink", "file://example.org/a", "External", "external file"),
+        ("vbaProject", "../vbaProject.bin", "Internal", "macro"),
+        ("image", "/../../a.png", "Internal", "damaged"),
+        ("image", "..\\..\\a.png", "Internal", "damaged"),
+        ("image", "../theme/_rels/notes.xml.rels", "Internal", "damaged"),
+    ] {
+        let error = with_link(kind, target, mode).unwrap_err();
+        assert!(error.contains(why), "{target}: {error}");
+    }
+    let error = report("ppt/presentation.xml", "sldSz cx=\"", "sldSz cx=\"-").unwrap_err();
+    assert!(error.contains("damaged"), "{error}");
+}
+
+#[test]
 fn a_broken_template_in_the_data_directory_is_named_by_report_and_doctor() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
     let folder = template_folder::default_folder(&ana.dir);

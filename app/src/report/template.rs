@@ -77,7 +77,11 @@ impl ReportTemplate {
                 .split("url(")
                 .skip(1)
                 .any(|url| !url.trim_start_matches(['"', '\'', ' ']).starts_with("data:"));
-            has_url || line.contains("@import") || line.contains("</")
+            // An escape such as `\75rl(` can spell these words.
+            let is_escaped = line.split('\\').skip(1).any(is_escaped_letter);
+            has_url
+                || is_escaped
+                || ["@import", "image-set(", "</"].iter().any(|it| line.contains(it))
         };
         match (1..).zip(lines).find(|(_, it)| is_external(it)) {
             Some((n, _)) => Err(TemplateError::ExternalReference(n)),
@@ -121,6 +125,13 @@ impl ReportTemplate {
     }
 }
 
+/// Returns whether the text after a backslash in CSS stands for an ASCII letter.
+fn is_escaped_letter(escape: &str) -> bool {
+    let digits: String = escape.chars().take_while(char::is_ascii_hexdigit).take(6).collect();
+    let coded = u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32);
+    coded.or_else(|| escape.chars().next()).is_some_and(|it| it.is_ascii_alphabetic())
+}
+
 /// Returns the style sheet of HTML.
 pub(super) fn style_sheet(template: Option<&ReportTemplate>) -> &str {
     let [_, (_, shipped)] = SHIPPED;
@@ -147,7 +158,13 @@ mod tests {
         let message = |files: &[(&str, &[u8])]| template(files).unwrap_err().to_string();
         assert!(message(&[("logo.png", b"x")]).contains("neither report.typ"));
         assert!(message(&[(TYPST_FILE, b"\xff")]).contains("report.typ is not UTF-8 text"));
-        for line in ["@import 'x';", "a { background: url(http://x) }", "a {} </style><script>"] {
+        for line in [
+            "@import 'x';",
+            "a { background: url(http://x) }",
+            "a {} </style><script>",
+            "a { background: \\75rl(//x) }",
+            "a { background: image-set('//x' 1x) }",
+        ] {
             let css = format!("a {{}}\n{line}");
             assert!(message(&[(CSS_FILE, css.as_bytes())]).contains("line 2"), "{line}");
         }

@@ -4,11 +4,13 @@
 //! refers to.
 //!
 //! **Invariant:** only parts that a master refers to are kept. Slides, notes, comments, macros and the names of authors
-//! are left out.
+//! are left out. The kept parts load nothing from outside the file, and their names stay inside the archive.
 
 use std::{
+    cell::Cell,
     collections::{BTreeMap, BTreeSet},
     io::{Cursor, Read as _},
+    ops::RangeInclusive,
 };
 
 use quick_xml::{Reader, XmlVersion, events::Event};
@@ -20,6 +22,20 @@ const MAX_UNPACKED: u64 = 128 << 20;
 const MAX_FILES: usize = 5000;
 /// Maximum number of elements in one file.
 const MAX_ELEMENTS: usize = 500_000;
+/// Maximum length of the name of a part, in bytes.
+const MAX_NAME: usize = 255;
+/// Maximum size of an XML file, in bytes.
+const MAX_XML: usize = 16 << 20;
+/// Maximum number of bytes of XML that are parsed. A part can be listed any number of times.
+const MAX_PARSED: usize = 64 << 20;
+/// Least number of bytes that parsing a file counts as.
+const MIN_PARSED: usize = 4 << 10;
+/// Maximum number of placeholders that are read from a layout.
+const MAX_PLACEHOLDERS: usize = 100;
+/// Widths and heights of a slide that the format allows, in English Metric Units: 1 to 56 inches.
+const SLIDE_LENGTHS: RangeInclusive<i64> = 914_400..=51_206_400;
+/// Beginnings of addresses that a layout may link to. A link is opened only by a click.
+const LINK_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 
 /// Reason why a file can't be used as a template for slides.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -39,6 +55,9 @@ pub enum SlideTemplateError {
     /// The part with this name links to a slide, and slides aren't kept.
     #[error("{0} links to a slide; remove the link from the layout")]
     LinksToSlide(String),
+    /// The part with this name loads a file from outside the presentation, or contains a program.
+    #[error("{0} refers to an external file or a macro; embed the picture, or remove the link")]
+    ExternalContent(String),
 }
 
 /// Masters, layouts and themes of a presentation, without its slides.
@@ -122,7 +141,7 @@ impl SlideTemplate {
 
     /// Reads the unpacked files of a presentation.
     pub fn from_files(files: &BTreeMap<String, Vec<u8>>) -> Result<Self, SlideTemplateError> {
-        let package = Package { files };
+        let package = Package { files, parsed: Cell::new(0) };
         let root = package.relationships("")?;
         let main = root.into_iter().find(|it| it.kind == "officeDocument");
         let main = main.ok_or(SlideTemplateError::NotPresentation)?.target;
@@ -130,10 +149,12 @@ impl SlideTemplate {
         let size = presentation.iter().find(|it| it.name == "sldSz");
         let size = size.ok_or(SlideTemplateError::NotPresentation)?;
         let size = (size.number("cx"), size.number("cy"));
-        let parts = package.relationships(&main)?;
+        if !SLIDE_LENGTHS.contains(&size.0) || !SLIDE_LENGTHS.contains(&size.1) {
+            return Err(SlideTemplateError::Damaged(main));
+        }
+        let parts = package.targets_by_id(&main)?;
         let master = |it: &XmlElement| {
-            let part = parts.iter().find(|part| Some(part.id.as_str()) == it.relationship_id())?;
-            Some((it.attribute("id").to_owned(), part.target.clone()))
+            Some((it.attribute("id").to_owned(), parts.get(it.relationship_id()?)?.clone()))
         };
         let masters: Vec<(String, String)> =
             presentation.iter().filter(|it| it.name == "sldMasterId").filter_map(master).collect();
@@ -208,6 +229,16 @@ fn resolve_target(part: &str, target: &str) -> String {
     path.join("/")
 }
 
+/// Returns whether `name` can be the name of a part. Others could leave the folder into which a report is unpacked, or
+/// pass for the relationships of another part.
+fn is_part_name(name: &str) -> bool {
+    let is_step =
+        |it: &str| !it.is_empty() && !it.ends_with(['.', ' ']) && !it.eq_ignore_ascii_case("_rels");
+    name.len() <= MAX_NAME
+        && name.split('/').all(is_step)
+        && !name.contains(|it: char| matches!(it, '\\' | ':') || it.is_control())
+}
+
 /// A relationship to another part of the archive.
 struct Relationship {
     id: String,
@@ -230,8 +261,18 @@ impl XmlElement {
         self.attributes.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value)
     }
 
+    /// Returns a length; 0 if it is missing, or so large that computing with it could overflow.
     fn number(&self, name: &str) -> i64 {
-        self.attribute(name).parse().unwrap_or(0)
+        self.attribute(name).parse::<i32>().map_or(0, i64::from)
+    }
+
+    /// Returns the last word of the type of a relationship.
+    fn relationship_kind(&self) -> &str {
+        self.attribute("Type").rsplit('/').next().unwrap_or_default()
+    }
+
+    fn is_external(&self) -> bool {
+        !matches!(self.attribute("TargetMode"), "" | "Internal")
     }
 
     /// Returns the attribute that refers to a relationship: `r:id`.
@@ -244,6 +285,8 @@ impl XmlElement {
 /// Unpacked files of an archive.
 struct Package<'a> {
     files: &'a BTreeMap<String, Vec<u8>>,
+    /// Number of bytes that were parsed.
+    parsed: Cell<usize>,
 }
 
 impl Package<'_> {
@@ -251,6 +294,10 @@ impl Package<'_> {
     fn elements(&self, name: &str) -> Result<Vec<XmlElement>, SlideTemplateError> {
         let damaged = || SlideTemplateError::Damaged(name.to_owned());
         let bytes = self.files.get(name).ok_or_else(damaged)?;
+        self.parsed.set(self.parsed.get().saturating_add(bytes.len().max(MIN_PARSED)));
+        if bytes.len() > MAX_XML || self.parsed.get() > MAX_PARSED {
+            return Err(SlideTemplateError::TooLarge);
+        }
         let mut reader = Reader::from_reader(bytes.as_slice());
         let mut elements = Vec::new();
         loop {
@@ -284,22 +331,55 @@ impl Package<'_> {
         }
     }
 
-    /// Returns the relationships of `part` to other parts. External ones are left out.
-    fn relationships(&self, part: &str) -> Result<Vec<Relationship>, SlideTemplateError> {
+    /// Returns the elements that list the relationships of `part`.
+    fn relationship_elements(&self, part: &str) -> Result<Vec<XmlElement>, SlideTemplateError> {
         let name = relationships_name(part);
         if !self.files.contains_key(&name) {
             return Ok(Vec::new());
         }
-        let elements = self.elements(&name)?.into_iter();
-        let internal = elements.filter(|it| {
-            it.name == "Relationship" && !it.is_end && it.attribute("TargetMode") != "External"
-        });
-        let relationship = |it: XmlElement| Relationship {
-            id: it.attribute("Id").to_owned(),
-            kind: it.attribute("Type").rsplit('/').next().unwrap_or_default().to_owned(),
-            target: resolve_target(part, it.attribute("Target")),
+        let mut elements = self.elements(&name)?;
+        // A file in an encoding that isn't understood here must not be copied unchecked.
+        if elements.first().is_none_or(|it| it.name != "Relationships") {
+            return Err(SlideTemplateError::Damaged(name));
+        }
+        elements.retain(|it| it.name == "Relationship" && !it.is_end);
+        Ok(elements)
+    }
+
+    /// Returns the relationships of `part` to other parts. External ones are left out.
+    fn relationships(&self, part: &str) -> Result<Vec<Relationship>, SlideTemplateError> {
+        let relationship = |it: &XmlElement| {
+            let target = resolve_target(part, it.attribute("Target"));
+            if !is_part_name(&target) {
+                return Err(SlideTemplateError::Damaged(relationships_name(part)));
+            }
+            let (id, kind) = (it.attribute("Id").to_owned(), it.relationship_kind().to_owned());
+            Ok(Relationship { id, kind, target })
         };
-        Ok(internal.map(relationship).collect())
+        let elements = self.relationship_elements(part)?;
+        elements.iter().filter(|it| !it.is_external()).map(relationship).collect()
+    }
+
+    fn targets_by_id(&self, part: &str) -> Result<BTreeMap<String, String>, SlideTemplateError> {
+        Ok(self.relationships(part)?.into_iter().map(|it| (it.id, it.target)).collect())
+    }
+
+    /// Fails if `part` would make PowerPoint load a file or run a program when a report is opened.
+    fn refuse_external_content(&self, part: &str) -> Result<(), SlideTemplateError> {
+        let is_harmless = |it: &XmlElement| {
+            let (kind, target) = (it.relationship_kind(), it.attribute("Target"));
+            if !it.is_external() {
+                return !matches!(kind, "vbaProject" | "control");
+            }
+            // PowerPoint writes `NULL` for a link that is broken.
+            target == "NULL"
+                || (kind == "hyperlink" && LINK_SCHEMES.iter().any(|it| target.starts_with(it)))
+        };
+        if self.relationship_elements(part)?.iter().all(is_harmless) {
+            Ok(())
+        } else {
+            Err(SlideTemplateError::ExternalContent(part.to_owned()))
+        }
     }
 
     fn content_types(&self) -> Result<ContentTypes, SlideTemplateError> {
@@ -331,6 +411,7 @@ impl Package<'_> {
             if !found.insert(part.clone()) {
                 continue;
             }
+            self.refuse_external_content(&part)?;
             for it in self.relationships(&part)? {
                 if it.kind == "slide" {
                     return Err(SlideTemplateError::LinksToSlide(part));
@@ -345,12 +426,12 @@ impl Package<'_> {
     fn layouts(&self, master: &str) -> Result<Vec<SlideLayout>, SlideTemplateError> {
         let elements = self.elements(master)?;
         let defaults = placeholders(&elements);
-        let parts = self.relationships(master)?;
+        let parts = self.targets_by_id(master)?;
         let listed = elements.iter().filter(|it| it.name == "sldLayoutId" && !it.is_end);
         let mut layouts = Vec::new();
         for id in listed.filter_map(XmlElement::relationship_id) {
-            let Some(part) = parts.iter().find(|it| it.id == id) else { continue };
-            let elements = self.elements(&part.target)?;
+            let Some(part) = parts.get(id) else { continue };
+            let elements = self.elements(part)?;
             let kind = elements.first().map_or("", |it| it.attribute("type")).to_owned();
             let mut placeholders = placeholders(&elements);
             for it in &mut placeholders {
@@ -358,7 +439,7 @@ impl Package<'_> {
                 let default = defaults.iter().find(|at| general_kind(&at.kind) == general);
                 it.frame = it.frame.or_else(|| default?.frame);
             }
-            layouts.push(SlideLayout { part: part.target.clone(), kind, placeholders });
+            layouts.push(SlideLayout { part: part.clone(), kind, placeholders });
         }
         Ok(layouts)
     }
@@ -405,6 +486,7 @@ fn placeholders(elements: &[XmlElement]) -> Vec<Placeholder> {
             _ => {}
         }
     }
+    found.truncate(MAX_PLACEHOLDERS);
     found
 }
 
