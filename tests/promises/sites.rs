@@ -111,12 +111,42 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     for name in ["Antwerp", "Ant\u{200b}werp"] {
         let as_antwerp = [&for_headquarters[..], &["--site", name, "--force"]].concat();
         let forged = export_card(&busan, others, "forged.card", &as_antwerp);
-        assert!(refusal(&forged).contains("Another device signed"), "{name:?}");
+        let output = headquarters.run(&["sites", "import", forged.to_str().unwrap()]);
+        assert!(output.code == 3 && output.err.contains("several devices"), "{output:?}");
+        let words = output.out.split("with the site: ").nth(1).unwrap().trim();
+        headquarters.ok(&["sites", "remove", name, "--words", words]);
+        // Busan's own card was replaced, as that of a site with a new name is.
+        headquarters.ok(&["sites", "import", cards.join("Busan.card").to_str().unwrap()]);
     }
     let other_code = busan.ok(&["sites", "code"]);
     let foreign = export_card(&busan, others, "foreign.card", &["--for", other_code.trim()]);
     assert!(refusal(&foreign).contains("written for another code"));
-    assert_eq!(headquarters.json(&["sites"]), sites, "refused cards change nothing");
+    assert_eq!(headquarters.json(&["sites"]), sites, "the true cards are unchanged");
+}
+
+#[test]
+fn a_forged_card_that_comes_first_does_not_block_the_true_one() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let folder = temp_dir.path();
+    let (site, forger) = (create_site(folder, "Kochi"), create_site(folder, "Forger"));
+    let code = site.ok(&["sites", "code"]);
+    let import = |author: &Device, file: &str| {
+        let path = export_card(author, folder, file, &["--for", code.trim(), "--site", "Kochi"]);
+        let output = site.run(&["sites", "import", path.to_str().unwrap()]);
+        (output.out.split("with the site: ").nth(1).unwrap().trim().to_owned(), output)
+    };
+    let (forged, _) = import(&forger, "forged.card");
+    let (genuine, output) = import(&site, "true.card");
+    assert_eq!(output.code, 3, "{output:?}");
+    assert!(output.err.contains(&forged) && output.err.contains(&genuine), "{output:?}");
+    let list = site.ok(&["sites"]);
+    assert!([&forged, &genuine].iter().all(|it| list.contains(&format!("Kochi ({it})"))), "{list}");
+    assert_eq!(site.run(&["sites", "remove", "Kochi", "--words", "other words"]).code, 2);
+    site.ok(&["sites", "remove", "Kochi", "--words", &forged]);
+    let left = site.json(&["sites"]);
+    assert_eq!(left["sites"].as_array().unwrap().len(), 1, "{left}");
+    assert_eq!(left["sites"][0]["words"], genuine.as_str());
+    assert!(!site.ok(&["sites"]).contains("several devices"));
 }
 
 #[test]

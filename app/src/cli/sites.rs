@@ -5,7 +5,10 @@
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use muster_model::site_card::{CardBuildError, SiteCard, latest_finished};
+use muster_model::{
+    names::is_same_name,
+    site_card::{CardBuildError, SiteCard, latest_finished},
+};
 use muster_sync::{
     answer_opener::AnswerOpener,
     node::{
@@ -27,6 +30,9 @@ use crate::{
     review::sites::{EditionOverview, summarize_sites},
 };
 
+/// Remedy for cards of one site that different devices signed.
+const RIVALS_REMEDY: &str = "Ask the site for its words, and delete the other card: `muster sites remove SITE --words \"WORDS\"`";
+
 #[derive(Debug, Subcommand)]
 pub(super) enum SitesCommand {
     /// Compare the sites with imported cards: their dimensions, the weakest ones, and changes since last time
@@ -36,8 +42,8 @@ pub(super) enum SitesCommand {
     Export(ExportCard),
     /// Import cards of sites
     ///
-    /// A card never replaces a newer one, nor one by another device. If only some cards are refused, the exit code is
-    /// 3.
+    /// A card never replaces a newer one, nor one by another device. If two devices signed cards for one site, both are
+    /// kept until you delete one. Then the exit code is 3, as it is if only some cards are refused.
     Import {
         /// Cards, or folders with cards
         #[arg(required = true)]
@@ -47,6 +53,9 @@ pub(super) enum SitesCommand {
     Remove {
         /// Name of the site
         site: String,
+        /// Delete only the card with these words to compare
+        #[arg(long, value_name = "WORDS")]
+        words: Option<String>,
     },
 }
 
@@ -82,7 +91,9 @@ impl SitesCommand {
             Self::Code => print_code(session, out),
             Self::Export(export) => export.run(session, out).await,
             Self::Import { files } => import_cards(session, &files, out).await,
-            Self::Remove { site } => remove_site(session, &site, out).await,
+            Self::Remove { site, words } => {
+                remove_site(session, &site, words.as_deref(), out).await
+            }
         }
     }
 }
@@ -159,7 +170,7 @@ async fn import_cards(
 ) -> Result<(), Failure> {
     let (opener, folder) = card_opener_and_folder(session).await?;
     let cards = site_cards::import_cards(&folder, paths, &opener);
-    let ImportedCards { imported, known, refused } = cards;
+    let ImportedCards { imported, known, refused, rivals } = cards;
     if imported.is_empty() && known.is_empty() {
         let headline =
             if refused.is_empty() { "There is no card".to_owned() } else { refused.join("\n") };
@@ -171,7 +182,12 @@ async fn import_cards(
     }
     known.iter().try_for_each(|it| out.line(it))?;
     let imported: Vec<Value> = imported.iter().map(card_json).collect();
-    out.json(json!({ "imported": imported, "known": known, "refused": refused }))?;
+    out.json(
+        json!({ "imported": imported, "known": known, "refused": refused, "rivals": rivals }),
+    )?;
+    if !rivals.is_empty() {
+        return Err(Failure::decision([refused, rivals].concat().join("\n"), RIVALS_REMEDY));
+    }
     if refused.is_empty() {
         return Ok(());
     }
@@ -185,7 +201,7 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     if received.all.is_empty() {
         out.line("There are no cards of sites here. `muster sites code` prints the code that sites need for one.")?;
     }
-    let cards: Vec<&SiteCard> = received.all.iter().map(|it| &it.card).collect();
+    let cards: Vec<&SiteCard> = received.shown.iter().collect();
     for (index, overview) in
         summarize_sites(&synced.workspace.frameworks, &cards).iter().enumerate()
     {
@@ -195,8 +211,11 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
         print_overview(overview, out)?;
     }
     received.problems.iter().try_for_each(|it| out.line(it))?;
+    if !received.rivals.is_empty() {
+        out.line(format!("\n{}\n{RIVALS_REMEDY}", received.rivals.join("\n")))?;
+    }
     let sites: Vec<Value> = received.all.iter().map(card_json).collect();
-    out.json(json!({ "sites": sites, "problems": received.problems }))
+    out.json(json!({ "sites": sites, "problems": received.problems, "rivals": received.rivals }))
 }
 
 fn print_overview(overview: &EditionOverview, out: &mut CliOutput) -> Result<(), Failure> {
@@ -227,17 +246,35 @@ fn print_overview(overview: &EditionOverview, out: &mut CliOutput) -> Result<(),
 async fn remove_site(
     session: &CliSession,
     wanted: &str,
+    words: Option<&str>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (opener, folder) = card_opener_and_folder(session).await?;
     let all = site_cards::read_cards(&folder, &opener).all;
     let site = find::site(all.iter().map(|it| it.card.site.clone()).collect(), wanted)?;
     find::check_full_name("site", wanted, &site, &site)?;
-    for it in all.iter().filter(|it| it.card.site == site) {
-        site_cards::remove_card(&folder, &it.card)
+    let mut cards: Vec<&ReceivedCard> = all.iter().filter(|it| it.card.site == site).collect();
+    if let Some(words) = words {
+        // Rivals may spell the name differently, so names are compared as a reader does.
+        let is_meant = |it: &&ReceivedCard| {
+            is_same_name(&it.card.site, &site) && is_same_name(&it.verification_words(), words)
+        };
+        cards = all.iter().filter(is_meant).collect();
+    }
+    if cards.is_empty() {
+        let headline = format!("No card of “{site}” has these words");
+        return Err(Failure::usage(headline, "`muster sites --json` lists the words of each card"));
+    }
+    for it in cards {
+        site_cards::remove_card(&folder, it)
             .map_err(|err| Failure::file("deleted", &folder, &err))?;
     }
-    out.line(format!("“{site}” is deleted from this device"))?;
+    let what = if words.is_some() {
+        format!("This card of “{site}”")
+    } else {
+        format!("“{site}”")
+    };
+    out.line(format!("{what} is deleted from this device"))?;
     out.json(json!({ "removed": site }))
 }
 

@@ -23,6 +23,8 @@ use crate::text::{
 
 /// Number of colours for the scores of sites.
 const COLOR_STEPS: usize = 5;
+/// Maximum number of dimensions in a table. Forged cards of one edition can name any dimensions.
+const MAX_COLUMNS: usize = 1000;
 
 /// Sites that were assessed with the same edition of a framework.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -79,7 +81,7 @@ impl EditionOverview {
         let texts = EditionTexts::new(known, cards);
         let mut dimensions: Vec<&SiteDimension> = Vec::new();
         for it in cards.iter().flat_map(|it| &it.dimensions) {
-            if dimensions.iter().all(|other| other.id != it.id) {
+            if dimensions.len() < MAX_COLUMNS && dimensions.iter().all(|other| other.id != it.id) {
                 dimensions.push(it);
             }
         }

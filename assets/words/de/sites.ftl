@@ -29,7 +29,9 @@ sites-refused-other-code = Das Standortblatt wurde für einen anderen Code gesch
 sites-refused-damaged = Das ist kein Standortblatt, oder es wurde verändert
 sites-refused-newer = Das Standortblatt stammt aus einer neueren Version von Muster
 sites-refused-signature = Das Standortblatt wurde verändert: Die Signatur passt nicht
-sites-refused-author = Das vorhandene Standortblatt von { $site } hat ein anderes Gerät signiert; wenn der Standort die Wörter „{ $words }“ bestätigt, zuerst das vorhandene löschen
+sites-refused-many = Es sind zu viele Standortblätter oder Dateien
+sites-rival = { $site }: Mehrere Geräte haben ein Standortblatt unter diesem Namen signiert. Eines hat die Wörter „{ $words }“
+sites-rivals-title = Fragen Sie den Standort nach seinen Wörtern, und löschen Sie das andere Standortblatt
 sites-not-ready = Der Schlüssel für die Standortblätter ist noch nicht bereit. Bitte noch einmal versuchen
 
 sites-code = Code für andere Standorte

@@ -29,7 +29,9 @@ sites-refused-other-code = The card was written for another code
 sites-refused-damaged = This is not a site card, or it was altered
 sites-refused-newer = The card was written by a newer version of Muster
 sites-refused-signature = The card was altered: its signature doesn’t match
-sites-refused-author = Another device signed the current card of { $site }; if the site confirms the words “{ $words }”, delete that card first
+sites-refused-many = There are too many cards or files
+sites-rival = { $site }: several devices signed a card under this name. One has the words “{ $words }”
+sites-rivals-title = Ask the site for its words, and delete the other card
 sites-not-ready = The key for the cards isn’t ready yet. Try again
 
 sites-code = Code for other sites

@@ -172,7 +172,7 @@ impl SitesDraft {
 }
 
 fn draw_last_import(ui: &mut Ui, draft: &SitesDraft) {
-    let ImportedCards { imported, known, refused } = &draft.last_import;
+    let ImportedCards { imported, known, refused, .. } = &draft.last_import;
     if !refused.is_empty() {
         feedback::error_card(ui, tr!("sites-refused-title"), &refused.join("\n"), None);
         ui.add_space(theme::S);
@@ -198,12 +198,16 @@ fn draw_sites(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
         feedback::warning_card(ui, tr!("sites-unreadable"), problem);
         ui.add_space(theme::S);
     }
+    if !draft.cards.rivals.is_empty() {
+        feedback::warning_card(ui, tr!("sites-rivals-title"), &draft.cards.rivals.join("\n"));
+        ui.add_space(theme::S);
+    }
     if draft.cards.all.is_empty() {
         text::body(ui, tr!("sites-none"));
         ui.add_space(theme::M);
         return;
     }
-    let cards: Vec<&SiteCard> = draft.cards.all.iter().map(|it| &it.card).collect();
+    let cards: Vec<&SiteCard> = draft.cards.shown.iter().collect();
     let mut removed = None;
     for overview in summarize_sites(&workspace.frameworks, &cards) {
         section(
@@ -228,8 +232,9 @@ fn draw_sites(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
         );
     }
     if let (Some(site), Some(folder)) = (removed, &draft.folder) {
-        for it in draft.cards.all.iter().filter(|it| it.card.site == site) {
-            if let Err(err) = site_cards::remove_card(folder, &it.card) {
+        let cards = draft.cards.all.iter().zip(&draft.cards.shown);
+        for (card, _) in cards.filter(|(_, shown)| shown.site == site) {
+            if let Err(err) = site_cards::remove_card(folder, card) {
                 draft.last_import.refused = vec![err.to_string()];
             }
         }
