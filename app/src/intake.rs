@@ -4,7 +4,9 @@
 //! page. `response_reader` turns each into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it
 //! with the recorded answers, and one edit imports it.
 
+mod budget;
 pub mod describe;
+pub mod fuzzing;
 mod html_text;
 mod mail;
 pub mod mail_draft;

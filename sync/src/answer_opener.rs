@@ -8,6 +8,8 @@ use crate::keys::{self, AgeFileError};
 
 /// Largest content of a file that is opened, in bytes.
 const MAX_CONTENT: u64 = 1 << 20;
+/// Maximum number of devices for which such a file is encrypted.
+const MAX_RECIPIENTS: usize = 256;
 
 /// Reason why such a file can't be opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -38,6 +40,9 @@ impl AnswerOpener {
     }
 
     pub fn open(&self, file: &[u8]) -> Result<Vec<u8>, OpenAnswersError> {
+        if !keys::has_short_header(file, MAX_RECIPIENTS) {
+            return Err(OpenAnswersError::Damaged);
+        }
         for identity in self.0.iter().rev() {
             match keys::open_age_file(file, identity, MAX_CONTENT) {
                 Ok(content) => return Ok(content.to_vec()),

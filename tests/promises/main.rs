@@ -48,6 +48,8 @@ mod frameworks;
 #[cfg(test)]
 mod guests;
 #[cfg(test)]
+mod hostile_replies;
+#[cfg(test)]
 mod interrupted_start;
 #[cfg(test)]
 mod join_file;

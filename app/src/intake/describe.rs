@@ -191,6 +191,7 @@ pub fn reason(reason: UnreadReason) -> &'static str {
         UnreadReason::NoLastAnswer => tr!("ask-reason-no-last"),
         UnreadReason::Quoted => tr!("ask-reason-quoted"),
         UnreadReason::UnknownColumn => tr!("ask-reason-column"),
+        UnreadReason::Hidden => tr!("ask-reason-hidden"),
     }
 }
 
@@ -200,6 +201,8 @@ pub fn file_problem(problem: &FileProblem) -> String {
     match &problem.reason {
         FileProblemReason::Unreadable(why) => tr!("ask-file-unreadable", name = name, why = why),
         FileProblemReason::TooLarge => tr!("ask-file-large", name = name),
+        FileProblemReason::TooManyFiles => tr!("ask-file-many", name = name),
+        FileProblemReason::NoFile => tr!("ask-file-link", name = name),
         FileProblemReason::Unknown => tr!("ask-file-unknown", name = name),
         FileProblemReason::OutlookMail => tr!("ask-file-outlook", name = name),
         FileProblemReason::NoFramework => tr!("ask-file-framework", name = name),

@@ -1,11 +1,37 @@
 //! Mails as programs save them: `.eml` files, Outlook’s `.msg` files and mailboxes with several mails.
+//!
+//! The MIME library has no limits on the number of parts and headers, and decodes a long header in quadratic time. So
+//! this module splits a mail into its parts, and gives the library one checked part at a time.
 
-use mailparse::{DispositionType, MailHeaderMap as _, ParsedMail};
+use mailparse::{DispositionType, MailHeader, MailHeaderMap as _, ParsedMail};
+use muster_model::names::printable_lines;
 
 use super::html_text;
 
 /// Maximum nesting of forwarded mails.
 const MAX_NESTING: usize = 4;
+/// Maximum nesting of the parts of one mail.
+const MAX_PART_DEPTH: usize = 12;
+/// Maximum number of parts of a mail, including those of forwarded mails.
+pub(super) const MAX_PARTS: usize = 1000;
+/// Number of bytes of converted HTML that count as one part.
+const TEXT_PER_PART: usize = 16 << 10;
+/// Maximum length of all headers of a part, in bytes.
+const MAX_HEADERS: usize = 256 << 10;
+/// Maximum length of a header that is decoded, in bytes.
+const MAX_HEADER: usize = 4 << 10;
+/// Maximum length of a sender's name or address, in characters.
+const MAX_SENDER: usize = 256;
+/// Maximum number of successive digits in a date. The library counts up to the year.
+const MAX_DATE_DIGITS: usize = 6;
+
+/// Reason why a mail can't be read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MailError {
+    Damaged,
+    /// Reading it would take too much time or memory.
+    TooLarge,
+}
 
 /// A mail that was received.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -19,7 +45,7 @@ pub(crate) struct ReceivedMail {
     pub subject: String,
     /// Time of sending, in milliseconds since 1970.
     pub sent_ms: Option<u64>,
-    /// Text of the mail in each of its formats, with plain text first.
+    /// The text that a mail program shows, then the versions that it doesn't show.
     pub texts: Vec<String>,
     pub attachments: Vec<AttachedFile>,
     /// Mails that are attached to this one.
@@ -45,65 +71,226 @@ pub(crate) fn is_mail(bytes: &[u8]) -> bool {
 }
 
 /// Reads a mail. Damaged parts are left out.
-pub(crate) fn read(bytes: &[u8]) -> Option<ReceivedMail> {
-    read_nested(bytes, 0)
+pub(crate) fn read(bytes: &[u8]) -> Result<ReceivedMail, MailError> {
+    read_nested(bytes, 0, &mut 0)
 }
 
-fn read_nested(bytes: &[u8], nesting: usize) -> Option<ReceivedMail> {
-    let parsed = mailparse::parse_mail(bytes).ok()?;
-    let mut mail = read_headers(&parsed);
-    let mut html = Vec::new();
-    for part in parsed.parts() {
-        let kind = part.ctype.mimetype.to_lowercase();
-        let name = file_name(part);
-        let is_attached = part.get_content_disposition().disposition == DispositionType::Attachment;
-        match kind.as_str() {
-            "message/rfc822" if nesting < MAX_NESTING => {
-                let inner = part.get_body_raw().ok();
-                mail.forwarded.extend(inner.and_then(|it| read_nested(&it, nesting + 1)));
-            }
-            "text/plain" if !is_attached => mail.texts.extend(part.get_body().ok()),
-            "text/html" if !is_attached => html.extend(part.get_body().ok()),
-            _ if kind.starts_with("multipart/") => {}
-            _ => {
-                let bytes = part.get_body_raw().ok();
-                mail.attachments.extend(bytes.map(|bytes| AttachedFile { name, bytes }));
+/// Reads a mail that is forwarded `nesting` times. `parts` counts the parts of the outermost mail.
+fn read_nested(bytes: &[u8], nesting: usize, parts: &mut usize) -> Result<ReceivedMail, MailError> {
+    let mail = read_headers(&split_headers(bytes)?.0);
+    let mut reader = PartReader { mail, nesting, parts };
+    let text = reader.read_part(bytes, "text/plain", 0)?;
+    Ok(ReceivedMail { texts: text.into_versions(), ..reader.mail })
+}
+
+/// Returns the headers and the body of a mail or a part.
+fn split_headers(bytes: &[u8]) -> Result<(Vec<MailHeader<'_>>, &[u8]), MailError> {
+    let beginning = bytes.get(..MAX_HEADERS).unwrap_or(bytes);
+    let (headers, length) =
+        mailparse::parse_headers(beginning).map_err(|_damaged| MailError::Damaged)?;
+    let decoded = [
+        "From",
+        "Subject",
+        "Date",
+        "Content-Type",
+        "Content-Disposition",
+        "Content-Transfer-Encoding",
+    ];
+    let mut decoded = decoded.iter().filter_map(|it| headers.get_first_header(it));
+    if length >= MAX_HEADERS || decoded.any(|it| it.get_value_raw().len() > MAX_HEADER) {
+        return Err(MailError::TooLarge);
+    }
+    Ok((headers, bytes.get(length..).unwrap_or_default()))
+}
+
+/// Text of a part of a mail, with that of the parts in it.
+#[derive(Debug, Default)]
+pub(super) struct PartText {
+    /// The text that a mail program shows.
+    shown: String,
+    /// Versions that it doesn't show: plain text beside HTML, and HTML with its hidden text.
+    others: Vec<String>,
+    has_html: bool,
+}
+
+impl PartText {
+    pub(super) fn from_plain(text: String) -> Self {
+        Self { shown: text, ..Self::default() }
+    }
+
+    pub(super) fn from_html(html: &str) -> Result<Self, MailError> {
+        let html_text::HtmlText { shown, with_hidden } = html_text::convert(html)?;
+        let others = if with_hidden == shown { Vec::new() } else { vec![with_hidden] };
+        Ok(Self { shown, others, has_html: !html.trim().is_empty() })
+    }
+
+    /// Adds a part that is shown below this one.
+    fn append(&mut self, mut next: Self) {
+        if !self.shown.is_empty() && !next.shown.is_empty() {
+            self.shown.push('\n');
+        }
+        self.shown.push_str(&next.shown);
+        self.others.append(&mut next.others);
+        self.has_html |= next.has_html;
+    }
+
+    /// Adds another version of this part. Mail programs show the last one with HTML, or else the last one with text.
+    pub(super) fn add_alternative(&mut self, mut next: Self) {
+        if next.has_html || (!self.has_html && !next.shown.trim().is_empty()) {
+            std::mem::swap(self, &mut next);
+        }
+        self.add_unshown(next);
+    }
+
+    fn add_unshown(&mut self, part: Self) {
+        self.others.extend(part.into_versions().into_iter().filter(|it| !it.trim().is_empty()));
+    }
+
+    /// Returns the text that is shown, then the other versions.
+    pub(super) fn into_versions(self) -> Vec<String> {
+        std::iter::once(self.shown).chain(self.others).collect()
+    }
+
+    fn length(&self) -> usize {
+        self.shown.len() + self.others.iter().map(String::len).sum::<usize>()
+    }
+}
+
+/// Collects the attachments of a mail while its parts are read.
+struct PartReader<'a> {
+    mail: ReceivedMail,
+    /// Number of times that the mail is forwarded.
+    nesting: usize,
+    /// Number of parts so far.
+    parts: &'a mut usize,
+}
+
+impl PartReader<'_> {
+    /// Reads a part inside `depth` others. It has `default_kind` unless it names its type.
+    fn read_part(
+        &mut self,
+        bytes: &[u8],
+        default_kind: &str,
+        depth: usize,
+    ) -> Result<PartText, MailError> {
+        *self.parts += 1;
+        if *self.parts > MAX_PARTS || depth > MAX_PART_DEPTH {
+            return Err(MailError::TooLarge);
+        }
+        let (headers, body) = split_headers(bytes)?;
+        let kind = headers.get_first_value("Content-Type");
+        let kind = mailparse::parse_content_type(kind.as_deref().unwrap_or(default_kind));
+        if !kind.mimetype.starts_with("multipart") {
+            let part = mailparse::parse_mail(bytes).map_err(|_damaged| MailError::Damaged)?;
+            return self.read_content(&part, &kind.mimetype);
+        }
+        let boundary = kind.params.get("boundary").ok_or(MailError::Damaged)?;
+        let is_digest = kind.mimetype == "multipart/digest";
+        let default_kind = if is_digest { "message/rfc822" } else { "text/plain" };
+        let mut text = PartText::default();
+        for (index, part) in split_parts(body, boundary).into_iter().enumerate() {
+            let next = match self.read_part(part, default_kind, depth + 1) {
+                Err(MailError::Damaged) => continue,
+                next => next?,
+            };
+            match kind.mimetype.as_str() {
+                "multipart/alternative" => text.add_alternative(next),
+                // The later parts are pictures and other resources of the first one.
+                "multipart/related" if index > 0 => text.add_unshown(next),
+                _ => text.append(next),
             }
         }
+        Ok(text)
     }
-    // Several parts in plain text are one text: some programs put an attachment between them.
-    let plain = mail.texts.join("\n");
-    mail.texts = if plain.trim().is_empty() { Vec::new() } else { vec![plain] };
-    mail.texts.extend(html.iter().map(|it| html_text::convert(it)));
-    Some(mail)
+
+    /// Reads a part that has no parts in it.
+    fn read_content(&mut self, part: &ParsedMail<'_>, kind: &str) -> Result<PartText, MailError> {
+        let is_attached = part.get_content_disposition().disposition == DispositionType::Attachment;
+        let damaged = |_err| MailError::Damaged;
+        match kind {
+            "text/plain" if !is_attached => {
+                return Ok(PartText::from_plain(part.get_body().map_err(damaged)?));
+            }
+            "text/html" if !is_attached => {
+                let text = PartText::from_html(&part.get_body().map_err(damaged)?)?;
+                // Quotation marks can make the text much longer than its HTML, so a long text counts as several parts.
+                *self.parts += text.length() / TEXT_PER_PART;
+                return Ok(text);
+            }
+            "message/rfc822" if self.nesting < MAX_NESTING => {
+                let inner = part.get_body_raw().map_err(damaged)?;
+                self.mail.forwarded.push(read_nested(&inner, self.nesting + 1, self.parts)?);
+            }
+            _ => {
+                let bytes = part.get_body_raw().map_err(damaged)?;
+                self.mail.attachments.push(AttachedFile { name: file_name(part), bytes });
+            }
+        }
+        Ok(PartText::default())
+    }
 }
 
-fn read_headers(parsed: &ParsedMail<'_>) -> ReceivedMail {
-    let value = |name: &str| parsed.headers.get_first_value(name).unwrap_or_default();
-    let from = parsed.headers.get_first_header("From");
+/// Returns the parts between the lines `--boundary`, but at most one more than [`MAX_PARTS`].
+fn split_parts<'a>(body: &'a [u8], boundary: &str) -> Vec<&'a [u8]> {
+    let mut parts = Vec::new();
+    let (mut begin, mut position) = (None, 0);
+    for line in body.split_inclusive(|it| *it == b'\n') {
+        let rest = line.strip_prefix(b"--").and_then(|it| it.strip_prefix(boundary.as_bytes()));
+        if let Some(end @ (b"" | b"--")) = rest.map(<[u8]>::trim_ascii_end) {
+            // The line break before a boundary belongs to the boundary.
+            let part = begin.and_then(|begin| body.get(begin..position));
+            let part = part.map(|it| it.strip_suffix(b"\n").unwrap_or(it));
+            parts.extend(part.map(|it| it.strip_suffix(b"\r").unwrap_or(it)));
+            if !end.is_empty() || parts.len() > MAX_PARTS {
+                return parts;
+            }
+            begin = Some(position + line.len());
+        }
+        position += line.len();
+    }
+    parts.extend(begin.and_then(|begin| body.get(begin..)));
+    parts
+}
+
+fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
+    let value = |name: &str| headers.get_first_value(name).unwrap_or_default();
+    let from = headers.get_first_header("From");
     let from = from.and_then(|it| mailparse::addrparse_header(it).ok()?.extract_single_info());
-    let address = from.as_ref().map(|it| it.addr.clone()).unwrap_or_default();
+    let address = from.as_ref().map(|it| clean_sender(&it.addr)).unwrap_or_default();
     let name = from.and_then(|it| it.display_name).filter(|it| !it.trim().is_empty());
-    // The parser returns 0 for a header that is missing or has no date.
-    let sent = mailparse::dateparse(&value("Date")).ok().filter(|it| *it != 0);
-    let sent = sent.and_then(|it| u64::try_from(it).ok());
     ReceivedMail {
-        sender: name.unwrap_or_else(|| address.clone()),
+        sender: name.map_or_else(|| address.clone(), |it| clean_sender(&it)),
         address,
-        has_failed_dmarc: has_failed_dmarc(parsed),
+        has_failed_dmarc: has_failed_dmarc(headers),
         subject: value("Subject"),
-        sent_ms: sent.and_then(|it| it.checked_mul(1000)),
+        sent_ms: parse_date(&value("Date")),
         ..ReceivedMail::default()
     }
 }
 
 /// Returns whether any header with results of checks (RFC 8601) reports a DMARC failure. The sender can add such headers
 /// too, so a reported success proves nothing.
-fn has_failed_dmarc(parsed: &ParsedMail<'_>) -> bool {
-    parsed.headers.get_all_values("Authentication-Results").iter().any(|results| {
+fn has_failed_dmarc(headers: &[MailHeader<'_>]) -> bool {
+    headers.get_all_headers("Authentication-Results").iter().any(|header| {
+        let results = String::from_utf8_lossy(header.get_value_raw());
         let compact: String = results.split_whitespace().collect();
         compact.to_lowercase().contains("dmarc=fail")
     })
+}
+
+/// Returns a sender's name or address as one short line without control characters.
+pub(super) fn clean_sender(text: &str) -> String {
+    printable_lines(text, MAX_SENDER).replace('\n', " ")
+}
+
+/// Returns the time in a header, in milliseconds since 1970.
+fn parse_date(date: &str) -> Option<u64> {
+    if date.split(|it: char| !it.is_ascii_digit()).any(|it| it.len() > MAX_DATE_DIGITS) {
+        return None;
+    }
+    // The parser returns 0 for a header that is missing or has no date.
+    let seconds = mailparse::dateparse(date).ok().filter(|it| *it != 0)?;
+    u64::try_from(seconds).ok()?.checked_mul(1000)
 }
 
 /// Returns the name of an attached file; empty if it has none.

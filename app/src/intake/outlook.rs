@@ -7,7 +7,7 @@ use std::{
 
 use cfb::CompoundFile;
 
-use super::mail::{self, AttachedFile, ReceivedMail};
+use super::mail::{self, AttachedFile, MailError, PartText, ReceivedMail};
 
 /// First bytes of every compound file.
 const MAGIC: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
@@ -30,36 +30,48 @@ const DELIVERED: [u8; 4] = [0x40, 0x00, 0x06, 0x0e];
 /// Milliseconds from 1601 to 1970.
 const EPOCH_MS: u64 = 11_644_473_600_000;
 
+/// Maximum number of properties, recipients and attachments of a mail.
+const MAX_ENTRIES: usize = 5000;
+
 /// Returns whether a file is a compound file.
 pub(super) fn is_compound_file(bytes: &[u8]) -> bool {
     bytes.starts_with(MAGIC)
 }
 
-/// Reads a saved mail; `None` if the compound file holds something else.
-pub(super) fn read(bytes: &[u8]) -> Option<ReceivedMail> {
-    let mut file = MessageFile(CompoundFile::open(Cursor::new(bytes)).ok()?);
+/// Reads a saved mail. A compound file that holds something else counts as damaged.
+pub(super) fn read(bytes: &[u8]) -> Result<ReceivedMail, MailError> {
+    let streams = CompoundFile::open(Cursor::new(bytes)).map_err(|_damaged| MailError::Damaged)?;
+    if streams.read_root_storage().nth(MAX_ENTRIES).is_some() {
+        return Err(MailError::TooLarge);
+    }
+    let mut file = MessageFile { streams, remaining: u64::try_from(bytes.len()).ok() };
     let subject = file.text("/", SUBJECT);
     let plain = file.text("/", BODY);
     let html = file.bytes(&format!("/__substg1.0_{HTML}{BINARY}"));
     if subject.is_none() && plain.is_none() && html.is_none() {
-        return None;
+        return Err(MailError::Damaged);
     }
     // Mails from the internet also have the original header, with the sender’s address and the time.
     let headers =
-        file.text("/", HEADERS).and_then(|it| mail::read(it.as_bytes())).unwrap_or_default();
+        file.text("/", HEADERS).and_then(|it| mail::read(it.as_bytes()).ok()).unwrap_or_default();
     let address = file.text("/", SENDER_ADDRESS).unwrap_or(headers.address);
     let sender = file.text("/", SENDER_NAME).filter(|it| !it.is_empty()).unwrap_or(headers.sender);
-    let html = html.map(|it| super::html_text::convert(&decode_html(&it)));
-    Some(ReceivedMail {
-        sender: if sender.is_empty() { address.clone() } else { sender },
-        address,
+    let mut text = PartText::from_plain(plain.unwrap_or_default());
+    if let Some(html) = html {
+        text.add_alternative(PartText::from_html(&decode_html(&html))?);
+    }
+    let mail = ReceivedMail {
+        sender: mail::clean_sender(if sender.is_empty() { &address } else { &sender }),
+        address: mail::clean_sender(&address),
         has_failed_dmarc: headers.has_failed_dmarc,
         subject: subject.unwrap_or(headers.subject),
         sent_ms: headers.sent_ms.or_else(|| file.delivered_ms()),
-        texts: plain.into_iter().chain(html).filter(|it| !it.trim().is_empty()).collect(),
+        texts: text.into_versions(),
         attachments: file.attachments(),
         forwarded: Vec::new(),
-    })
+    };
+    let is_too_large = file.remaining.is_none() || mail.attachments.len() > mail::MAX_PARTS;
+    if is_too_large { Err(MailError::TooLarge) } else { Ok(mail) }
 }
 
 /// Decodes the HTML body. Outlook stores it in the sender's encoding; if that isn't UTF-8, Windows-1252 is assumed.
@@ -68,13 +80,21 @@ fn decode_html(bytes: &[u8]) -> Cow<'_, str> {
 }
 
 /// A saved mail. Each property is a stream whose name has the number and type of the property.
-struct MessageFile<'a>(CompoundFile<Cursor<&'a [u8]>>);
+struct MessageFile<'a> {
+    streams: CompoundFile<Cursor<&'a [u8]>>,
+    /// Number of bytes that may still be read; `None` after too many. Streams can share their sectors, so together they
+    /// can be far longer than the file.
+    remaining: Option<u64>,
+}
 
 impl MessageFile<'_> {
     /// Returns the content of a stream.
     fn bytes(&mut self, path: &str) -> Option<Vec<u8>> {
         let mut bytes = Vec::new();
-        self.0.open_stream(path).ok()?.read_to_end(&mut bytes).ok()?;
+        let mut stream = self.streams.open_stream(path).ok()?;
+        self.remaining = self.remaining?.checked_sub(stream.len());
+        self.remaining?;
+        stream.read_to_end(&mut bytes).ok()?;
         Some(bytes)
     }
 
@@ -102,7 +122,7 @@ impl MessageFile<'_> {
 
     fn attachments(&mut self) -> Vec<AttachedFile> {
         let folders: Vec<String> =
-            self.0.read_root_storage().map(|it| it.name().to_owned()).collect();
+            self.streams.read_root_storage().map(|it| it.name().to_owned()).collect();
         let folders = folders.into_iter().filter(|it| it.starts_with("__attach_version1.0_"));
         let mut files = Vec::new();
         for folder in folders {
@@ -131,5 +151,30 @@ mod tests {
             let mail = read(&file.into_inner().into_inner()).unwrap();
             assert_eq!(mail.texts.concat().trim(), "S2 weiß nicht");
         }
+    }
+
+    #[test]
+    fn attachments_that_share_their_content_are_refused() {
+        let cursor = Cursor::new(Vec::new());
+        let mut file = CompoundFile::create_with_version(cfb::Version::V3, cursor).unwrap();
+        file.create_stream(format!("/__substg1.0_{BODY}{WINDOWS_TEXT}")).unwrap();
+        let name = format!("__substg1.0_{ATTACHED_BYTES}{BINARY}");
+        for (index, length) in [20_000, 0, 0].into_iter().enumerate() {
+            let folder = format!("/__attach_version1.0_{index}");
+            file.create_storage(&folder).unwrap();
+            let stream = file.create_stream(format!("{folder}/{name}"));
+            stream.unwrap().write_all(&vec![1; length]).unwrap();
+        }
+        file.flush().unwrap();
+        let mut bytes = file.into_inner().into_inner();
+        assert_eq!(read(&bytes).unwrap().attachments.len(), 3);
+        // An entry of the directory has 128 bytes. It begins with the name, and ends with first sector and length.
+        let name: Vec<u8> = name.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let entries: Vec<usize> =
+            (0..bytes.len()).step_by(128).filter(|at| bytes[*at..].starts_with(&name)).collect();
+        for entry in &entries {
+            bytes.copy_within(entries[0] + 116..entries[0] + 128, entry + 116);
+        }
+        assert_eq!(read(&bytes), Err(MailError::TooLarge));
     }
 }

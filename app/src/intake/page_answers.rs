@@ -1,5 +1,7 @@
 //! Answers that guests gave on a web page, as the encrypted text that they send back.
 
+use std::collections::BTreeSet;
+
 use data_encoding::BASE64_NOPAD;
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue},
@@ -13,14 +15,16 @@ use muster_model::{
 use muster_sync::answer_opener::{AnswerOpener, OpenAnswersError};
 use serde::Deserialize;
 
-use super::ReceivedResponse;
-use crate::system::local_time;
+use super::{IntakeContext, QuotedAnswer, ReceivedResponse, UnreadLine, UnreadReason};
+use crate::{system::local_time, text::labels};
 
 /// Text of the first and last line of encrypted answers, without the dashes, which mail programs may change.
 const BEGIN: &str = "BEGIN AGE ENCRYPTED FILE";
 const END: &str = "END AGE ENCRYPTED FILE";
 /// Name and version of the content, as the page writes them.
 const FORMAT: (&str, u32) = ("muster answers", 1);
+/// Maximum length of the name in the content, in bytes.
+const MAX_NAME_BYTES: usize = 1024;
 
 /// Answers from a web page.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -74,9 +78,17 @@ pub fn find(text: &str) -> Vec<Vec<u8>> {
     decoded.collect()
 }
 
-/// Returns whether a text has only the beginning or only the end of an encrypted file.
+/// Returns whether a text has only the beginning or only the end of one of its encrypted files.
 pub fn is_cut_off(text: &str) -> bool {
-    text.contains(BEGIN) != text.contains(END)
+    text.matches(BEGIN).count() != text.matches(END).count()
+}
+
+/// Returns a text without its encrypted files. One that is cut off takes the rest of the text with it.
+pub(super) fn without_encrypted(text: &str) -> String {
+    let mut parts = text.split(BEGIN);
+    let before = parts.next().unwrap_or_default();
+    let after = parts.filter_map(|it| it.split_once(END)).map(|(_, after)| after);
+    std::iter::once(before).chain(after).collect::<Vec<&str>>().join("\n")
 }
 
 impl PageAnswers {
@@ -87,7 +99,11 @@ impl PageAnswers {
             tracing::debug!(%err, "the content of encrypted answers was refused");
             PageAnswersError::Content
         })?;
+        let questions: BTreeSet<&NodeId> = answers.answers.iter().map(|it| &it.0).collect();
+        let is_plausible =
+            questions.len() == answers.answers.len() && answers.name.len() <= MAX_NAME_BYTES;
         match (answers.format.as_str(), answers.version) {
+            FORMAT if !is_plausible => Err(PageAnswersError::Content),
             FORMAT => Ok(answers),
             (name, _) if name == FORMAT.0 => Err(PageAnswersError::Newer),
             _ => Err(PageAnswersError::Content),
@@ -133,6 +149,42 @@ impl PageAnswers {
             unread: Vec::new(),
             remarks: Vec::new(),
         })
+    }
+
+    /// Returns the answers as a response that supersedes the `older` ones of the same person, which begin with the
+    /// latest. Answers that only these have count as quoted.
+    pub(super) fn into_newest_response(
+        self,
+        older: Vec<Self>,
+        context: IntakeContext<'_>,
+        source: &str,
+    ) -> Result<ReceivedResponse, PageAnswersError> {
+        let IntakeContext { workspace, now, .. } = context;
+        let mut response = self.into_response(workspace, source, now)?;
+        let review = workspace.reviews.get(&response.review);
+        let framework = review.and_then(|it| workspace.framework_of(it));
+        let framework = framework.ok_or(PageAnswersError::OtherReview)?;
+        let mut answered: BTreeSet<NodeId> =
+            response.answers.iter().map(|it| it.0.clone()).collect();
+        for (question, value, note) in older.into_iter().flat_map(|it| it.answers) {
+            let Some(node) = framework.node(&question) else { continue };
+            if answered.insert(question.clone()) {
+                let line = UnreadLine {
+                    question: labels::node_title(framework, &question),
+                    text: labels::describe_statement(framework, node, &value),
+                    reason: UnreadReason::Quoted,
+                };
+                let entry = AnswerEntry::new(value, Some(note));
+                response.quoted.push(QuotedAnswer { question, entry, line });
+            }
+        }
+        Ok(response)
+    }
+
+    /// Returns whether both are answers of one person in one review.
+    pub(super) fn is_same_origin(&self, other: &Self) -> bool {
+        (self.review, self.guest, &self.secret) == (other.review, other.guest, &other.secret)
+            && (self.guest.is_some() || is_same_name(&self.name, &other.name))
     }
 
     /// Returns the member whom a phone in the room names: by id, or as the only member with the entered name.

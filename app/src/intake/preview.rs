@@ -132,7 +132,9 @@ impl PreviewedResponse {
     /// Returns the edit that records the changes; `None` if there are none, or if the response can't be imported.
     pub fn edit(&self) -> Option<Edit> {
         let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
-        let answers = self.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
+        let recording = Some(self.response.recording(guest));
+        let recorded = |it: &AnswerChange| Answer { recording, ..it.after.clone() };
+        let answers = self.changes.iter().map(|it| (it.question.clone(), Some(recorded(it))));
         let ReceivedResponse { review, route, on, .. } = self.response;
         let answers: Vec<_> = answers.collect();
         let edit = GuestEdit::Answer { guest, review, answers, route, date: on };
@@ -324,7 +326,11 @@ impl RecordedAnswers<'_> {
         // an unchanged answer is recorded again unless it already came by the same route on the same day.
         let can_keep_recording = !response.route.is_page()
             || recording.is_some_and(|it| (it.route, it.date) == (response.route, response.on));
-        if before == after && can_keep_recording {
+        let sent = recording.and_then(|it| it.sent).filter(|_| response.is_dated);
+        // A later block of a web page is recorded with its time, so that an earlier one can't replace it afterwards.
+        let is_later_block =
+            response.route == AnswerRoute::WebPage && sent.is_some_and(|it| response.at > it);
+        if before == after && can_keep_recording && !is_later_block {
             return AnswerAge::Recorded;
         }
         // Any visitor of a page can enter a guest's name. So a phone doesn't replace what came by another route, and an
@@ -334,7 +340,8 @@ impl RecordedAnswers<'_> {
             return AnswerAge::Outdated;
         }
         let recorded_at = self.version(response, question).map(|it| it.at);
-        let was_sent_later = response.is_dated && recorded_at.is_some_and(|it| response.at > it);
+        let was_sent_later =
+            response.is_dated && sent.or(recorded_at).is_some_and(|it| response.at > it);
         if !was_sent_later && self.was_recorded(response, question, entry) {
             let can_restore = is_contested && recording.is_some_and(|it| it.route.is_page());
             return if can_restore { AnswerAge::Outdated } else { AnswerAge::Recorded };
@@ -345,12 +352,13 @@ impl RecordedAnswers<'_> {
             let is_new = !entry.is_unedited() && entry.is_based_on(Some(before));
             return if is_new { AnswerAge::New } else { AnswerAge::Outdated };
         }
-        // The recorded answer wins if it was given on a later day, or in an interview later on the same day (interviews
+        // The recorded answer wins if it was sent later, or given in an interview later on the same day (interviews
         // are usually recorded as they take place). It also wins over an undated file that came by another route,
         // because such a file can be of any age.
         let is_recorded_later = recording.is_some_and(|it| {
             let is_interview = it.route == AnswerRoute::Interview && it.date == response.on;
             it.date > response.on
+                || sent.is_some_and(|it| it > response.at)
                 || (is_interview && recorded_at > Some(response.at))
                 || (!response.is_dated && it.route != response.route)
         });
@@ -423,7 +431,7 @@ impl RecordedAnswers<'_> {
 
 impl ReceivedResponse {
     fn recording(&self, by: MemberId) -> Recording {
-        Recording { route: self.route, by, date: self.on }
+        Recording { route: self.route, by, date: self.on, sent: self.is_dated.then_some(self.at) }
     }
 }
 

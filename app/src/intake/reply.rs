@@ -107,6 +107,8 @@ pub enum UnreadReason {
     Quoted,
     /// The text is the heading of a sheet column that the import doesn't know.
     UnknownColumn,
+    /// The line is in the mail, but mail programs don't show it.
+    Hidden,
 }
 
 /// A line that couldn't be parsed, for the user to read.
@@ -131,6 +133,26 @@ pub(crate) struct ParsedReply {
     pub remarks: Vec<String>,
     /// Answers in older mails that the reply quotes.
     pub quoted: Vec<ReplyAnswer>,
+}
+
+impl ParsedReply {
+    /// Lists the answers of `other`, a version of the reply that mail programs don't show, unless this one has them too.
+    pub(crate) fn add_hidden(&mut self, asked: &AskedQuestions, other: Self) {
+        let reason = UnreadReason::Hidden;
+        for answer in other.answers {
+            let is_shown = self.answers.iter().any(|it| {
+                it.question == answer.question && it.statement.is_same_answer(&answer.statement)
+            });
+            if !is_shown {
+                let question = asked.get(answer.question).map(|it| it.name.clone());
+                let question = question.unwrap_or_default();
+                self.unread.push(UnreadLine { question, text: answer.line, reason });
+            }
+        }
+        if let (None, Some(text)) = (&self.repeats_rest, other.repeats_rest) {
+            self.unread.push(UnreadLine { question: String::new(), text, reason });
+        }
+    }
 }
 
 impl AskedQuestions {

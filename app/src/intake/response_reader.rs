@@ -2,7 +2,8 @@
 
 use std::{
     collections::BTreeMap,
-    fs, io,
+    fs,
+    io::ErrorKind,
     path::{Path, PathBuf},
     sync::Arc,
     time::UNIX_EPOCH,
@@ -20,7 +21,8 @@ use muster_sync::request_book::{RequestBook, SentRequest};
 
 use super::{
     QuotedAnswer, ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason,
-    mail::{self, AttachedFile, ReceivedMail},
+    budget::ReadingBudget,
+    mail::{self, AttachedFile, MailError, ReceivedMail},
     outlook,
     page_answers::{self, PageAnswers, PageAnswersError},
     question_text,
@@ -28,12 +30,17 @@ use super::{
     request_code::{RequestCodes, contains_code},
     sender::{ReplyDelivery, SenderDoubt, identify_respondent},
 };
-use crate::system::local_time;
+use crate::system::{
+    input_files::{self, ListingError},
+    local_time,
+};
 
 /// Maximum size of a file, in bytes.
 const MAX_BYTES: u64 = 40 << 20;
-/// Maximum number of files that are read from a folder.
+/// Maximum number of files in a folder, and of mails in a mailbox.
 const MAX_FILES: usize = 2000;
+/// Maximum number of encrypted blocks of answers in one text.
+const MAX_ENCRYPTED: usize = 100;
 
 /// Responses read from files, and files that can't be read.
 #[derive(Debug, Default)]
@@ -54,7 +61,12 @@ pub struct FileProblem {
 pub enum FileProblemReason {
     /// The system can’t read it.
     Unreadable(String),
+    /// Reading it would take too much time or memory.
     TooLarge,
+    /// The folder or mailbox has too many entries, or the import as a whole is too large.
+    TooManyFiles,
+    /// The entry of a folder is a link, a pipe or a device.
+    NoFile,
     /// The file is neither a mail nor a text nor a sheet.
     Unknown,
     /// The Outlook mail can’t be read.
@@ -88,7 +100,8 @@ pub fn is_reply(path: &Path) -> bool {
         let is_json = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("json"));
         return path.is_file() && !is_json;
     }
-    let titles = fs::read(path).map(|it| sheet::read_titles(&it)).unwrap_or_default();
+    let bytes = input_files::read_file(path, MAX_BYTES);
+    let titles = bytes.map(|it| sheet::read_titles(&it)).unwrap_or_default();
     titles.iter().any(|it| contains_code(it))
 }
 
@@ -99,6 +112,7 @@ pub fn read_files(context: IntakeContext<'_>, paths: &[PathBuf]) -> ReceivedFile
         codes: RequestCodes::new(context.requests),
         asked: BTreeMap::new(),
         received: ReceivedFiles::default(),
+        budget: ReadingBudget::default(),
     };
     for path in paths {
         reader.read_path(path);
@@ -119,6 +133,7 @@ struct ResponseReader<'a> {
     /// Questions of the reviews that were answered so far.
     asked: BTreeMap<ReviewId, Arc<ReviewQuestions>>,
     received: ReceivedFiles,
+    budget: ReadingBudget,
 }
 
 /// Origin of a response.
@@ -147,28 +162,43 @@ impl<'a> ResponseOrigin<'a> {
 }
 
 impl ResponseReader<'_> {
+    /// Reads a file, or the files in a folder and its subfolders.
     fn read_path(&mut self, path: &Path) {
-        let source = path
-            .file_name()
-            .map_or_else(|| path.display().to_string(), |it| it.to_string_lossy().into_owned());
-        if path.is_dir() {
-            match files_in(path) {
-                Ok(paths) => paths.iter().for_each(|it| self.read_path(it)),
-                Err(err) => {
-                    self.add_problem(&source, FileProblemReason::Unreadable(err.to_string()));
-                }
+        let listing = match input_files::list_files(path, MAX_FILES) {
+            Ok(listing) => listing,
+            Err(ListingError::TooManyFiles) => {
+                return self.add_problem(&source_name(path), FileProblemReason::TooManyFiles);
             }
-            return;
+            Err(ListingError::Unreadable(path, err)) => {
+                let reason = FileProblemReason::Unreadable(err.to_string());
+                return self.add_problem(&source_name(&path), reason);
+            }
+        };
+        for other in &listing.others {
+            self.add_problem(&source_name(other), FileProblemReason::NoFile);
         }
-        let read = fs::metadata(path)
-            .and_then(|it| if it.len() > MAX_BYTES { Ok(None) } else { fs::read(path).map(Some) });
-        match read {
-            Ok(Some(bytes)) => {
+        // Office programs put a file that begins with `~` beside each open document.
+        let is_wanted = |it: &&PathBuf| *it == path || !source_name(it).starts_with('~');
+        for file in listing.files.iter().filter(is_wanted) {
+            self.read_file(file);
+        }
+    }
+
+    fn read_file(&mut self, path: &Path) {
+        let source = source_name(path);
+        if self.budget.is_import_used_up() {
+            return self.add_problem(&source, FileProblemReason::TooManyFiles);
+        }
+        match input_files::read_file(path, MAX_BYTES) {
+            Ok(bytes) if self.budget.spend_on_file(bytes.len()) => {
                 let first = self.received.responses.len();
                 self.read_bytes(&source, &bytes, modified_at(path));
                 self.set_original(first, AttachedFile { name: source, bytes });
             }
-            Ok(None) => self.add_problem(&source, FileProblemReason::TooLarge),
+            Ok(_) => self.add_problem(&source, FileProblemReason::TooManyFiles),
+            Err(err) if err.kind() == ErrorKind::FileTooLarge => {
+                self.add_problem(&source, FileProblemReason::TooLarge);
+            }
             Err(err) => self.add_problem(&source, FileProblemReason::Unreadable(err.to_string())),
         }
     }
@@ -181,26 +211,44 @@ impl ResponseReader<'_> {
         }
     }
 
+    fn add_response(&mut self, response: ReceivedResponse) {
+        if self.budget.spend_on_result(&response) {
+            self.received.responses.push(response);
+        } else {
+            self.add_problem(&response.source, FileProblemReason::TooLarge);
+        }
+    }
+
     fn add_problem(&mut self, source: &str, reason: FileProblemReason) {
-        self.received.problems.push(FileProblem { source: source.to_owned(), reason });
+        let problem = FileProblem { source: source.to_owned(), reason };
+        if self.received.problems.last() != Some(&problem) {
+            self.received.problems.push(problem);
+        }
     }
 
     /// Reads the responses in a file with the content `bytes`.
     fn read_bytes(&mut self, source: &str, bytes: &[u8], modified: Option<Timestamp>) {
-        if outlook::is_compound_file(bytes)
-            && let Some(mail) = outlook::read(bytes)
-        {
-            return self.read_mail_responses(source, &mail, ReplyDelivery::File);
+        if outlook::is_compound_file(bytes) {
+            match outlook::read(bytes) {
+                Ok(mail) => return self.read_mail_responses(source, &mail, ReplyDelivery::File),
+                Err(MailError::TooLarge) => {
+                    return self.add_problem(source, FileProblemReason::TooLarge);
+                }
+                Err(MailError::Damaged) => {}
+            }
         }
         if is_sheet(source) {
             return self.read_sheet_response(&ResponseOrigin::of_file(source, modified), bytes);
         }
         let mails = mail::split_mailbox(bytes);
+        if mails.len() > MAX_FILES {
+            return self.add_problem(source, FileProblemReason::TooManyFiles);
+        }
         if mails.first().is_some_and(|it| mail::is_mail(it)) {
             // A mailbox has the mails of other people too, so each mail is an original of its own.
             let name = Path::new(source).with_extension("eml").to_string_lossy().into_owned();
             for bytes in mails {
-                let Some(mail) = mail::read(bytes) else { continue };
+                let Some(mail) = self.read_mail(source, bytes) else { continue };
                 let first = self.received.responses.len();
                 self.read_mail_responses(source, &mail, ReplyDelivery::File);
                 self.set_original(
@@ -218,7 +266,9 @@ impl ResponseReader<'_> {
             Ok(text) if !text.contains('\0') => {
                 let origin = ResponseOrigin::of_file(source, modified);
                 let response = self.read_text_response(&origin, "", &[text.to_owned()]);
-                self.received.responses.extend(response);
+                if let Some(response) = response {
+                    self.add_response(response);
+                }
             }
             Ok(_) | Err(_) => self.add_problem(source, FileProblemReason::Unknown),
         }
@@ -226,6 +276,20 @@ impl ResponseReader<'_> {
 }
 
 impl ResponseReader<'_> {
+    /// Reads a mail, or notes why it can't be read.
+    fn read_mail(&mut self, source: &str, bytes: &[u8]) -> Option<ReceivedMail> {
+        let read =
+            if self.budget.is_used_up() { Err(MailError::TooLarge) } else { mail::read(bytes) };
+        let reason = match read {
+            Ok(mail) => return Some(mail),
+            Err(MailError::Damaged) => FileProblemReason::Unknown,
+            Err(MailError::TooLarge) => FileProblemReason::TooLarge,
+        };
+        self.budget.spend_on_refused();
+        self.add_problem(source, reason);
+        None
+    }
+
     /// Reads the responses in a mail: its text, attachments and forwarded mails. `outer` is the delivery of the file or
     /// mail that contains it.
     fn read_mail_responses(&mut self, source: &str, mail: &ReceivedMail, outer: ReplyDelivery<'_>) {
@@ -239,10 +303,7 @@ impl ResponseReader<'_> {
             self.read_sheet_response(&origin, &sheet.bytes);
         }
         for other in mail.attachments.iter().filter(|it| !is_sheet(&it.name)) {
-            self.read_encrypted_text(
-                &origin,
-                &[String::from_utf8_lossy(&other.bytes).into_owned()],
-            );
+            self.read_encrypted_text(&origin, &String::from_utf8_lossy(&other.bytes));
         }
         for inner in &mail.forwarded {
             self.read_mail_responses(source, inner, delivery);
@@ -252,20 +313,37 @@ impl ResponseReader<'_> {
         let response = self.read_text_response(&origin, &mail.subject, &mail.texts);
         // A covering text such as “Here is my sheet” doesn't count as a separate response.
         if let Some(response) = response.filter(|it| !has_attached_answers || it.has_answers()) {
-            self.received.responses.push(response);
+            self.add_response(response);
         }
     }
 
-    /// Reads the text of a reply.
+    /// Reads the text of a reply. The first of `texts` is the one that a mail program shows.
     fn read_text_response(
         &mut self,
         origin: &ResponseOrigin<'_>,
         subject: &str,
         texts: &[String],
     ) -> Option<ReceivedResponse> {
-        if self.read_encrypted_text(origin, texts) {
+        let has_encrypted = texts.first().is_some_and(|it| self.read_encrypted_text(origin, it));
+        let texts: Vec<String> =
+            texts.iter().map(|it| page_answers::without_encrypted(it)).collect();
+        if !texts.iter().all(|it| self.budget.spend_on_text(it)) {
+            self.budget.spend_on_refused();
+            self.add_problem(origin.source, FileProblemReason::TooLarge);
             return None;
         }
+        // The text around encrypted answers counts if it has answers of its own, such as a correction.
+        let response = self.read_typed_response(origin, subject, &texts)?;
+        (!has_encrypted || response.has_answers()).then_some(response)
+    }
+
+    /// Reads the answers that the sender typed.
+    fn read_typed_response(
+        &mut self,
+        origin: &ResponseOrigin<'_>,
+        subject: &str,
+        texts: &[String],
+    ) -> Option<ReceivedResponse> {
         let mut written = std::iter::once(subject).chain(texts.iter().map(String::as_str));
         let found = written.find_map(|it| self.codes.find(it));
         let request = found.map(|it| it.0);
@@ -275,7 +353,7 @@ impl ResponseReader<'_> {
             return None;
         };
         let code = found.map(|it| it.1.to_owned()).unwrap_or_default();
-        let reply = parse_best_text(&questions.asked, origin.sender, texts, &code);
+        let reply = parse_shown_text(&questions.asked, origin.sender, texts, &code);
         let mut response = self.empty_response(origin, request, AnswerRoute::Mail);
         response.is_foreign = request.is_none() && contains_code(subject);
         (response.unread, response.remarks) = (reply.unread, reply.remarks);
@@ -305,26 +383,34 @@ impl ResponseReader<'_> {
         Some(response)
     }
 
-    /// Reads the encrypted answers in a text that exists in several formats. Returns whether it has any, even cut off.
-    fn read_encrypted_text(&mut self, origin: &ResponseOrigin<'_>, texts: &[String]) -> bool {
-        if let Some(file) = texts.iter().find_map(|it| page_answers::find(it).pop()) {
-            self.read_page_response(origin, &file);
-            return true;
-        }
-        let is_cut_off = texts.iter().any(|it| page_answers::is_cut_off(it));
+    /// Reads the encrypted answers in a text. Of several of one person, the newest count. Returns whether the text has
+    /// any, even cut off.
+    fn read_encrypted_text(&mut self, origin: &ResponseOrigin<'_>, text: &str) -> bool {
+        let (files, is_cut_off) = (page_answers::find(text), page_answers::is_cut_off(text));
         if is_cut_off {
             self.add_problem(origin.source, FileProblemReason::Page(PageAnswersError::Incomplete));
         }
-        is_cut_off
-    }
-
-    /// Reads the encrypted answers of a web page.
-    fn read_page_response(&mut self, origin: &ResponseOrigin<'_>, file: &[u8]) {
-        let answers = PageAnswers::open(file, self.context.requests.opener());
-        match answers.and_then(|it| self.page_response(origin, it)) {
-            Ok(response) => self.received.responses.push(response),
-            Err(err) => self.add_problem(origin.source, FileProblemReason::Page(err)),
+        let mut opened = Vec::new();
+        for file in &files {
+            if files.len() > MAX_ENCRYPTED || !self.budget.spend_on_encrypted(file) {
+                self.add_problem(origin.source, FileProblemReason::TooLarge);
+                return true;
+            }
+            match PageAnswers::open(file, self.context.requests.opener()) {
+                Ok(answers) => opened.push(answers),
+                Err(err) => self.add_problem(origin.source, FileProblemReason::Page(err)),
+            }
         }
+        opened.sort_by_key(|it| std::cmp::Reverse(it.at));
+        while !opened.is_empty() {
+            let newest = opened.remove(0);
+            let older = opened.extract_if(.., |it| it.is_same_origin(&newest)).collect();
+            match self.page_response(origin, newest, older) {
+                Ok(response) => self.add_response(response),
+                Err(err) => self.add_problem(origin.source, FileProblemReason::Page(err)),
+            }
+        }
+        is_cut_off || !files.is_empty()
     }
 
     /// Converts the answers of a web page to a response. Only the code inside them counts, not one in the mail.
@@ -332,8 +418,9 @@ impl ResponseReader<'_> {
         &self,
         origin: &ResponseOrigin<'_>,
         answers: PageAnswers,
+        older: Vec<PageAnswers>,
     ) -> Result<ReceivedResponse, PageAnswersError> {
-        let IntakeContext { workspace, requests, now, .. } = self.context;
+        let requests = self.context.requests;
         let found = answers.secret.as_deref().and_then(|it| self.codes.find(it));
         let request = found.map(|it| it.0).filter(|it| it.review == answers.review);
         let respondent = match request {
@@ -347,12 +434,15 @@ impl ResponseReader<'_> {
             doubt: respondent.err(),
             sender: origin.sender.to_owned(),
             address: origin.address.to_owned(),
-            ..answers.into_response(workspace, origin.source, now)?
+            ..answers.into_newest_response(older, self.context, origin.source)?
         })
     }
 
     /// Reads the response in a sheet, which may be a file or attached to a mail.
     fn read_sheet_response(&mut self, origin: &ResponseOrigin<'_>, bytes: &[u8]) {
+        if !self.budget.spend_on_sheet(bytes) {
+            return self.add_problem(origin.source, FileProblemReason::TooLarge);
+        }
         let titles = sheet::read_titles(bytes);
         let request = titles.iter().find_map(|it| self.codes.find(it)).map(|it| it.0);
         let review = request.map_or(self.context.review, |it| it.review);
@@ -372,7 +462,7 @@ impl ResponseReader<'_> {
                 response.unread = columns.map(|it| line(it, UnreadReason::UnknownColumn)).collect();
                 let rows = problems.iter().map(|it| line(it.to_string(), UnreadReason::Unclear));
                 response.unread.extend(rows);
-                self.received.responses.push(response);
+                self.add_response(response);
             }
             Err(problems) => self.add_problem(origin.source, FileProblemReason::Sheet(problems)),
         }
@@ -464,21 +554,21 @@ impl ReviewQuestions {
     }
 }
 
-/// Parses a reply whose text exists in several formats, and returns the result with the most answers. `code` is the
-/// code of the request.
-pub(super) fn parse_best_text(
+/// Parses the first of `texts`, which a mail program shows. Answers that only the other versions of the text have
+/// become unread lines. `code` is the code of the request.
+pub(super) fn parse_shown_text(
     asked: &AskedQuestions,
     sender: &str,
     texts: &[String],
     code: &str,
 ) -> ParsedReply {
-    let replies = texts.iter().map(|text| {
+    let mut replies = texts.iter().map(|text| {
         let text = if code.is_empty() { text.clone() } else { text.replace(code, "") };
         asked.parse_reply(&text, sender)
     });
-    let extent = |it: &ParsedReply| (it.answers.len(), it.repeats_rest.is_some());
-    let best = replies.reduce(|best, next| if extent(&next) > extent(&best) { next } else { best });
-    best.unwrap_or_default()
+    let mut shown = replies.next().unwrap_or_default();
+    replies.for_each(|it| shown.add_hidden(asked, it));
+    shown
 }
 
 /// Converts a parsed answer to an [`AnswerEntry`], as sheets yield it; `None` if it doesn’t fit the question.
@@ -517,16 +607,8 @@ fn is_sheet(name: &str) -> bool {
     extension.is_some_and(|it| ["xlsx", "xlsm", "xls", "ods", "csv"].contains(&it.as_str()))
 }
 
-/// Returns the files of a folder by name, without hidden ones.
-fn files_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut paths = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        if !entry.file_name().to_string_lossy().starts_with(['.', '~']) {
-            paths.push(entry.path());
-        }
-    }
-    paths.sort();
-    paths.truncate(MAX_FILES);
-    Ok(paths)
+/// Returns the name by which messages call a file.
+fn source_name(path: &Path) -> String {
+    let name = path.file_name().unwrap_or(path.as_os_str());
+    name.to_string_lossy().replace(char::is_control, "?")
 }

@@ -1,5 +1,6 @@
 //! Tests of the reply parser, with replies as mail programs write them and with random ones.
 
+mod hostile_replies;
 mod sample_replies;
 
 use std::sync::Arc;
@@ -123,7 +124,7 @@ fn sample_replies_give_the_expected_answers() {
     for sample in samples {
         assert!(mail::is_mail(&sample.mail), "{}", sample.name);
         let mail = mail::read(&sample.mail).unwrap();
-        let read = response_reader::parse_best_text(&asked, &mail.sender, &mail.texts, "");
+        let read = response_reader::parse_shown_text(&asked, &mail.sender, &mail.texts, "");
         let summary = summary(&asked, &read);
         if summary != sample.expected {
             wrong

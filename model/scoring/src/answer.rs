@@ -83,6 +83,8 @@ pub struct Recording {
     /// The day on which the guest answered.
     #[serde(rename = "on")]
     pub date: Date,
+    /// The time at which the guest sent it, if the reply states one. It orders the replies of one day.
+    pub sent: Option<Timestamp>,
 }
 
 /// One respondent's answer to one question.

@@ -132,6 +132,14 @@ pub fn read_valid_rows(
     Ok(read_rows(bytes, framework, None)?.into_parts())
 }
 
+/// Returns the number of bytes that reading a sheet may process. For a workbook it can be far more than its size.
+pub fn reading_cost(bytes: &[u8]) -> usize {
+    if !books::is_workbook(bytes) {
+        return bytes.len();
+    }
+    usize::try_from(books::reading_cost(&SourceFile { path: "", bytes })).unwrap_or(usize::MAX)
+}
+
 /// Returns the texts above the table of answers, such as its title.
 pub fn read_titles(bytes: &[u8]) -> Vec<String> {
     let tables = table::read_tables(&SourceFile { path: "", bytes }).unwrap_or_default();

@@ -46,6 +46,13 @@ pub(super) fn damaged_workbook(file: &SourceFile<'_>) -> Option<ImportError> {
     is_workbook.then(|| ImportError::Broken(problem()))
 }
 
+/// Returns the number of unpacked bytes that reading a workbook may process.
+pub(super) fn reading_cost(file: &SourceFile<'_>) -> u64 {
+    // Several sheets may refer to the same file of the archive.
+    let cost = |it: WorkbookContents| it.unpacked.max(it.largest.saturating_mul(it.sheets));
+    inspect::inspect_workbook(file).map_or(inspect::MAX_UNPACKED, cost)
+}
+
 /// Reads all sheets of a workbook.
 pub(super) fn read_sheets(file: &SourceFile<'_>) -> Result<Vec<SourceTable>, ImportError> {
     let contents = inspect::inspect_workbook(file)?;

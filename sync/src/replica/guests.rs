@@ -67,7 +67,8 @@ impl Replica {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
             GuestEdit::Answer { guest, review, answers, route, date } => {
                 let by = self.me().ok_or(EditRefusal::NotAdmitted)?;
-                let answers = with_recording(answers, Some(Recording { route, by, date }));
+                let answers =
+                    with_recording(answers, Some(Recording { route, by, date, sent: None }));
                 self.write_for_guest(guest, review, now, |it| {
                     it.write_answers(review, &answers, now)
                 })
@@ -287,11 +288,18 @@ impl Replica {
     }
 }
 
-/// Sets the `recording` of each answer: who recorded it for a guest, how and when.
+/// Sets the `recording` of each answer: who recorded it for a guest, how and when. An answer that already has this
+/// route and day keeps its time of sending.
 pub(super) fn with_recording(
     answers: Vec<(NodeId, Option<Answer>)>,
     recording: Option<Recording>,
 ) -> Vec<(NodeId, Option<Answer>)> {
-    let set_recording = |answer: Answer| Answer { recording, ..answer };
+    let set_recording = |answer: Answer| {
+        let recording = recording.map(|new| {
+            let given = answer.recording.filter(|it| (it.route, it.date) == (new.route, new.date));
+            Recording { sent: given.and_then(|it| it.sent), ..new }
+        });
+        Answer { recording, ..answer }
+    };
     answers.into_iter().map(|(question, answer)| (question, answer.map(set_recording))).collect()
 }

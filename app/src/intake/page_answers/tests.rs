@@ -67,3 +67,15 @@ fn every_changed_or_missing_byte_is_noticed() {
         PageAnswers::open(&file[..at], &opener(7)).unwrap_err();
     }
 }
+
+#[test]
+fn a_header_with_too_many_recipients_is_refused_before_it_is_parsed() {
+    let file = &find(ENCRYPTED)[0];
+    let (first_line, rest) = file.split_at(b"age-encryption.org/v1\n".len());
+    let refusal = |count: usize| {
+        let file = [first_line, &b"-> other\n\n".repeat(count), rest].concat();
+        opener(8).open(&file).unwrap_err()
+    };
+    assert_eq!(refusal(10), OpenAnswersError::OtherDevices);
+    assert_eq!(refusal(300), OpenAnswersError::Damaged);
+}

@@ -37,16 +37,14 @@ fn without_link_addresses(text: &str) -> Cow<'_, str> {
     let mut out = String::new();
     while let Some((before, link)) = rest.split_once('<') {
         let is_link = ["http://", "https://", "mailto:"].iter().any(|it| link.starts_with(it));
-        match link.split_once('>') {
-            Some((_, after)) if is_link => {
-                out.push_str(before);
-                rest = after;
-            }
-            Some(_) | None => {
-                out.push_str(before);
-                out.push('<');
-                rest = link;
-            }
+        if is_link {
+            let Some((_, after)) = link.split_once('>') else { break };
+            out.push_str(before);
+            rest = after;
+        } else {
+            out.push_str(before);
+            out.push('<');
+            rest = link;
         }
     }
     if out.is_empty() { Cow::Borrowed(text) } else { Cow::Owned(out + rest) }

@@ -8,6 +8,8 @@
 //! The *request* is the mail with the questions; its quoted lines are never answers. Any other line that can't be
 //! parsed is returned as *unread* if it could be meant as an answer, and as a *remark* otherwise.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::{
     AnswerForm, AskedQuestions, NamedLine, ParsedReply, ReplyAnswer, Statement, UnreadLine,
     UnreadReason, as_last_time, courtesy,
@@ -37,6 +39,7 @@ pub(super) fn parse_reply(asked: &AskedQuestions, text: &str, sender: &str) -> P
         repetition: None,
         has_restriction: false,
         reply: ParsedReply::default(),
+        answered: BTreeSet::new(),
         request_above: String::new(),
         prompted: None,
         section: None,
@@ -60,6 +63,8 @@ struct ReplyParser<'a> {
     /// Index of the last such line.
     last_request_line: Option<usize>,
     reply: ParsedReply,
+    /// Questions that `reply` answers.
+    answered: BTreeSet<usize>,
     /// Words of the previous line if it is part of the quoted request.
     request_above: String,
     /// Question of the preceding “Answer S1:” that had no answer behind it.
@@ -272,6 +277,8 @@ impl ReplyParser<'_> {
     ) -> Result<Vec<ReplyAnswer>, UnreadReason> {
         let mut answers = Vec::new();
         let mut next = Some(first);
+        // Each answer keeps only its own part of the line.
+        let mut rest = line.line.text().typed();
         while let Some(named) = next {
             let question = self.asked.questions.get(named.question).ok_or(UnreadReason::Unclear)?;
             let is_text = matches!(question.form, AnswerForm::Words);
@@ -292,12 +299,15 @@ impl ReplyParser<'_> {
                 }
                 AnswerForm::Words => None,
             };
-            let comment = if next.is_some() { "" } else { comment.typed() };
+            let (comment, following) =
+                if next.is_some() { ("", comment.typed()) } else { (comment.typed(), "") };
+            let own = rest.strip_suffix(following).unwrap_or_default();
+            rest = following;
             answers.push(ReplyAnswer {
                 question: named.question,
                 statement,
                 comment: comment.to_owned(),
-                line: line.line.text().typed().to_owned(),
+                line: own.trim_end().to_owned(),
             });
         }
         Ok(answers)
@@ -335,7 +345,7 @@ impl ReplyParser<'_> {
             .questions
             .get(question)
             .is_some_and(|it| matches!(it.form, AnswerForm::Levels(_)));
-        let is_answered = self.reply.answers.iter().any(|it| it.question == question);
+        let is_answered = self.answered.contains(&question);
         if context.is_request || !is_level || is_answered || line.marks >= marks {
             return false;
         }
@@ -464,6 +474,7 @@ impl ReplyParser<'_> {
 
     fn add_answer(&mut self, answer: ReplyAnswer) {
         self.signature_start = None;
+        self.answered.insert(answer.question);
         self.reply.answers.push(answer);
     }
 
@@ -509,26 +520,34 @@ impl ReplyParser<'_> {
 /// Removes answers that contradict each other, and keeps one answer per question.
 fn without_contradictions(asked: &AskedQuestions, reply: ParsedReply) -> ParsedReply {
     let ParsedReply { answers: all, mut unread, mut quoted, remarks, repeats_rest } = reply;
-    let mut answers: Vec<ReplyAnswer> = Vec::new();
+    let mut statements: BTreeMap<usize, &Statement> = BTreeMap::new();
+    let mut contradicted = BTreeSet::new();
     for answer in &all {
-        let same = |it: &&ReplyAnswer| it.question == answer.question;
-        if all.iter().filter(same).any(|it| it.statement != answer.statement) {
+        if **statements.entry(answer.question).or_insert(&answer.statement) != answer.statement {
+            contradicted.insert(answer.question);
+        }
+    }
+    let mut answers: Vec<ReplyAnswer> = Vec::new();
+    let mut comments: BTreeSet<(usize, &str)> = BTreeSet::new();
+    for answer in &all {
+        if contradicted.contains(&answer.question) {
             let name = asked.questions.get(answer.question).map(|it| it.name.clone());
             unread.push(UnreadLine {
                 question: name.unwrap_or_default(),
                 text: answer.line.clone(),
                 reason: UnreadReason::Twice,
             });
-        } else if let Some(first) = answers.iter_mut().find(|it| it.question == answer.question) {
-            if !first.comment.contains(&answer.comment) {
-                let between = if first.comment.is_empty() { "" } else { "\n" };
-                first.comment = [first.comment.as_str(), between, &answer.comment].concat();
+        } else if comments.insert((answer.question, &answer.comment)) {
+            match answers.iter_mut().find(|it| it.question == answer.question) {
+                None => answers.push(answer.clone()),
+                Some(first) if first.comment.is_empty() || answer.comment.is_empty() => {
+                    first.comment.push_str(&answer.comment);
+                }
+                Some(first) => first.comment.extend(["\n", &answer.comment]),
             }
-        } else {
-            answers.push(answer.clone());
         }
     }
-    quoted.retain(|it| all.iter().all(|own| own.question != it.question));
+    quoted.retain(|it| !statements.contains_key(&it.question));
     quoted.sort_by_key(|it| it.question);
     quoted.dedup_by_key(|it| it.question);
     ParsedReply { answers, repeats_rest, unread, remarks, quoted }

@@ -1,5 +1,7 @@
 //! Splits a reply into lines, and finds out how often each was quoted.
 
+use std::collections::BTreeMap;
+
 use super::line_text::{LineText, OwnedLineText};
 
 /// A line of a reply.
@@ -59,9 +61,14 @@ pub(super) fn split_lines(text: &str) -> Vec<ReplyLine> {
         }
         at = end.max(at + 1);
     }
+    let mut headings = headings.into_iter().peekable();
+    // Number of headings above the line, by their number of `>`.
+    let mut above: BTreeMap<usize, usize> = BTreeMap::new();
     for (at, line) in lines.iter_mut().enumerate() {
-        let above = headings.iter().filter(|(end, marks)| *end <= at && *marks <= line.marks);
-        line.depth = line.marks + above.count();
+        while let Some((_, marks)) = headings.next_if(|(end, _)| *end <= at) {
+            *above.entry(marks).or_default() += 1;
+        }
+        line.depth = line.marks + above.range(..=line.marks).map(|it| it.1).sum::<usize>();
     }
     mark_introductions(&mut lines);
     lines
@@ -141,9 +148,9 @@ fn is_introduction(text: LineText<'_>) -> bool {
 fn mark_introductions(lines: &mut [ReplyLine]) {
     let mut introductions = Vec::new();
     for (at, line) in lines.iter().enumerate() {
-        let deeper = lines.iter().skip(at + 1).find(|it| !it.line.text().is_empty());
+        let deeper = || lines.iter().skip(at + 1).find(|it| !it.line.text().is_empty());
         let ends = line.line.text().normalized().trim_end().ends_with(':');
-        if !ends || deeper.is_none_or(|it| it.marks <= line.marks) {
+        if !ends || deeper().is_none_or(|it| it.marks <= line.marks) {
             continue;
         }
         // The heading may be wrapped, with the address or the year on another line.

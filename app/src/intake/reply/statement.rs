@@ -4,7 +4,7 @@
 
 use super::{
     AnswerForm, AskedLevel, AskedQuestion, AskedQuestions, UnreadReason, comment,
-    line_text::LineText,
+    line_text::{LineText, words_of},
 };
 
 /// An answer as a guest typed it.
@@ -19,6 +19,18 @@ pub(crate) enum Statement {
     Words(String),
     /// The same as in the previous review.
     AsLastTime,
+}
+
+impl Statement {
+    /// Returns whether both say the same. Mail programs wrap and mark up a text differently in each format.
+    pub(super) fn is_same_answer(&self, other: &Self) -> bool {
+        if let (Self::Words(one), Self::Words(other))
+        | (Self::NotApplicable(one), Self::NotApplicable(other)) = (self, other)
+        {
+            return words_of(one) == words_of(other);
+        }
+        self == other
+    }
 }
 
 /// Characters that separate a question, its answer and a comment.

@@ -11,7 +11,7 @@ use zip::{ZipArchive, result::ZipError};
 use super::super::{ImportError, ImportFault, ImportHint, ImportProblem, SourceFile};
 
 /// Maximum unpacked size of a workbook, in bytes.
-const MAX_UNPACKED: u64 = 32 << 20;
+pub(super) const MAX_UNPACKED: u64 = 32 << 20;
 /// Maximum number of files in the archive.
 const MAX_PARTS: usize = 2000;
 /// Maximum number of elements in the file with fonts, colours and number formats.
@@ -24,6 +24,10 @@ pub(super) struct WorkbookContents {
     pub(super) has_merged_cells: bool,
     /// Unpacked size of the largest file in the archive, in bytes.
     pub(super) largest: u64,
+    /// Unpacked size of all files, in bytes.
+    pub(super) unpacked: u64,
+    /// Number of sheets that the workbook lists.
+    pub(super) sheets: u64,
     /// Kind of document, if the archive isn't a workbook.
     pub(super) other_document: Option<&'static str>,
 }
@@ -60,6 +64,7 @@ pub(super) fn inspect_workbook(file: &SourceFile<'_>) -> Result<WorkbookContents
             None => return large(ImportFault::TooLargeUnpacked),
         };
         contents.largest = contents.largest.max(size);
+        contents.unpacked += size;
         contents.other_document = contents.other_document.or(match name.as_str() {
             "content.xml" => Some("an OpenDocument file"),
             "word/document.xml" => Some("a Word document"),
@@ -114,6 +119,7 @@ fn inspect_xml(bytes: &[u8], contents: &mut WorkbookContents) -> bool {
         };
         match element.local_name().as_ref() {
             "styleSheet" => is_styles = true,
+            "sheet" => contents.sheets += 1,
             "f" => contents.has_formulas = true,
             "mergeCells" if !is_empty => contents.has_merged_cells = true,
             _ => {}

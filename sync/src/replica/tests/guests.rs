@@ -84,8 +84,12 @@ fn answers_of_a_guest_count_and_show_who_recorded_them() {
 
     ana.commit_edit(Edit::Reveal(review), NOW).unwrap();
     sync(&mut ana, &mut ben);
-    let recording =
-        Some(Recording { route: AnswerRoute::Interview, by: me, date: recording_date() });
+    let recording = Some(Recording {
+        route: AnswerRoute::Interview,
+        by: me,
+        date: recording_date(),
+        sent: None,
+    });
     for it in [&mut ana, &mut ben] {
         assert_eq!(recorded_levels(it, jana), [(levels[3].clone(), recording)]);
         assert_eq!(recorded_levels(it, tom), [(levels[1].clone(), recording)]);

@@ -1,0 +1,7 @@
+//! Fuzz target: the HTML of a reply.
+
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let _answers = muster::intake::fuzzing::read_html(bytes);
+});

@@ -1,0 +1,7 @@
+//! Fuzz target: a mail or a mailbox with replies.
+
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let _answers = muster::intake::fuzzing::read_mailbox(bytes);
+});

@@ -1,0 +1,163 @@
+//! Files that arrive as replies take limited time and memory, and an older reply never replaces a newer one.
+
+use std::{fs, path::PathBuf};
+
+use data_encoding::BASE64;
+use muster_sync::keys;
+use serde_json::{Value, json};
+
+use crate::devices::Device;
+
+const HEADERS: &str = "From: Ben Adler <ben@example.org>\nSubject: Answers\n";
+/// 2 March 2026, 11:00 UTC, in milliseconds.
+const MORNING: u64 = 1_772_449_200_000;
+
+/// A review with the guest Ben Adler, who was sent a web page.
+struct GuestReview {
+    folder: tempfile::TempDir,
+    ana: Device,
+    /// Data in Ben's page.
+    page: Value,
+}
+
+impl GuestReview {
+    fn new() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let ana = Device::new(folder.path().join("ana"));
+        ana.ok(&["workspace", "create", "Harbour", "--me", "Ana Sommer"]);
+        ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
+        ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+        ana.ok(&["members", "add", "Ben Adler", "--dimensions", "all"]);
+        let path = folder.path().join("page.html");
+        ana.ok(&["ask", "Ben", "--page", path.to_str().unwrap()]);
+        let html = fs::read_to_string(path).unwrap();
+        let data = html.split_once("id=\"data\">").unwrap().1.split_once("</script>").unwrap().0;
+        Self { folder, ana, page: serde_json::from_str(data).unwrap() }
+    }
+
+    /// Returns the encrypted text of Ben's page with levels for S1, S2 and so on. Texts are ordered by `nth`.
+    fn encrypt(&self, nth: u64, levels: &[u32]) -> String {
+        let questions = ["staffing.roles", "staffing.capacity"].iter().zip(levels);
+        let answers = questions.map(|(id, it)| json!([id, { "option": format!("level{it}") }, ""]));
+        let content = json!({
+            "format": "muster answers", "version": 1, "review": self.page["review"], "name": "Ben Adler",
+            "secret": self.page["guest"]["secret"],
+            "guest": self.page["guest"]["id"], "at": MORNING + nth, "answers": answers.collect::<Vec<_>>(),
+        });
+        let key = BASE64.decode(self.page["recipients"][0].as_str().unwrap().as_bytes()).unwrap();
+        let recipient = bech32::encode::<bech32::Bech32>(bech32::Hrp::parse("age").unwrap(), &key);
+        let file = keys::encrypt_for(&recipient.unwrap(), content.to_string().as_bytes()).unwrap();
+        let text = BASE64.encode(&file);
+        format!("-----BEGIN AGE ENCRYPTED FILE-----\n{text}\n-----END AGE ENCRYPTED FILE-----\n")
+    }
+
+    fn write(&self, name: &str, content: &str) -> PathBuf {
+        let path = self.folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(&path, content).unwrap();
+        path
+    }
+
+    /// Imports a file or folder, and returns the output.
+    fn import(&self, name: &str) -> String {
+        let path = self.folder.path().join(name);
+        self.ana.ok(&["answers", "import", path.to_str().unwrap(), "--for", "Ben"])
+    }
+
+    fn import_mail(&self, rest: &str) -> String {
+        self.write("reply.eml", &format!("{HEADERS}{rest}"));
+        self.import("reply.eml")
+    }
+
+    /// Returns the id of the level that is recorded for Ben.
+    fn level(&self, question: &str) -> Value {
+        self.ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"]["said"]["option"].clone()
+    }
+}
+
+#[test]
+fn of_several_encrypted_texts_in_a_mail_the_newest_counts() {
+    for order in [[0, 1], [1, 0]] {
+        let review = GuestReview::new();
+        let texts = [review.encrypt(1, &[5, 4]), review.encrypt(2, &[2])];
+        let output = review.import_mail(&format!("\n{}\n{}", texts[order[0]], texts[order[1]]));
+        assert_eq!((review.level("S1"), review.level("S2")), (json!("level2"), Value::Null));
+        assert!(output.contains("level 4, Managed (quoted from an older mail)"), "{output}");
+    }
+}
+
+#[test]
+fn an_older_encrypted_text_that_is_imported_later_replaces_nothing() {
+    let review = GuestReview::new();
+    let import = |nth, level| {
+        review.import_mail(&format!("\n{}", review.encrypt(nth, &[level])));
+        review.level("S1")
+    };
+    assert_eq!(import(2, 2), "level2");
+    assert_eq!(import(1, 5), "level2");
+    assert_eq!(import(3, 4), "level4");
+    assert_eq!(import(4, 2), "level2", "a guest can return to an earlier answer");
+    assert_eq!(import(6, 2), "level2");
+    assert_eq!(import(5, 1), "level2", "the repeated answer is the newest");
+}
+
+#[test]
+fn an_older_mail_of_the_same_day_that_is_imported_later_replaces_nothing() {
+    let review = GuestReview::new();
+    review.import_mail("Date: 2 Mar 2026 12:01:00 +0000\n\nS1 2\n");
+    let output = review.import_mail("Date: 2 Mar 2026 12:00:00 +0000\n\nS1 5\n");
+    assert!(output.contains("1 kept as recorded"), "{output}");
+    assert_eq!(review.level("S1"), "level2");
+}
+
+#[test]
+fn a_typed_correction_above_an_encrypted_text_counts_and_a_hidden_text_does_not() {
+    let review = GuestReview::new();
+    let first = review.encrypt(1, &[5, 4]);
+    review.import_mail(&format!("Date: 2 Mar 2026 12:00:00 +0000\n\nS1 2\n\n> {first}"));
+    assert_eq!((review.level("S1"), review.level("S2")), (json!("level2"), json!("level4")));
+    let hidden = review.encrypt(2, &[1, 1]);
+    review.import_mail(&format!("Content-Type: text/html\n\nThanks<p hidden>{hidden}"));
+    assert_eq!(review.level("S2"), "level4");
+}
+
+#[test]
+fn files_that_are_too_large_are_named_and_the_others_are_imported() {
+    let review = GuestReview::new();
+    let quotes = ["<blockquote>".repeat(45_000), "<br>".repeat(120_000)].concat();
+    review.write("in/quotes.eml", &format!("{HEADERS}Content-Type: text/html\n\n{quotes}"));
+    review.write("in/lines.txt", &"S1 1\n".repeat(50_000));
+    review.write("in/many.mbox", &format!("From ben\n{HEADERS}\nS1 1\n\n").repeat(3000));
+    review.write("in/true.eml", &format!("{HEADERS}\nS1 3\n"));
+    let output = review.import("in");
+    for part in ["quotes.eml is too large", "lines.txt is too large", "many.mbox wasn’t read"] {
+        assert!(output.contains(part), "{part}: {output}");
+    }
+    assert_eq!(review.level("S1"), "level3");
+}
+
+#[cfg(unix)]
+#[test]
+fn pipes_and_links_in_a_folder_are_not_read() {
+    let review = GuestReview::new();
+    let path = review.write("in/true.eml", &format!("{HEADERS}\nS1 3\n"));
+    let outside = review.write("private.txt", "S2 5\n");
+    for (name, target) in [("a", ".".into()), ("b", ".".into()), ("c.txt", outside)] {
+        std::os::unix::fs::symlink::<PathBuf, _>(target, path.with_file_name(name)).unwrap();
+    }
+    let pipe = path.with_file_name("pipe.xlsx");
+    assert!(std::process::Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    let output = review.import("in");
+    assert_eq!(output.matches("is a link, pipe or device").count(), 4, "{output}");
+    assert_eq!((review.level("S1"), review.level("S2")), (json!("level3"), Value::Null));
+    let pipe = pipe.to_str().unwrap();
+    for command in [
+        &["answers", "import", pipe][..],
+        &["sites", "import", pipe],
+        &["framework", "import", pipe],
+        &["report", "--template", pipe, "--out", &format!("{pipe}.pptx")],
+    ] {
+        let output = review.ana.run(command);
+        assert!(output.code == 1 && output.err.contains("is a pipe"), "{command:?}: {output:?}");
+    }
+}
