@@ -3,6 +3,8 @@
 //!
 //! The page can only be opened with its complete address. The path is random, so other users of the network and other
 //! web sites in the visitor's browser can't guess it.
+//!
+//! **Invariant:** a phone is told that its answers have arrived only after they are recorded.
 
 pub mod intake;
 
@@ -10,7 +12,10 @@ use std::{
     convert::Infallible,
     io,
     net::{IpAddr, SocketAddr},
-    sync::Arc,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
     thread,
     time::Duration,
 };
@@ -31,7 +36,7 @@ use muster_sync::{
 };
 use tokio::{
     net::{TcpListener, TcpStream},
-    sync::{mpsc, oneshot},
+    sync::{Notify, mpsc, oneshot},
     task::JoinSet,
     time::timeout,
 };
@@ -50,6 +55,10 @@ const MAX_CONNECTIONS: usize = 64;
 const REQUEST_TIMEOUT: Duration = Duration::from_mins(1);
 /// Time limit for the headers of a request.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
+/// Time limit for recording delivered answers.
+const RECORD_TIMEOUT: Duration = Duration::from_secs(40);
+/// Time after which a full server closes the connections that haven't asked for the page's path.
+const CROWDED_TIMEOUT: Duration = Duration::from_millis(500);
 /// Maximum size of delivered answers, in bytes.
 const MAX_DELIVERY_SIZE: usize = 1 << 20;
 /// Maximum number of deliveries that the program has not read yet. A delivery is one upload of a phone's answers.
@@ -58,13 +67,33 @@ const MAX_WAITING: usize = 64;
 /// Reads delivered answers; `None` if they are refused.
 pub type DeliveryReader<T> = dyn Fn(&str) -> Option<T> + Send + Sync;
 
+/// Confirmation for a phone that waits. Dropping it tells the phone that its answers aren't recorded.
+#[derive(Debug, Default)]
+pub struct DeliveryReceipt(Option<oneshot::Sender<()>>);
+
+impl DeliveryReceipt {
+    /// Tells the phone that its answers are recorded.
+    pub fn confirm(self) {
+        if self.0.is_some_and(|it| it.send(()).is_err()) {
+            tracing::debug!("a phone didn't wait for its confirmation");
+        }
+    }
+
+    /// Returns whether the phone still waits.
+    pub fn is_awaited(&self) -> bool {
+        self.0.as_ref().is_some_and(|it| !it.is_closed())
+    }
+}
+
 /// The page that the server shows, and the channel for the answers. `T` is the form in which answers are passed on.
 struct RoomSite<T> {
     /// Path of the page, with a slash at both ends.
     path: String,
     page: Bytes,
     read_delivery: Box<DeliveryReader<T>>,
-    deliveries: mpsc::Sender<T>,
+    deliveries: mpsc::Sender<(T, DeliveryReceipt)>,
+    /// Signal that the server is full.
+    crowded: Notify,
 }
 
 /// A running server. Dropping it stops the server.
@@ -73,7 +102,7 @@ pub struct RoomServer<T> {
     /// Address for the browsers of phones.
     pub url: String,
     /// Answers that arrived.
-    pub deliveries: mpsc::Receiver<T>,
+    pub deliveries: mpsc::Receiver<(T, DeliveryReceipt)>,
     /// Ends the server when it is dropped.
     _end: oneshot::Sender<()>,
 }
@@ -93,8 +122,13 @@ impl<T: Send + 'static> RoomServer<T> {
         let url = format!("http://{}{path}", listener.local_addr()?);
         let (deliver, deliveries) = mpsc::channel(MAX_WAITING);
         let (end, ended) = oneshot::channel();
-        let site =
-            Arc::new(RoomSite { path, page: page.into(), read_delivery, deliveries: deliver });
+        let site = Arc::new(RoomSite {
+            path,
+            page: page.into(),
+            read_delivery,
+            deliveries: deliver,
+            crowded: Notify::new(),
+        });
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let serve = async move {
             let listener = TcpListener::from_std(listener)?;
@@ -153,18 +187,35 @@ async fn accept_connections<T: Send + 'static>(
                 Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
             },
             Some(_) = connections.join_next() => {}
+            () = tokio::time::sleep(CROWDED_TIMEOUT), if connections.len() >= MAX_CONNECTIONS => {
+                site.crowded.notify_waiters();
+            }
         }
     }
 }
 
 async fn serve_connection<T: Send + 'static>(stream: TcpStream, site: Arc<RoomSite<T>>) {
-    let service = service_fn(|request| async { Ok::<_, Infallible>(site.respond(request).await) });
+    let knows_path = AtomicBool::new(false);
+    let service = service_fn(|request: Request<Incoming>| {
+        knows_path.store(request.uri().path().starts_with(&site.path), Ordering::Relaxed);
+        async { Ok::<_, Infallible>(site.respond(request).await) }
+    });
+    let displaced = async {
+        site.crowded.notified().await;
+        while knows_path.load(Ordering::Relaxed) {
+            site.crowded.notified().await;
+        }
+    };
     let connection = http1::Builder::new()
         .timer(TokioTimer::new())
         .header_read_timeout(HEADER_TIMEOUT)
         .keep_alive(false)
         .serve_connection(TokioIo::new(stream), service);
-    match timeout(REQUEST_TIMEOUT, connection).await {
+    let served = tokio::select! {
+        served = timeout(REQUEST_TIMEOUT, connection) => served,
+        () = displaced => return,
+    };
+    match served {
         Ok(Ok(())) => {}
         Ok(Err(err)) => tracing::debug!(%err, "a connection of the room broke off"),
         Err(_) => tracing::debug!("a connection of the room took too long"),
@@ -200,8 +251,14 @@ impl<T: Send> RoomSite<T> {
         else {
             return StatusCode::BAD_REQUEST;
         };
-        match self.deliveries.try_send(delivery) {
-            Ok(()) => StatusCode::OK,
+        drop(body);
+        let (confirm, confirmed) = oneshot::channel();
+        if self.deliveries.try_send((delivery, DeliveryReceipt(Some(confirm)))).is_err() {
+            return StatusCode::SERVICE_UNAVAILABLE;
+        }
+        match timeout(RECORD_TIMEOUT, confirmed).await {
+            Ok(Ok(())) => StatusCode::OK,
+            Ok(Err(_)) => StatusCode::CONFLICT,
             Err(_) => StatusCode::SERVICE_UNAVAILABLE,
         }
     }

@@ -28,6 +28,7 @@ use crate::{
         self, RoomServer,
         intake::{RoomDifference, RoomIntake},
     },
+    text::i18n::tr,
 };
 
 /// Let phones in this network answer during a meeting
@@ -135,12 +136,12 @@ async fn record_answers(
 ) -> Result<(), Failure> {
     let mut intake = RoomIntake::new(context.review.id);
     let mut states = session.node().watch_state();
-    let mut reported = 0;
+    let (mut reported, mut refused) = (0, 0);
     loop {
         // A change of the workspace wakes the loop too: newly added guests may now be in it, so that their answers can
         // be recorded, or the review may have been revealed.
         tokio::select! {
-            Some(answers) = server.deliveries.recv() => intake.receive(answers),
+            Some((answers, receipt)) = server.deliveries.recv() => intake.receive(answers, receipt),
             watched = states.changed() => if watched.is_err() { return Ok(()) },
         }
         let synced = session.synced_workspace()?;
@@ -160,6 +161,10 @@ async fn record_answers(
         if intake.handled > reported {
             reported = intake.handled;
             show_latest_guest(&intake, out)?;
+        }
+        if intake.refused > refused {
+            refused = intake.refused;
+            out.note(format!("! {}", tr!("room-refused", n = refused)))?;
         }
         for difference in std::mem::take(&mut intake.differences) {
             show_difference(&difference, consent, out)?;

@@ -3,24 +3,32 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    answer::AnswerRoute,
+    answer::{AnswerRoute, AnswerVersion},
     edit::{Edit, GuestEdit},
-    ids::ReviewId,
+    ids::{MemberId, NodeId, ReviewId},
+    names::is_same_name,
     time::Timestamp,
     workspace::Workspace,
 };
 
+use super::DeliveryReceipt;
 use crate::{
     intake::{
         ReceivedResponse, describe,
         page_answers::PageAnswers,
         preview::{IntakePreview, PreviewedResponse},
     },
-    text::i18n::tr,
+    text::{i18n::tr, labels},
 };
 
 /// Maximum number of guests that can be added during one meeting.
 const MAX_NEW_GUESTS: usize = 100;
+/// Maximum length of a new guest's name, in characters.
+const MAX_NAME: usize = 200;
+/// Maximum number of deliveries that wait for their guest to be added, unless their phones still wait too.
+const MAX_PENDING: usize = 16;
+/// Maximum number of differences that are kept for one person. The oldest ones are dropped.
+const MAX_DIFFERENCES: usize = 10;
 
 /// A person who submitted answers during the meeting.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,7 +44,7 @@ pub struct RoomGuest {
 /// name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoomDifference {
-    /// Name that the phone gave.
+    /// Name of the person as whom the phone answered.
     pub name: String,
     /// Each recorded answer with the one from the phone.
     pub lines: Vec<String>,
@@ -57,18 +65,32 @@ impl RoomDifference {
     }
 }
 
+/// A delivery whose edit isn't in the workspace yet.
+#[derive(Debug)]
+struct UnconfirmedDelivery {
+    guest: MemberId,
+    /// One of the questions that the edit answers.
+    question: NodeId,
+    /// Its answer before the edit.
+    before: Option<AnswerVersion>,
+    receipt: DeliveryReceipt,
+}
+
 /// Answers of a meeting: those that aren't recorded yet, and the people who gave them. People with new names become
 /// guests.
 #[derive(Debug)]
 pub struct RoomIntake {
     pub review: ReviewId,
-    pending: Vec<PageAnswers>,
+    pending: Vec<(PageAnswers, DeliveryReceipt)>,
+    unconfirmed: Vec<UnconfirmedDelivery>,
     /// Names of people who were added as guests.
     added: BTreeSet<String>,
     /// People who submitted answers, in the order of their latest delivery.
     pub guests: Vec<RoomGuest>,
-    /// Number of deliveries that were recorded or refused.
+    /// Number of deliveries of known people that were recorded or refused.
     pub handled: usize,
+    /// Number of deliveries that were refused for their content or name, or because too many guests were added.
+    pub refused: usize,
     /// Differences that the user hasn't dealt with yet.
     pub differences: Vec<RoomDifference>,
 }
@@ -80,70 +102,139 @@ impl RoomIntake {
             pending: Vec::new(),
             added: BTreeSet::new(),
             guests: Vec::new(),
+            unconfirmed: Vec::new(),
             handled: 0,
+            refused: 0,
             differences: Vec::new(),
         }
     }
 
     /// Adds a delivery.
-    pub fn receive(&mut self, answers: PageAnswers) {
-        self.pending.push(answers);
+    pub fn receive(&mut self, answers: PageAnswers, receipt: DeliveryReceipt) {
+        self.pending.push((answers, receipt));
     }
 
-    /// Returns the edits that record received answers. Call it after each change of the workspace.
+    /// Returns the edits that record received answers, and confirms those that `workspace` has. Call it after each change
+    /// of the workspace.
     ///
     /// For an unknown name it first returns only the edit that adds the guest. Their answers stay pending until a later
     /// call finds the guest in `workspace`.
     pub fn take_edits(&mut self, workspace: &Workspace, now: Timestamp) -> Vec<Edit> {
-        let (mut edits, mut responses) = (Vec::new(), Vec::new());
-        for mut answers in std::mem::take(&mut self.pending) {
-            if let respondent @ Some(_) = answers.respondent(workspace) {
-                // The order of arrival counts, whatever the clock of the phone says.
-                answers.at = now;
-                let response = answers.into_response(workspace, "", now).ok();
-                let route = AnswerRoute::Room;
-                responses.extend(response.map(|it| ReceivedResponse { respondent, route, ..it }));
-                continue;
-            }
-            if !self.added.contains(&answers.name) {
-                if self.added.len() >= MAX_NEW_GUESTS {
-                    // The answers are dropped: an attacker could invent any number of names.
-                    continue;
+        self.confirm_recorded(workspace);
+        let (mut edits, mut responses, mut receipts) = (Vec::new(), Vec::new(), Vec::new());
+        for (answers, receipt) in std::mem::take(&mut self.pending) {
+            let mut dated = answers.clone();
+            // The order of arrival counts, whatever the clock of the phone says.
+            dated.at = now;
+            let (respondent, route) = (answers.respondent(workspace), AnswerRoute::Room);
+            match dated.into_response(workspace, "", now) {
+                Ok(response) if respondent.is_some() => {
+                    responses.push(ReceivedResponse { respondent, route, ..response });
+                    receipts.push(receipt);
                 }
-                self.added.insert(answers.name.clone());
-                edits.push(self.new_guest_edit(workspace, &answers.name));
+                Ok(_) if self.can_add_guest(&answers) => {
+                    if self.added.insert(answers.name.clone()) {
+                        edits.push(self.new_guest_edit(workspace, &answers.name));
+                    }
+                    self.pending.push((answers, receipt));
+                }
+                Ok(_) | Err(_) => self.refused += 1,
             }
-            self.pending.push(answers);
         }
-        for preview in IntakePreview::new(workspace, responses).responses {
-            edits.extend(self.record_response(workspace, preview));
+        // If adding a guest fails, the answers would wait for ever.
+        while self.pending.len() > MAX_PENDING
+            && let Some(index) = self.pending.iter().position(|it| !it.1.is_awaited())
+        {
+            self.pending.remove(index);
+            self.refused += 1;
+        }
+        // The preview keeps the order of responses with the same time.
+        let previews = IntakePreview::new(workspace, responses).responses;
+        for (preview, receipt) in previews.into_iter().zip(receipts) {
+            edits.extend(self.record_response(workspace, preview, receipt));
         }
         edits
     }
 
+    /// Returns whether the unknown sender of `answers` can become a guest. An attacker could invent any number of names.
+    fn can_add_guest(&self, answers: &PageAnswers) -> bool {
+        let name = answers.name.trim();
+        let is_name = !is_same_name(name, "")
+            && name.chars().count() <= MAX_NAME
+            && !name.contains(char::is_control);
+        let has_room = self.added.len() < MAX_NEW_GUESTS || self.added.contains(&answers.name);
+        answers.guest.is_none() && is_name && has_room
+    }
+
+    /// Confirms the deliveries whose edits have reached `workspace`.
+    fn confirm_recorded(&mut self, workspace: &Workspace) {
+        for it in std::mem::take(&mut self.unconfirmed) {
+            if self.recorded_answer(workspace, it.guest, &it.question) != it.before.as_ref() {
+                it.receipt.confirm();
+            } else if it.receipt.is_awaited() {
+                self.unconfirmed.push(it);
+            }
+        }
+    }
+
+    fn recorded_answer<'a>(
+        &self,
+        workspace: &'a Workspace,
+        guest: MemberId,
+        question: &NodeId,
+    ) -> Option<&'a AnswerVersion> {
+        let lane = workspace.reviews.get(&self.review)?.lanes.get(&guest)?;
+        lane.answers.get(question).map(|it| &it.now)
+    }
+
     /// Returns the edits that record the answers of a member, and submit them.
-    fn record_response(&mut self, workspace: &Workspace, preview: PreviewedResponse) -> Vec<Edit> {
-        let (name, answers) = (preview.response.sender.clone(), preview.response.answers.len());
-        let guest = preview.response.respondent.filter(|_| preview.obstacle.is_none());
+    fn record_response(
+        &mut self,
+        workspace: &Workspace,
+        preview: PreviewedResponse,
+        receipt: DeliveryReceipt,
+    ) -> Vec<Edit> {
+        let Some(guest) = preview.response.respondent else { return Vec::new() };
+        // A phone can spell a name in any number of ways, so the member's own name is used.
+        let name = labels::member_label(workspace, guest).name;
+        let (answers, is_recorded) = (preview.response.answers.len(), preview.obstacle.is_none());
         self.guests.retain(|it| it.name != name);
         self.handled += 1;
-        self.guests.push(RoomGuest { name, answers, is_recorded: guest.is_some() });
-        let Some(guest) = guest else { return Vec::new() };
+        self.guests.push(RoomGuest { name: name.clone(), answers, is_recorded });
+        if !is_recorded {
+            return Vec::new();
+        }
+        if let Some(change) = preview.changes.first() {
+            let question = change.question.clone();
+            let before = self.recorded_answer(workspace, guest, &question).cloned();
+            self.unconfirmed.push(UnconfirmedDelivery { guest, question, before, receipt });
+        } else {
+            receipt.confirm();
+        }
         let submit = Edit::Guest(GuestEdit::Submit { guest, review: self.review });
         let edits = preview.edit().into_iter().chain([submit]).collect();
-        self.note_differences(workspace, preview);
+        self.note_differences(workspace, preview, name);
         edits
     }
 
     /// Notes the recorded answers that a delivery replaces, and those that it replaces only with the user's consent.
-    fn note_differences(&mut self, workspace: &Workspace, mut preview: PreviewedResponse) {
-        let name = preview.response.sender.clone();
+    fn note_differences(
+        &mut self,
+        workspace: &Workspace,
+        mut preview: PreviewedResponse,
+        name: String,
+    ) {
         // An equal answer is recorded again only for its route.
         preview.changes.retain(|it| it.before.as_ref() != Some(&it.after));
         let lines = describe::replaced_answers(workspace, &preview);
         let replaced = RoomDifference { name: name.clone(), lines, replacement: None };
         // This delivery supersedes an earlier one that still waits for consent.
         self.differences.retain(|it| it.name != name || it.replacement.is_none());
+        if self.differences.iter().filter(|it| it.name == name).count() >= MAX_DIFFERENCES
+            && let Some(oldest) = self.differences.iter().position(|it| it.name == name)
+        {
+            self.differences.remove(oldest);
+        }
         preview.changes = std::mem::take(&mut preview.outdated);
         let lines = describe::replaced_answers(workspace, &preview);
         let kept = RoomDifference { name, lines, replacement: preview.edit() };

@@ -26,11 +26,19 @@ fn send_request(
     path: &str,
     body: &str,
 ) -> (String, String) {
+    read_response(begin_request(server, method, path, body))
+}
+
+fn begin_request(server: &RoomServer<String>, method: &str, path: &str, body: &str) -> TcpStream {
     let mut stream = TcpStream::connect(authority_and_path(server).0).unwrap();
     let length = body.len();
     let request =
         format!("{method} {path} HTTP/1.1\r\nhost: x\r\ncontent-length: {length}\r\n\r\n{body}");
     stream.write_all(request.as_bytes()).unwrap();
+    stream
+}
+
+fn read_response(mut stream: TcpStream) -> (String, String) {
     let mut response = String::new();
     stream.read_to_string(&mut response).unwrap();
     let (head, body) = response.split_once("\r\n\r\n").unwrap();
@@ -47,8 +55,14 @@ fn phones_get_the_page_and_deliver_answers() {
         ("HTTP/1.1 200 OK".to_owned(), "<p>Questions</p>".to_owned())
     );
     let to = format!("{path}{DELIVER_TO}");
-    assert_eq!(send_request(&server, "POST", &to, "answers of Ben").0, "HTTP/1.1 200 OK");
-    assert_eq!(server.deliveries.try_recv().unwrap(), "answers of Ben");
+    let phone = begin_request(&server, "POST", &to, "answers of Ben");
+    let (answers, receipt) = server.deliveries.blocking_recv().unwrap();
+    assert_eq!(answers, "answers of Ben");
+    receipt.confirm();
+    assert_eq!(read_response(phone).0, "HTTP/1.1 200 OK");
+    let phone = begin_request(&server, "POST", &to, "answers that aren't recorded");
+    drop(server.deliveries.blocking_recv());
+    assert_eq!(read_response(phone).0, "HTTP/1.1 409 Conflict");
     assert_eq!(send_request(&server, "POST", &to, "something else").0, "HTTP/1.1 400 Bad Request");
     server.deliveries.try_recv().unwrap_err();
 }
@@ -75,12 +89,18 @@ fn the_page_needs_its_complete_address() {
 fn a_flood_of_answers_is_refused_until_the_program_has_read_some() {
     let mut server = start_server();
     let to = format!("{}{DELIVER_TO}", authority_and_path(&server).1);
-    for _ in 0..MAX_WAITING {
-        assert_eq!(send_request(&server, "POST", &to, "answers").0, "HTTP/1.1 200 OK");
-    }
+    let deliver_and_leave = |server: &RoomServer<String>| {
+        let waiting = server.deliveries.len();
+        let _phone = begin_request(server, "POST", &to, "answers");
+        assert!((0..5000).any(|_| {
+            thread::sleep(Duration::from_millis(1));
+            server.deliveries.len() > waiting
+        }));
+    };
+    (0..MAX_WAITING).for_each(|_| deliver_and_leave(&server));
     assert_eq!(send_request(&server, "POST", &to, "answers").0, "HTTP/1.1 503 Service Unavailable");
     server.deliveries.try_recv().unwrap();
-    assert_eq!(send_request(&server, "POST", &to, "answers").0, "HTTP/1.1 200 OK");
+    deliver_and_leave(&server);
 }
 
 #[test]
@@ -88,9 +108,11 @@ fn silent_connections_do_not_keep_others_out() {
     let server = start_server();
     let authority = authority_and_path(&server).0;
     let silent: Vec<TcpStream> =
-        (1..MAX_CONNECTIONS).map(|_| TcpStream::connect(authority).unwrap()).collect();
+        (0..MAX_CONNECTIONS + 30).map(|_| TcpStream::connect(authority).unwrap()).collect();
     let path = authority_and_path(&server).1.to_owned();
-    assert_eq!(send_request(&server, "GET", &path, "").0, "HTTP/1.1 200 OK");
+    let phone = begin_request(&server, "GET", &path, "");
+    phone.set_read_timeout(Some(HEADER_TIMEOUT / 2)).unwrap();
+    assert_eq!(read_response(phone).0, "HTTP/1.1 200 OK");
     drop(silent);
 }
 

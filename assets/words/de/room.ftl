@@ -23,6 +23,10 @@ room-submitted = { $n ->
    *[other] { $n } Personen haben abgegeben
 }
 room-not-recorded = { $name } (antwortet mit Muster, daher nicht erfasst)
+room-refused = { $n ->
+    [one] 1 Abgabe wurde nicht erfasst: Name oder Antworten sind ungültig, oder es gibt zu viele neue Gäste
+   *[other] { $n } Abgaben wurden nicht erfasst: Namen oder Antworten sind ungültig, oder es gibt zu viele neue Gäste
+}
 room-kept = { $n ->
     [one] Ein Telefon hat als { $name } 1 Frage anders beantwortet. Die erfasste Antwort bleibt
    *[other] Ein Telefon hat als { $name } { $n } Fragen anders beantwortet. Die erfassten Antworten bleiben

@@ -23,6 +23,10 @@ room-submitted = { $n ->
    *[other] { $n } people have submitted
 }
 room-not-recorded = { $name } (answers with Muster, so this wasn’t recorded)
+room-refused = { $n ->
+    [one] 1 submission wasn’t recorded: its name or answers are invalid, or there are too many new guests
+   *[other] { $n } submissions weren’t recorded: their names or answers are invalid, or there are too many new guests
+}
 room-kept = { $n ->
     [one] A phone answered 1 question differently as { $name }. The recorded answer stays
    *[other] A phone answered { $n } questions differently as { $name }. The recorded answers stay

@@ -12,13 +12,14 @@ use egui_kittest::{
 };
 use muster::{
     intake::page_answers::PageAnswers,
-    room::intake::RoomIntake,
+    room::{DeliveryReceipt, intake::RoomIntake},
     text::{advice::Advice, screen::Screen},
     window::{app::App, state::requests::RequestPurpose},
 };
 use muster_model::{
     answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
+    ids::ReviewId,
     workspace::ReviewState,
 };
 use muster_sync::node::{
@@ -100,23 +101,28 @@ fn a_strict_review_can_not_be_answered_by_phone() {
     assert!(!shows(&window, "QR code of the page"));
 }
 
+/// Returns the answers of a phone: a level for S1.
+fn page_answers(review: ReviewId, name: &str, number: u32) -> PageAnswers {
+    let answers = serde_json::json!({
+        "format": "muster answers", "version": 1, "review": review, "guest": null, "name": name,
+        "at": NOW, "answers": [["staffing.roles", level(number).value, ""]],
+    });
+    serde_json::from_str(&answers.to_string()).unwrap()
+}
+
 /// Hands in levels for S1 as Jonas Weber, one phone each. Level 5 is recorded for him by `route`, if there is one.
 /// Returns the intake, and its edits as text.
 fn hand_in(route: Option<AnswerRoute>, levels: &[u32]) -> (RoomIntake, String) {
     let mut test_review = with_guest(Secrecy::Open);
     if let Some(route) = route {
         let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
-        let recording = Some(Recording { route, by, date });
+        let recording = Some(Recording { route, by, date, sent: None });
         test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
     }
     let review = test_review.review.id;
     let mut intake = RoomIntake::new(review);
     for number in levels {
-        let answers = serde_json::json!({
-            "format": "muster answers", "version": 1, "review": review, "guest": null, "name": "Jonas Weber",
-            "at": NOW, "answers": [["staffing.roles", level(*number).value, ""]],
-        });
-        intake.receive(serde_json::from_str::<PageAnswers>(&answers.to_string()).unwrap());
+        intake.receive(page_answers(review, "Jonas Weber", *number), DeliveryReceipt::default());
     }
     let state = test_review.node_state();
     let edits = intake.take_edits(&state.workspaces[&fake_node::workspace_id(1)].workspace, NOW);
@@ -149,4 +155,23 @@ fn an_answer_that_another_phone_replaces_is_listed() {
         let headline = "A phone replaced 1 answer that Jonas Weber had given in the room";
         assert_eq!(difference.headline(), headline);
     }
+}
+
+#[test]
+fn deliveries_that_can_not_be_recorded_are_counted_and_not_kept() {
+    let test_review = with_guest(Secrecy::Open);
+    let review = test_review.review.id;
+    let state = test_review.node_state();
+    let workspace = &state.workspaces[&fake_node::workspace_id(1)].workspace;
+    let mut intake = RoomIntake::new(review);
+    let mut deliver = |name: &str| {
+        intake.receive(page_answers(review, name, 2), DeliveryReceipt::default());
+        (intake.take_edits(workspace, NOW).len(), intake.refused)
+    };
+    assert_eq!(deliver(&"x".repeat(300)), (0, 1));
+    assert_eq!(deliver(" "), (0, 2));
+    // The edits are never applied, so these guests are never added.
+    let edits: usize = (0..100).map(|it| deliver(&format!("Guest {it}")).0).sum();
+    assert_eq!(edits, 100);
+    assert_eq!(deliver("Lena Late"), (0, 87), "only 16 deliveries still wait");
 }

@@ -182,6 +182,9 @@ fn draw_open_room(ui: &mut Ui, room: &OpenRoom, mode: NetworkMode) -> Option<Roo
                     text::muted(ui, &tr!("room-not-recorded", name = &guest.name));
                 }
             }
+            if room.intake.refused > 0 {
+                text::muted(ui, &tr!("room-refused", n = room.intake.refused));
+            }
             ui.add_space(theme::L);
             ui.horizontal(|ui| {
                 if Button::primary(tr!("room-reveal")).icon(icon::EYE).ui(ui).clicked() {
@@ -290,8 +293,8 @@ fn record_answers(cx: &mut PageContext<'_>, mut room: Box<OpenRoom>) -> RoomDraf
     if !is_open || synced.sync.address.is_none() {
         return RoomDraft::Closed;
     }
-    while let Ok(answers) = room.server.deliveries.try_recv() {
-        room.intake.receive(answers);
+    while let Ok((answers, receipt)) = room.server.deliveries.try_recv() {
+        room.intake.receive(answers, receipt);
     }
     for edit in room.intake.take_edits(&synced.workspace, cx.now) {
         let command = NodeCommand::Edit { workspace: id, edit };
