@@ -12,6 +12,7 @@ mod ask;
 mod assessment;
 mod board;
 mod bundle;
+mod clock_check;
 mod conflicts;
 mod correct;
 mod demo;

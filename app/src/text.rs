@@ -15,6 +15,7 @@ pub mod network_mode;
 pub(crate) mod news;
 pub(crate) mod number;
 pub(crate) mod recording;
+pub(crate) mod remarks;
 pub(crate) mod result_json;
 pub mod rich_text;
 pub mod screen;

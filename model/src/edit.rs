@@ -129,6 +129,8 @@ pub enum Edit {
     Submit(ReviewId),
     /// Reveals all answers to all members.
     Reveal(ReviewId),
+    /// Lets the answers count that a member submitted too late for the reveal. Those of a guest are submitted first.
+    AcceptLate { review: ReviewId, member: MemberId },
     /// Ends a review.
     CloseReview(ReviewId),
     /// Destroys the answers and decisions of a finished assessment.
@@ -163,6 +165,9 @@ pub enum Edit {
     },
     /// Removes a member with all their devices, or leaves the workspace if it is the user. Their earlier answers stay.
     Remove(MemberId),
+    /// Removes a member, unless that has happened, and excludes their answers from all reviews that are neither signed
+    /// nor closed.
+    RemoveWithAnswers(MemberId),
     /// Revokes a device that was lost, stolen or is no longer used.
     RevokeDevice(DeviceId),
     /// Renews an invitation whose author was removed, so that it stays valid.

@@ -4,6 +4,7 @@
 //! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
 //! order of a hash map.
 
+pub mod clock_check;
 pub mod compare;
 pub mod control;
 pub mod crosswalk;
@@ -14,6 +15,7 @@ pub mod exercise;
 pub mod import;
 pub mod names;
 pub mod plan;
+pub mod rights;
 pub mod signing;
 pub mod site_card;
 pub mod workspace;

@@ -1,5 +1,15 @@
 //! Comparison and cleaning of names and notes that users type.
 
+use unicode_normalization::UnicodeNormalization as _;
+
+/// Cyrillic, Greek and other letters, and below each the Latin letter that it looks like.
+const LOOKALIKES: [(&str, &str); 4] = [
+    ("АВЕЅІЈКМНОРСТУХԚԜҮӀ", "ABESIJKMHOPCTYXQWYI"),
+    ("аеѕіјорсухԁһԛԝӏүѵ", "aesijopcyxdhqwlyv"),
+    ("ΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορυγϳ", "ABEZHIKMNOPTYXaikvopuyj"),
+    ("ıɑɡօսոհ’‘ʼ‐‑–", "iagounh'''---"),
+];
+
 /// Returns whether two names are the same to a reader: case, invisible characters and the number of spaces make no
 /// difference.
 pub fn is_same_name(one: &str, other: &str) -> bool {
@@ -8,6 +18,30 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
         visible.split_whitespace().map(str::to_lowercase).collect::<Vec<_>>()
     };
     words(one) == words(other)
+}
+
+/// Returns whether a reader could take one name for the other, such as “Dora” with a Latin and with a Cyrillic o.
+///
+/// This covers the usual confusions with Latin letters, not all that Unicode allows.
+pub fn look_alike(one: &str, other: &str) -> bool {
+    let (one, other) = (to_latin(one), to_latin(other));
+    let shape =
+        |name: &str| name.replace(['I', '1', '|'], "l").replace('0', "O").replace("rn", "m");
+    is_same_name(&one, &other)
+        || shape(&one).split_whitespace().eq(shape(&other).split_whitespace())
+}
+
+/// Returns `name` with each character replaced by the Latin one that it looks like.
+fn to_latin(name: &str) -> String {
+    if name.is_ascii() {
+        return name.to_owned();
+    }
+    let latin = |character: char| {
+        let mut pairs =
+            LOOKALIKES.iter().flat_map(|(other, latin)| other.chars().zip(latin.chars()));
+        pairs.find(|it| it.0 == character).map_or(character, |it| it.1)
+    };
+    name.nfkd().filter(|it| !is_invisible(*it)).map(latin).collect()
 }
 
 /// Returns whether a character has no shape of its own: Unicode's default ignorable code points and annotation marks.
@@ -38,6 +72,27 @@ mod tests {
         assert!(is_same_name("2026 H2", " 2026  h2"));
         assert!(is_same_name("ÜBUNG", "Übung"));
         assert!(!is_same_name("2026 H2", "2026H2"));
+    }
+
+    #[test]
+    fn names_in_other_scripts_and_forms_look_alike() {
+        for (one, other) in [
+            ("Dora Lind", "D\u{43e}ra Lind"),
+            ("Ben", "\u{392}\u{435}n"),
+            ("Jörg", "Jo\u{308}rg"),
+            ("Ana", "\u{ff21}na"),
+            ("Emil", "EmiI"),
+            ("Arne", "Ame"),
+        ] {
+            assert!(look_alike(one, other), "{one} and {other}");
+        }
+        for (one, other) in [("Jörg", "Jorg"), ("Ian", "Lan"), ("Ana", "Anna"), ("Вера", "Вега")]
+        {
+            assert!(!look_alike(one, other), "{one} and {other}");
+        }
+        for (other, latin) in LOOKALIKES {
+            assert_eq!(other.chars().count(), latin.chars().count(), "{other}");
+        }
     }
 
     #[test]

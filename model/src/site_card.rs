@@ -243,15 +243,17 @@ fn finished_up_to<'a>(workspace: &'a Workspace, review: &'a Review) -> Option<&'
     reviews.find(|it| final_result(workspace, it).is_some())
 }
 
-/// Returns the result of `review` with its framework, if people have finished answering and no answer is missing on
-/// this device.
+/// Returns the result of `review` with its framework, if people have finished answering, the answers aren't secret,
+/// and none is missing on this device.
 fn final_result<'a>(
     workspace: &'a Workspace,
     review: &'a Review,
 ) -> Option<(&'a ReviewOutcome, &'a Framework)> {
     let outcome = review.result.as_deref()?;
-    let is_final =
-        review.state != ReviewState::Open && !review.sealed && outcome.coverage.answered > 0;
+    let is_final = review.state != ReviewState::Open
+        && !review.is_secret()
+        && !review.sealed
+        && outcome.coverage.answered > 0;
     is_final.then_some((outcome, workspace.framework_of(review)?))
 }
 

@@ -5,9 +5,11 @@
 //! Times “as claimed” come from the clock of the author's device, and aren't verified.
 
 mod agreement_basis;
+pub mod amendments;
 mod closed_reviews;
 pub mod conflict;
 pub mod decisions;
+pub mod fixed_names;
 pub mod naming;
 mod snapshot_bytes;
 pub mod snapshot_diff;
@@ -42,7 +44,9 @@ use crate::{
     signing::SignOff,
     time::{Date, Timestamp},
     workspace::{
+        amendments::Amendment,
         decisions::{LateDecision, PastAgreement},
+        fixed_names::FixedNames,
         warning::{DeviceExit, Warning},
     },
 };
@@ -353,6 +357,12 @@ pub struct Review {
     pub fingerprint: String,
     /// Lanes of all assigned members, and of all others who answered.
     pub lanes: BTreeMap<MemberId, LaneView>,
+    /// Members whose late submission a facilitator can still accept.
+    pub late_submissions: BTreeSet<MemberId>,
+    /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
+    pub amendments: Vec<Amendment>,
+    /// Names and titles at the first signature or the closing; `None` until then.
+    pub fixed_names: Option<Arc<FixedNames>>,
     /// Shared decisions.
     pub board: BoardView,
     /// The result of the answers that this device can read; `None` while the framework pack is not here.
@@ -366,12 +376,6 @@ pub struct Review {
 }
 
 impl Review {
-    /// Returns whether this is a blind or strict review that is neither revealed nor closed. Answers of others, and
-    /// results, may not be shown yet.
-    pub fn is_blind_phase(&self) -> bool {
-        self.state == ReviewState::Open && self.secrecy != Secrecy::Open
-    }
-
     /// Sets the result of `inputs`, and all that follows from them.
     fn set_result(
         &mut self,

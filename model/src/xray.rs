@@ -18,7 +18,10 @@ use crate::{
     scoring::{DueItem, Exact, QuestionValue, ReviewOutcome, ScoringInputs},
     setting::Setting,
     time::Date,
-    workspace::{LaneAccess, LaneView, Review, ReviewState},
+    workspace::{
+        LaneAccess, LaneView, Review, ReviewState,
+        amendments::{Amendment, AmendmentKind},
+    },
 };
 
 /// A check of the X-ray.
@@ -30,6 +33,12 @@ pub enum XrayCheck {
     /// Respondents who haven't submitted.
     #[serde(rename = "not-handed-in")]
     NotSubmitted,
+    /// Submissions that came too late for the reveal and can still be accepted.
+    LateSubmission,
+    /// Late submissions that were accepted.
+    AcceptedLate,
+    /// Answers of removed members that were taken out.
+    Excluded,
     /// Scored questions without an answer.
     Unanswered,
     /// Questions of an open review that aren't assigned.
@@ -60,9 +69,12 @@ pub enum XrayCheck {
 
 impl XrayCheck {
     /// Every check, the most important for the result first.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 18] = [
         Self::Undecided,
         Self::NotSubmitted,
+        Self::LateSubmission,
+        Self::AcceptedLate,
+        Self::Excluded,
         Self::Unanswered,
         Self::Unassigned,
         Self::BasisMoved,
@@ -89,6 +101,8 @@ pub struct XrayFinding {
     pub people: Vec<MemberId>,
     /// Titles of actions concerned; may be empty.
     pub actions: Vec<String>,
+    /// Amendments concerned; may be empty.
+    pub amendments: Vec<Amendment>,
 }
 
 impl XrayFinding {
@@ -118,7 +132,7 @@ pub fn run_checks(
     let (Some(outcome), Some(inputs)) = (&review.result, &review.inputs) else {
         return Vec::new();
     };
-    let is_blind = review.is_blind_phase();
+    let is_blind = review.is_secret();
     let questions = review.questions(framework);
     let context =
         XrayContext { framework, review, outcome, inputs, plan, today, questions, is_blind };
@@ -166,7 +180,7 @@ impl<'a> XrayContext<'a> {
         questions.extend(groups);
         let people = found.people.into_iter().collect();
         let actions = found.actions;
-        Some(XrayFinding { check, questions, people, actions })
+        Some(XrayFinding { check, questions, people, actions, amendments: self.amendments(check) })
     }
 
     fn find_places(&self, check: XrayCheck) -> FindingPlaces {
@@ -176,6 +190,14 @@ impl<'a> XrayContext<'a> {
                 FindingPlaces { questions, people, ..FindingPlaces::default() }
             }
             XrayCheck::NotSubmitted => self.not_submitted(),
+            XrayCheck::LateSubmission => FindingPlaces {
+                people: self.review.late_submissions.clone(),
+                ..FindingPlaces::default()
+            },
+            XrayCheck::AcceptedLate | XrayCheck::Excluded => {
+                let people = self.amendments(check).iter().map(|it| it.member).collect();
+                FindingPlaces { people, ..FindingPlaces::default() }
+            }
             XrayCheck::Unanswered => FindingPlaces::from_questions(self.unanswered_questions()),
             XrayCheck::Unassigned => FindingPlaces::from_questions(self.unassigned_questions()),
             XrayCheck::BasisMoved => FindingPlaces::from_questions(self.changed_basis()),
@@ -197,6 +219,17 @@ impl<'a> XrayContext<'a> {
             XrayCheck::Overdue => self.overdue_actions(),
             XrayCheck::Late => self.late_changes(),
         }
+    }
+
+    /// Returns the amendments that `check` reports.
+    fn amendments(&self, check: XrayCheck) -> Vec<Amendment> {
+        let check_of = |it: &Amendment| match it.kind {
+            AmendmentKind::AcceptedUnaware | AmendmentKind::AcceptedAware => {
+                XrayCheck::AcceptedLate
+            }
+            AmendmentKind::Excluded => XrayCheck::Excluded,
+        };
+        self.review.amendments.iter().filter(|it| check_of(it) == check).copied().collect()
     }
 
     /// Returns whether the group recorded an agreed answer to `question`.

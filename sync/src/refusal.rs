@@ -38,6 +38,8 @@ pub enum EditRefusal {
     MemberRemoved,
     DeviceRevoked,
     OnlyFacilitatorsAgree,
+    /// An agreed answer would give away the answers of a secret review.
+    AgreedBeforeReveal,
     OnlyFacilitatorsPlan,
     ActionOwnerUnknown,
     AssignedStranger,
@@ -48,6 +50,8 @@ pub enum EditRefusal {
         question: NodeId,
     },
     NothingToSubmit,
+    /// The member has no answers in a review that is neither signed nor closed.
+    NothingToExclude,
     PackNotHere,
     BadPack {
         problems: usize,

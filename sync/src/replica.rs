@@ -6,6 +6,7 @@
 //! **Invariant:** local and remote changes take the same path: verified, appended to the log, opened if their keys are
 //! here, applied and shown. Everything but the log can be rebuilt from it at any time.
 
+mod amendments;
 mod board;
 mod bundles;
 mod device_logs;
@@ -565,12 +566,14 @@ impl Replica {
         self.control().role_of(&self.identity.device_id())
     }
 
-    /// Returns a function that tells whether this device has a key of a member's lane in a review.
+    /// Returns a function that tells whether this device has a key of a member's lane in a review, and may use it. A
+    /// former facilitator still has keys of a blind review.
     fn lanes_with_keys(&self) -> impl Fn(ReviewId, MemberId) -> bool + use<> {
         let mut readable = BTreeSet::new();
         for (review, record) in &self.control().reviews {
             for (member, lane) in &record.lanes {
-                if lane.keys.iter().any(|it| self.state.keys.keyring.contains(it)) {
+                let has_key = lane.keys.iter().any(|it| self.state.keys.keyring.contains(it));
+                if has_key && self.state.views.may_read_lane(record, *member) {
                     readable.insert((*review, *member));
                 }
             }

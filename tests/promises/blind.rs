@@ -2,14 +2,19 @@
 //! members see all answers.
 
 use muster::text::advice::english_refusal;
+use muster_model::{
+    answer::AnswerValue,
+    control::op::Secrecy,
+    edit::{Agreement, Decision, Edit},
+};
 use muster_sync::node::{
     self,
     command::{NetworkMode, NodeOptions},
 };
-use muster_world::run_in_parallel;
+use muster_world::{World, run_in_parallel};
 use serde_json::{Value, json};
 
-use crate::devices::{Device, Team, read_files};
+use crate::devices::{Device, FRAMEWORK, Team, read_files, start_review};
 
 const QUESTION: &str = "staffing.capacity";
 const CLEOS_NOTE: &str = "quince-marmalade";
@@ -202,4 +207,83 @@ fn a_report_names_a_former_facilitator_who_could_read_early() {
     let report = std::fs::read_to_string(path).unwrap();
     let sentence = report.lines().find(|it| it.contains("and owners could")).unwrap();
     assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
+}
+
+/// Returns Ana's device with a blind review in which the guest Gus has answered, with [`BENS_NOTE`].
+fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
+    let (folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["review", "remove", "--yes"]);
+    ana.ok(&["review", "open", "Blind", "--blind"]);
+    ana.ok(&["members", "add", "Gus", "--dimensions", "staffing"]);
+    ana.ok(&["answer", QUESTION, "1", "--for", "Gus", "--note", BENS_NOTE]);
+    ana.ok(&["submit", "--for", "Gus"]);
+    (folder, ana)
+}
+
+#[test]
+fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_review() {
+    let (folder, ana) = blind_review_with_guest();
+    ana.ok(&["review", "close", "--yes"]);
+    let report =
+        |format| ana.ok(&["--review", "Blind", "report", "--format", format, "--out", "-"]);
+    for format in ["md", "html", "csv", "json"] {
+        assert!(!report(format).contains(BENS_NOTE), "{format}");
+    }
+    let file = folder.path().join("out");
+    let file = file.to_str().unwrap();
+    assert_eq!(ana.run(&["export", "--automerge", file, "--respondent", "Gus"]).code, 1);
+    let code = ana.json(&["sites", "code"])["code"].as_str().unwrap().to_owned();
+    let card = ana.run(&["sites", "export", &format!("{file}.card"), "--for", &code]);
+    assert!(card.err.contains("no result to share"), "{card:?}");
+
+    ana.ok(&["review", "open", "Next"]);
+    let confirm = || ana.json(&["answers", "confirm", "all", "--for", "Gus"])["confirmed"].clone();
+    let trend = || {
+        let report = ana.ok(&["report", "--format", "json", "--out", "-"]);
+        report.contains("\"Blind\"")
+    };
+    assert_eq!((confirm(), trend()), (json!(0), false));
+    ana.ok(&["--review", "Blind", "review", "reveal"]);
+    assert_eq!((confirm(), trend()), (json!(1), true));
+    assert!(report("md").contains(BENS_NOTE));
+}
+
+#[test]
+fn nothing_can_be_agreed_before_the_reveal() {
+    let (_folder, ana) = blind_review_with_guest();
+    let agree = ["agree", QUESTION, "4", "--kind", "majority", "--dissent", "Gus: level 1"];
+    let refused = ana.run(&agree);
+    assert!(refused.code == 1 && refused.err.contains("Reveal the review first"), "{refused:?}");
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&agree);
+}
+
+#[test]
+fn an_agreed_answer_has_to_be_on_the_scale() {
+    let mut world = World::new("ana");
+    let review = world.open_review(Secrecy::Open);
+    for (option, is_valid) in [("level9", false), ("level5", true)] {
+        let agreement = Agreement {
+            value: Some(AnswerValue::Option(option.parse().unwrap())),
+            decision: Decision::Agreed,
+            reason: String::new(),
+            dissent: Vec::new(),
+            based_on: Vec::new(),
+        };
+        let agreed = vec![(QUESTION.parse().unwrap(), Some(agreement))];
+        assert_eq!(world.edit("ana", Edit::Agree { review, agreed }).is_ok(), is_valid, "{option}");
+    }
+}
+
+#[test]
+fn a_former_facilitator_is_no_longer_shown_the_answers_of_others() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["--offline", "members", "role", "Ben", "facilitator"]);
+    ana.ok(&["--offline", "answer", QUESTION, "5", "--note", CLEOS_NOTE]);
+    ben.sync_with(ana);
+    assert!(ben.ok(&["history", "--question", QUESTION, "--early"]).contains(CLEOS_NOTE));
+    ana.ok(&["--offline", "members", "role", "Ben", "respondent"]);
+    ben.sync_with(ana);
+    check_text_is_hidden(ben, CLEOS_NOTE);
 }

@@ -183,6 +183,9 @@ fn a_correction_after_submitting_counts_only_until_the_reveal() {
     assert!(corrected.contains('5'), "{corrected}");
     let output = ana.ok(&["answer", "S2", "1"]);
     assert!(output.contains("Saved, but not counted: “2026 H2” was revealed on "), "{output}");
+    assert!(ana.ok(&["submit"]).contains("doesn't count yet"));
+    assert_eq!(counted_value(), corrected);
+    ana.ok(&["sign", "--yes"]);
     let output = ana.run(&["submit"]);
     assert!(output.code == 1 && output.err.contains("was revealed on"), "{output:?}");
     assert_eq!(counted_value(), corrected);

@@ -66,16 +66,16 @@ fn only_answers_that_the_device_may_read_are_exported() {
     let file = cleo.dir.with_extension("automerge");
     let export = ["export", "--automerge", file.to_str().unwrap(), "--respondent", "Cleo"];
 
-    let sealed = ben.run(&export);
-    assert_eq!(sealed.code, 1, "{sealed:?}");
-    let sentence =
-        "muster: This device can't read Cleo's answers in “2026 H2” before the reveal.\n";
-    assert_eq!(sealed.err, sentence);
-    let undecided = ana.run(&export);
-    assert_eq!(undecided.code, 3, "Ana has not answered yet: {undecided:?}");
+    for device in [ben, ana] {
+        let refused = device.run(&export);
+        assert_eq!(refused.code, 1, "{refused:?}");
+        let sentence = "No file may hold Cleo's answers in “2026 H2” before the reveal";
+        assert!(refused.err.contains(sentence), "{refused:?}");
+    }
     assert!(!file.exists());
 
-    ana.ok(&[&export[..], &["--early"]].concat());
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    ana.ok(&export);
     assert_eq!(
         entry(&read_document(&file).0, "staffing.capacity")["said"],
         json!({ "option": "level5" })

@@ -2,6 +2,8 @@
 //! has `#[cfg(test)]` because Clippy allows `unwrap` in helper functions only there.
 
 #[cfg(test)]
+mod amendments;
+#[cfg(test)]
 mod architecture;
 #[cfg(test)]
 mod attackers;
@@ -9,6 +11,8 @@ mod attackers;
 mod blind;
 #[cfg(test)]
 mod bundles;
+#[cfg(test)]
+mod clocks;
 #[cfg(test)]
 mod closed_reviews;
 #[cfg(test)]
@@ -59,6 +63,8 @@ mod languages;
 mod malformed_input;
 #[cfg(test)]
 mod membership;
+#[cfg(test)]
+mod names;
 #[cfg(test)]
 mod network;
 #[cfg(test)]

@@ -4,6 +4,7 @@
 //! its `WindowState`. Most tests run over a [`FakeNode`] and check the requests that it received.
 
 mod agree;
+mod amendments;
 mod answer;
 mod assign;
 mod attached_files;

@@ -541,5 +541,6 @@ fn note_late_answer(
         || "no answer".to_owned(),
         |it| words::answer(&context.framework, Some(question), it),
     );
-    out.line(format!("This came too late to count. What counts: {counted}"))
+    out.line(format!("This came too late to count. What counts: {counted}"))?;
+    super::review::late::late_advice(context, lane.member).map_or(Ok(()), |it| out.line(it))
 }

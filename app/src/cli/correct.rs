@@ -73,6 +73,11 @@ pub(super) async fn rename_member(
     let (id, old_name) = (member.id, &member.name);
     let name = write_name(session, synced.workspace.id, RenameTarget::Member(id), name).await?;
     out.line(format!("Renamed {old_name} to {name}"))?;
+    if synced.workspace.reviews.values().any(|it| !it.can_be_amended()) {
+        out.note("Reviews that are signed or closed keep the names that they had then.")?;
+    }
+    let warnings = super::people::warn_of_namesakes(&session.synced_workspace()?.workspace);
+    warnings.iter().try_for_each(|it| out.note(it))?;
     out.json(json!({ "member": id, "name": name, "before": old_name }))
 }
 

@@ -83,7 +83,10 @@ const EXAMPLES: &CommandExamples = &[
     ("members role", &[("Let Ben run reviews", "muster members role Ben facilitator")]),
     (
         "members remove",
-        &[("Remove a person with all their devices", "muster members remove Ben --yes")],
+        &[
+            ("Remove a person with all their devices", "muster members remove Ben --yes"),
+            ("Also take their answers out", "muster members remove Ben --with-answers --yes"),
+        ],
     ),
     (
         "assign",
@@ -177,6 +180,10 @@ const EXAMPLES: &CommandExamples = &[
     ("review restore", &[("Restore it", "muster review restore \"2026 H3\"")]),
     ("review status", &[("See who is done", "muster review status")]),
     ("review reveal", &[("Show everybody's answers to everybody", "muster review reveal")]),
+    (
+        "review accept-late",
+        &[("Count answers that came after the reveal", "muster review accept-late Ben")],
+    ),
     ("review close", &[("End the review", "muster review close")]),
     (
         "answer",

@@ -26,15 +26,12 @@ pub(super) struct ExportCommand {
     /// Automerge file to write
     #[arg(long, value_name = "FILE")]
     automerge: PathBuf,
-    /// Member whose answers to export [default: you]
+    /// Member whose answers to export; in a blind or strict review only after the reveal [default: you]
     #[arg(long, value_name = "MEMBER")]
     respondent: Option<String>,
     /// Export the assessment's shared decisions instead: agreed answers, comments, settings and the plan
     #[arg(long, conflicts_with = "respondent")]
     board: bool,
-    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
-    #[arg(long, requires = "respondent")]
-    early: bool,
     /// Overwrite the file if it exists
     #[arg(long)]
     force: bool,
@@ -71,7 +68,7 @@ impl ExportCommand {
         out.json(json!({ "file": file, "bytes": bytes.len() }))
     }
 
-    /// Finds the lane of the given respondent. Fails if this device can't decrypt it.
+    /// Finds the lane of the given respondent. Fails if it is secret, or this device can't decrypt it.
     fn find_lane(&self, context: &ReviewContext) -> Result<ExportedDocument, Failure> {
         let (workspace, review) = (context.workspace(), &context.review);
         let wanted = self.respondent.as_deref().unwrap_or("me");
@@ -80,13 +77,18 @@ impl ExportCommand {
         let description = if workspace.me == Some(member.id) {
             format!("your answers in “{title}”")
         } else {
-            context.check_early_look(self.early.into())?;
             format!("{}'s answers in “{title}”", member.name)
         };
+        if !workspace.may_pass_on(review, member.id) {
+            let headline = format!("No file may hold {description} before the reveal");
+            return Err(Failure::failed(
+                headline,
+                "A facilitator reveals with `muster review reveal`",
+            ));
+        }
         let lane = review.lanes.get(&member.id);
         if lane.is_some_and(|it| it.access == LaneAccess::Sealed) {
-            let until = if review.revealed.is_none() { "before the reveal" } else { "yet" };
-            let headline = format!("This device can't read {description} {until}");
+            let headline = format!("This device can't read {description} yet");
             return Err(Failure::failed(headline, ""));
         }
         Ok(ExportedDocument { stream: StreamId::lane(review.id, member.id), description })

@@ -289,6 +289,16 @@ fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     (!files.is_empty()).then(|| good_finding("files", text))
 }
 
+/// Returns a note if the clock is far from the records. It is no failure, because a long pause looks the same.
+fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
+    let doubt = workspace.clock_doubt(muster_sync::node::clock::now())?;
+    let text = format!("“{}”: {}", workspace.name, crate::text::remarks::describe_clock(doubt));
+    Some(
+        good_finding("clock", text)
+            .with_remedy("Check the date of this computer before you reveal, sign or close"),
+    )
+}
+
 fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
     let node_state = session.node_state();
     let mut findings = Vec::new();
@@ -329,6 +339,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
     }
     for synced in node_state.workspaces.values() {
         findings.extend(check_files(synced));
+        findings.extend(check_clock(&synced.workspace));
     }
     for unopened in &node_state.unopened {
         let text = format!("{}: {}", unopened.path.display(), unopened.sentence);

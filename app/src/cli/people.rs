@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{explain, i18n::tr, labels::join_names},
+    text::{explain, i18n::tr, labels::join_names, remarks},
 };
 
 #[derive(Debug, Subcommand)]
@@ -62,8 +62,8 @@ pub(super) enum MembersCommand {
     },
     /// Correct the name of a member
     ///
-    /// Members can correct their own name; facilitators and owners can correct any name. Future reports
-    /// have the new name; `muster history` keeps the former one.
+    /// Members can correct their own name; facilitators and owners can correct any name. Signed and closed
+    /// reviews keep the former name, and so does `muster history`.
     Rename {
         /// Member: `me`, a name, any word of it, or the beginning of an id
         who: String,
@@ -95,6 +95,10 @@ pub(super) enum MembersCommand {
     Remove {
         /// Member: the full name, or the id
         who: String,
+        /// Also take their answers out of reviews that are neither signed nor closed; reports say so. This works for
+        /// a member who is removed already
+        #[arg(long)]
+        with_answers: bool,
         /// Remove without asking
         #[arg(long)]
         yes: bool,
@@ -178,7 +182,10 @@ impl MembersCommand {
             Self::Team { who, team, .. } => {
                 set_team(session, &who, team.unwrap_or_default(), out).await
             }
-            Self::Remove { who, yes } => {
+            Self::Remove { who, with_answers: true, yes } => {
+                access::remove_with_answers(session, &who, yes.into(), out).await
+            }
+            Self::Remove { who, with_answers: false, yes } => {
                 access::remove_member(session, &who, yes.into(), out).await
             }
             Self::RevokeDevice { device, yes } => {
@@ -221,6 +228,7 @@ async fn add_guest(
     } else {
         out.line(format!("{name} is a guest now: {command}"))?;
     }
+    warn_of_namesakes(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
     out.json(json!({ "member": guest.id, "name": name }))
 }
 
@@ -333,8 +341,8 @@ fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
     format!("{name} asks to be let in{role}. Their device shows: {words}")
 }
 
-/// Returns a warning for each name that several members have.
-fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
+/// Returns a warning for each name that several members have, and for names that look alike.
+pub(super) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
     let current_members: Vec<&Member> =
         workspace.members.values().filter(|it| it.removed.is_none()).collect();
     let mut warnings = Vec::new();
@@ -349,6 +357,13 @@ fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
                 "{n} members are called {name}. Tell them apart: `muster members rename {id} NAME`"
             ));
         }
+    }
+    let lookalikes = workspace.lookalikes(|it| it.removed.is_none());
+    for (earlier, later) in
+        lookalikes.into_iter().filter(|it| !is_same_name(&it.0.name, &it.1.name))
+    {
+        let (sentence, id) = (remarks::describe_lookalike(earlier, later), later.id.short());
+        warnings.push(format!("{sentence}. Tell them apart: `muster members rename {id} NAME`"));
     }
     warnings
 }

@@ -156,7 +156,7 @@ impl ReportCommand {
             }
             Some(_) | None => {}
         }
-        if context.review.is_blind_phase() {
+        if context.review.is_secret() {
             out.note(
                 "This review is blind and not revealed: only your own answers are in the report.",
             )?;

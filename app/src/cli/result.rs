@@ -18,7 +18,7 @@ use muster_model::{
         Tier,
     },
     time::{Date, Timestamp},
-    workspace::{LaneView, Review, ReviewState, decisions::LateDecision},
+    workspace::{LaneView, Review, ReviewState, amendments::Amendment, decisions::LateDecision},
 };
 use serde::Serialize;
 use serde_json::Value;
@@ -111,6 +111,9 @@ pub(crate) struct ResultJson<'a> {
     alarms: Vec<AlarmJson>,
     /// Agreed answers and settings that came too late to count.
     late_decisions: &'a [LateDecision],
+    /// Accepted late submissions and excluded answers; left out if there are none.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    amendments: &'a [Amendment],
 }
 
 #[derive(Debug, Serialize)]
@@ -208,6 +211,7 @@ impl<'a> ResultJson<'a> {
             sealed: review.sealed,
             alarms: review.lanes.values().filter_map(AlarmJson::new).collect(),
             late_decisions: &review.board.late,
+            amendments: &review.amendments,
         }
     }
 }

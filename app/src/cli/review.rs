@@ -1,6 +1,7 @@
 //! `muster review` and `muster submit`: opens, reveals and closes reviews, and submits answers.
 
 mod ending;
+pub(super) mod late;
 
 use std::collections::BTreeSet;
 
@@ -38,19 +39,30 @@ pub(super) enum ReviewCommand {
     Status,
     /// Let all members read all answers
     Reveal {
-        /// Reveal even if some people have not submitted
+        /// Reveal even if some people have not submitted, or the clock looks wrong
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Let answers count that were submitted too late for the reveal
+    ///
+    /// Facilitators and owners can do this until the review is signed or closed. It can't be undone. Status, X-ray and
+    /// reports say who accepted the answers, and whether their author could read the others' answers first.
+    AcceptLate {
+        /// Member: a name, or the beginning of a name or id
+        who: String,
+        /// Accept even if the clock looks wrong
         #[arg(long)]
         yes: bool,
     },
     /// Close the review and freeze its result. You can still add comments, targets and actions
     Close {
-        /// Close even if some people have not submitted
+        /// Close even if something is unfinished, or the clock looks wrong
         #[arg(long)]
         yes: bool,
     },
     /// Rename a review, even a closed one
     ///
-    /// Future reports use the new title; `muster history` keeps the previous one.
+    /// Future reports use the new title; if the review is signed or closed, they also name the earlier one.
     #[command(allow_missing_positional = true)]
     Rename {
         /// Current title or id [default: the latest one that is not closed]
@@ -130,6 +142,9 @@ impl ReviewCommand {
             Self::Open(open) => open.run(session, out).await,
             Self::Status => print_status(&session.context()?, out),
             Self::Reveal { yes } => ending::reveal_review(session, yes.into(), out).await,
+            Self::AcceptLate { who, yes } => {
+                late::accept_late(session, &who, yes.into(), out).await
+            }
             Self::Close { yes } => ending::close_review(session, yes.into(), out).await,
             Self::Rename { which, title } => {
                 correct::rename_review(session, which.as_deref(), &title, out).await
@@ -261,6 +276,7 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
         people.push(lane_json(context, lane));
     }
     out.table(&rows)?;
+    late::print_remarks(context, out)?;
     if let Some(note) = context.sealed_note() {
         out.line(note)?;
     }
@@ -276,6 +292,7 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
     }
     out.json(json!({
         "review": review_json(review), "people": people, "coverage": coverage, "sealed": review.sealed,
+        "late_submissions": review.late_submissions, "amendments": review.amendments,
     }))
 }
 
@@ -445,7 +462,7 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
 /// Submit your answers as they are now
 ///
 /// This tells the others that your answers are ready to be discussed. You can still change them while the review is
-/// open; a change is submitted automatically.
+/// open; a change is submitted automatically. After the reveal, a submission counts only if a facilitator accepts it.
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
     /// Submit even if two of your devices have different answers
@@ -461,14 +478,30 @@ fn check_can_submit(context: &ReviewContext) -> Result<(), Failure> {
     if context.guest.is_none() && context.workspace().my_role() == Some(Role::Observer) {
         return Err(Failure::failed("Observers have no answers to submit", ""));
     }
-    if let (ReviewState::Revealed, Some(at)) = (context.review.state, context.review.revealed) {
+    if let (ReviewState::Revealed, Some(at)) = (context.review.state, context.review.revealed)
+        && !context.review.can_be_amended()
+    {
         let (title, day) = (&context.review.title, local_time::local_day(at));
-        let headline =
-            format!("“{title}” was revealed on {day}: later answers are kept, but not counted");
+        let headline = format!(
+            "“{title}” was revealed on {day} and is signed: later answers are kept, but not counted"
+        );
         let remedy = "Say it when the group agrees on an answer, or in the next review";
         return Err(Failure::failed(headline, remedy));
     }
     Ok(())
+}
+
+/// Prints whether a submission is late, and whether earlier answers are sealed. `before` is the context before it.
+fn note_submission_state(
+    session: &CliSession,
+    before: &ReviewContext,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let after = session.context()?;
+    if let Some(advice) = before.respondent().and_then(|it| late::late_advice(&after, it)) {
+        out.line(format!("This came after the reveal and doesn't count yet. {advice}"))?;
+    }
+    before.sealed_note().map_or(Ok(()), |it| out.note(it))
 }
 
 impl SubmitCommand {
@@ -525,9 +558,7 @@ impl SubmitCommand {
             }
         })?;
         note_open_questions(&context, out)?;
-        if let Some(note) = context.sealed_note() {
-            out.note(note)?;
-        }
+        note_submission_state(session, &context, out)?;
         out.json(json!({
             "review": context.review.id, "answered": answered, "assigned": assigned, "unassigned": unassigned,
         }))

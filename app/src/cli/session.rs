@@ -3,6 +3,8 @@
 //! [`CliSession`] talks to the node. [`ReviewContext`] and [`PlanningContext`] hold the review or the assessment that a
 //! command works on.
 
+mod received;
+
 use std::{
     convert::Infallible,
     path::{Path, PathBuf},
@@ -11,7 +13,6 @@ use std::{
 
 use muster_model::{
     answer::{Answer, AnswerRoute},
-    control::fold::RejectReason,
     edit::{Edit, GuestEdit},
     framework::{Framework, Node},
     ids::{AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
@@ -42,13 +43,8 @@ use crate::{
     text::{
         i18n::tr,
         labels::{self, join_names},
-        late, news,
     },
 };
-
-/// Advice on letting people in whose invitation was revoked.
-const RENEW_INVITE_ADVICE: &str = "`muster invite --list` shows the invitation, `muster members renew-invite ID` renews it, and \
-                       `muster members accept FILE` lets them in again";
 
 /// An opened data directory.
 pub(super) struct CliSession {
@@ -63,7 +59,7 @@ pub(super) struct CliSession {
 /// A review with its workspace and framework.
 #[derive(Clone)]
 pub(super) struct ReviewContext {
-    /// The workspace.
+    /// The workspace, with the names that members have in the review.
     pub(super) synced: Arc<SyncedWorkspace>,
     /// The review.
     pub(super) review: Arc<Review>,
@@ -121,7 +117,7 @@ impl PlanningContext {
                 "Open one with `muster review open TITLE`, or name the one before with --review";
             return Err(Failure::failed(headline, remedy));
         };
-        Ok(ReviewContext { synced, review, framework, guest: None })
+        Ok(ReviewContext { synced: synced.with_names_of(&review), review, framework, guest: None })
     }
 }
 
@@ -176,7 +172,16 @@ impl ReviewContext {
             None => "Saved here".to_owned(),
             Some(at) => {
                 let day = local_time::local_day(at);
-                format!("Saved, but not counted: “{}” was revealed on {day}", self.review.title)
+                let title = &self.review.title;
+                let remedy = match &self.guest {
+                    _ if !self.review.can_be_amended() => String::new(),
+                    Some(guest) => {
+                        format!(". `muster review accept-late \"{}\"` lets it count", guest.name)
+                    }
+                    None => ". A facilitator can still accept it: `muster review status` shows how"
+                        .to_owned(),
+                };
+                format!("Saved, but not counted: “{title}” was revealed on {day}{remedy}")
             }
         }
     }
@@ -307,31 +312,6 @@ impl CliSession {
         ))
     }
 
-    /// Returns warnings about the effects of the changes that were received since the state `before`.
-    ///
-    /// They cover the user's own changes that now count as late, results and admissions that concurrent changes
-    /// invalidated, and open reviews that now share a title.
-    pub(super) fn new_late_changes(&self, before: &NodeState) -> Vec<String> {
-        let node_state = self.node_state();
-        let both = node_state
-            .workspaces
-            .iter()
-            .filter_map(|(id, new)| Some((before.workspaces.get(id)?, new)));
-        let mut sentences = Vec::new();
-        for (old, new) in both {
-            sentences.extend(late::describe_new_late(&old.workspace, &new.workspace));
-            sentences.extend(news::describe_side_effects(&old.workspace, &new.workspace));
-            let lost = news::lost_admissions(&old.workspace, &new.workspace);
-            if lost.iter().any(|it| it.reject_reason == Some(RejectReason::InviteRevoked)) {
-                sentences.push(RENEW_INVITE_ADVICE.to_owned());
-            }
-            let known = words::same_titles(&old.workspace);
-            let same_titles = words::same_titles(&new.workspace).into_iter();
-            sentences.extend(same_titles.filter(|it| !known.contains(it)));
-        }
-        sentences
-    }
-
     /// Returns the data directory.
     pub(super) fn data_dir(&self) -> &Path {
         &self.data_dir
@@ -421,7 +401,7 @@ impl CliSession {
         review: Arc<Review>,
     ) -> Result<ReviewContext, Failure> {
         let framework = Arc::clone(find::framework_of(&synced.workspace, &review)?);
-        Ok(ReviewContext { synced, review, framework, guest: None })
+        Ok(ReviewContext { synced: synced.with_names_of(&review), review, framework, guest: None })
     }
 
     /// Returns the same review as [`Self::context`]. Fails if it is closed.
@@ -438,7 +418,9 @@ impl CliSession {
     /// Returns the assessment whose targets and actions are read or changed: that of the current review. If it was
     /// moved to another version of its framework, the newer assessment is returned, unless a review was named.
     pub(super) fn planning(&self) -> Result<PlanningContext, Failure> {
-        let ReviewContext { synced, review, framework, .. } = self.context()?;
+        let ReviewContext { review, framework, .. } = self.context()?;
+        // The plan outlives the review, so it uses current names.
+        let synced = self.synced_workspace()?;
         let workspace = &synced.workspace;
         let successor =
             workspace.assessments.get(&review.assessment).and_then(|it| workspace.successor(it));
@@ -470,7 +452,8 @@ impl CliSession {
             Failure::failed(headline, "Name a later moment; `muster history` lists them")
         })?;
         let sync = current.synced.sync.clone();
-        let synced = Arc::new(SyncedWorkspace { workspace: past, sync });
+        let synced =
+            Arc::new(SyncedWorkspace { workspace: past, sync }).with_names_of(&current.review);
         let framework = Arc::clone(&current.framework);
         Ok(ReviewContext { synced, review, framework, guest: current.guest.clone() })
     }

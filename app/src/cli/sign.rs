@@ -1,15 +1,11 @@
 //! `muster sign`: requests signatures for a review, lists them, and signs.
 
-use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    ids::MemberId,
-    workspace::Member,
-};
+use muster_model::{control::op::Role, edit::Edit, ids::MemberId, workspace::Member};
 use serde_json::{Value, json};
 
 use super::{
     UserConsent,
+    clock_check::check_clock,
     failure::Failure,
     find,
     out::CliOutput,
@@ -20,7 +16,7 @@ use crate::{
     system::local_time,
     text::{
         i18n::tr,
-        labels, recording,
+        labels, recording, remarks,
         sign_off::{self, SignOffRow},
         xray,
     },
@@ -47,7 +43,7 @@ pub(super) struct SignCommand {
     /// Note to add to your signature [default: the note of your last one]
     #[arg(long, value_name = "TEXT")]
     note: Option<String>,
-    /// Sign even if the X-ray has findings
+    /// Sign even if the X-ray has findings, or the clock looks wrong
     #[arg(long)]
     yes: bool,
 }
@@ -65,8 +61,10 @@ impl SignCommand {
         if self.ask.is_empty() && self.unask.is_empty() {
             check_revealed(&context)?;
             check_asked(&context)?;
-            check_xray(&context, self.yes.into(), out)?;
-            return sign_review(session, &context, self.note.as_deref(), out).await;
+            let edit = signature_edit(&context, self.note.as_deref());
+            let findings = check_xray(&context, self.yes.into(), out);
+            check_clock(context.workspace(), &edit, self.yes.into(), findings, out)?;
+            return sign_review(session, &context, edit, out).await;
         }
         let (add, remove) =
             (find_members(&context, &self.ask)?, find_members(&context, &self.unask)?);
@@ -159,8 +157,7 @@ fn check_asked(context: &ReviewContext) -> Result<(), Failure> {
 
 /// Refuses a signature under answers that others can't read yet.
 fn check_revealed(context: &ReviewContext) -> Result<(), Failure> {
-    let review = &context.review;
-    if review.secrecy == Secrecy::Open || review.revealed.is_some() {
+    if !context.review.is_secret() {
         return Ok(());
     }
     Err(Failure::failed(
@@ -192,16 +189,22 @@ fn check_xray(
     ))
 }
 
-async fn sign_review(
-    session: &CliSession,
-    context: &ReviewContext,
-    note: Option<&str>,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
+/// Returns the edit that signs the review. Without a `note`, it keeps that of the user's last signature.
+fn signature_edit(context: &ReviewContext, note: Option<&str>) -> Edit {
     let review = &context.review;
     let sign_off = context.workspace().sign_offs.get(&review.id);
     let earlier = sign_off.zip(context.workspace().me).and_then(|(it, me)| it.signature_of(me));
-    let note = note.or_else(|| Some(earlier?.note.as_str())).unwrap_or_default();
+    let note = note.or_else(|| Some(earlier?.note.as_str())).unwrap_or_default().to_owned();
+    Edit::SignOff { review: review.id, fingerprint: review.fingerprint.clone(), note }
+}
+
+async fn sign_review(
+    session: &CliSession,
+    context: &ReviewContext,
+    edit: Edit,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let review = &context.review;
     let result = review.result.as_ref().ok_or_else(|| {
         Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })?;
@@ -214,11 +217,7 @@ async fn sign_review(
     {
         out.line(guests)?;
     }
-    let edit = Edit::SignOff {
-        review: review.id,
-        fingerprint: review.fingerprint.clone(),
-        note: note.to_owned(),
-    };
+    remarks::review_remarks(context.workspace(), review).iter().try_for_each(|it| out.line(it))?;
     let saved = session.edit(context.workspace().id, edit).await?;
     out.line(format!("Signed: {}", review.fingerprint))?;
     let updated = session.context()?;

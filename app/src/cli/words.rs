@@ -11,6 +11,7 @@ use muster_model::{
     ids::{DeviceId, MemberId, WorkspaceId},
     import::sheet::is_level_number,
     names::is_same_name,
+    rights::Visibility,
     scoring::Tier,
     setting::TargetLevel,
     time::Date,
@@ -28,7 +29,6 @@ use super::{failure::Failure, out::CliOutput};
 pub(super) use crate::text::labels::decision;
 use crate::{
     review::{
-        early_access,
         participation::{self, AnswerCount},
         questions_below,
     },
@@ -171,7 +171,7 @@ pub(super) fn level(framework: &Framework, number: Option<usize>, level: &ScaleO
 
 /// Explains why the result on this device differs from the shared one, if it does.
 pub(super) fn partial_result(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    if early_access::hides_others(workspace, review) {
+    if workspace.visibility(review) == Visibility::OwnOnly {
         Some("Sealed until the reveal: this is computed from your own answers only")
     } else if review.sealed {
         Some("Sealed: not all answers can be read here, so this is not the shared result yet")

@@ -415,13 +415,15 @@ impl RecordedAnswers<'_> {
         let member = response.respondent.and_then(|it| self.workspace.members.get(&it));
         let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
         let review = self.workspace.reviews.get(&response.review)?;
+        // A reply that comes after the reveal is recorded as late, so that a facilitator can accept it.
+        let takes_late_replies = review.can_be_amended() && response.route != AnswerRoute::Room;
         if member.removed.is_some() {
             Some(IntakeObstacle::Removed)
         } else if !member.guest {
             Some(IntakeObstacle::NotAGuest)
         } else if review.secrecy == Secrecy::Strict {
             Some(IntakeObstacle::Strict)
-        } else if review.state != ReviewState::Open {
+        } else if review.state != ReviewState::Open && !takes_late_replies {
             Some(IntakeObstacle::NotOpen)
         } else {
             None

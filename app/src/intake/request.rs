@@ -72,15 +72,14 @@ pub fn questions_for<'a>(
 }
 
 /// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
-/// until the previous review is revealed.
+/// while the previous review is open or secret.
 pub fn last_answers(
     workspace: &Workspace,
     review: &Review,
     member: MemberId,
 ) -> BTreeMap<NodeId, AnswerValue> {
-    let is_revealed =
-        workspace.review_before(review).is_some_and(|it| it.state != ReviewState::Open);
-    let Some(framework) = workspace.framework_of(review).filter(|_| is_revealed) else {
+    let has_ended = workspace.review_before(review).is_some_and(|it| it.state != ReviewState::Open);
+    let Some(framework) = workspace.framework_of(review).filter(|_| has_ended) else {
         return BTreeMap::new();
     };
     let answer = |question: &Node| {

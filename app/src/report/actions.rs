@@ -88,7 +88,7 @@ fn write_file(
     today: Date,
 ) -> Result<FinishedPlan, ReportError> {
     let pseudonyms = Pseudonyms::new(source.workspace, PeopleNaming::Names);
-    let is_blind = source.review.is_blind_phase();
+    let is_blind = source.review.is_secret();
     let inputs = source.review.inputs.as_deref().filter(|_| !is_blind);
     let lift = inputs.and_then(|it| scoring::find_lift(source.framework, it).ok());
     let assessment = source.workspace.assessments.get(&source.review.assessment);

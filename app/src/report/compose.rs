@@ -163,6 +163,7 @@ fn first_page_facts(facts: &ReportFacts) -> Vec<(String, String)> {
         out.push(pair(tr!("reports-coverage"), &result.coverage));
     }
     out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
+    out.extend(review.remarks.iter().map(|it| pair(tr!("reports-note"), it)));
     out.retain(|it| !it.1.is_empty());
     out
 }

@@ -42,7 +42,7 @@ use crate::{
         i18n::{in_english, tr},
         labels,
         late::DecisionFormatter,
-        result_json,
+        remarks, result_json,
     },
 };
 
@@ -149,11 +149,14 @@ pub(super) struct ReviewFacts {
     pub(super) fingerprint: String,
     /// Hash behind the fingerprint; empty in the same cases.
     pub(super) inputs_hash: String,
-    /// Whether this is a blind review before the reveal. The report then contains only its author's answers.
+    /// Whether this is a blind or strict review that is not revealed. The report then contains only its author's answers.
     #[serde(rename = "veiled")]
     pub(super) hides_answers: bool,
     /// Whether the device that made the report can't decrypt some of the answers that count.
     pub(super) sealed: bool,
+    /// Sentences about accepted late submissions, excluded answers, changed titles and names that look alike.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) remarks: Vec<String>,
 }
 
 /// The overall result of one review, as a point of the trend.
@@ -171,11 +174,17 @@ pub(super) struct TrendPoint {
 }
 
 impl ReportFacts {
-    /// Collects all facts.
+    /// Collects all facts. People have the names that the review was signed or closed with.
     pub(super) fn new(source: ReportSource<'_>, naming: PeopleNaming) -> Self {
+        let renamed = source.workspace.with_names_of(source.review);
+        let workspace = renamed.as_ref().unwrap_or(source.workspace);
+        Self::gather(ReportSource { workspace, ..source }, naming)
+    }
+
+    fn gather(source: ReportSource<'_>, naming: PeopleNaming) -> Self {
         let ReportSource { workspace, review, framework } = source;
         let pseudonyms = Pseudonyms::new(workspace, naming);
-        let is_blind = review.is_blind_phase();
+        let is_blind = review.is_secret();
         let result = review.result.clone().filter(|_| !is_blind);
         let inputs = review.inputs.as_deref().filter(|_| result.is_some());
         let (lift, no_lift) = match inputs.map(|it| scoring::find_lift(framework, it)) {
@@ -189,26 +198,12 @@ impl ReportFacts {
         };
         let mut results_page = results::ResultsPage::new(workspace, review, framework);
         results_page.result = results_page.result.filter(|_| !is_blind);
-        let is_conclusive = !is_blind && !review.sealed;
         let mut facts = Self {
             naming,
             workspace: pseudonyms.replace_names(&workspace.name),
             assessment: assessment_facts(workspace, review, &pseudonyms),
             framework: framework_facts(framework),
-            review: ReviewFacts {
-                id: review.id.to_string(),
-                title: pseudonyms.replace_names(&review.title),
-                secrecy: review.secrecy,
-                secrecy_text: secrecy_text(workspace, review, &pseudonyms),
-                state: review.state,
-                due: review.due,
-                opened: local_time::local_day(review.opened),
-                as_of: local_time::judged_on(review),
-                fingerprint: if is_conclusive { review.fingerprint.clone() } else { String::new() },
-                inputs_hash: if is_conclusive { review.inputs_hash.clone() } else { String::new() },
-                hides_answers: is_blind,
-                sealed: review.sealed,
-            },
+            review: review_facts(workspace, review, &pseudonyms),
             result,
             actions: gather_actions(source, &pseudonyms, lift.as_ref(), review.as_of),
             lift,
@@ -239,6 +234,37 @@ impl ReportFacts {
     pub(super) fn answer_count(&self) -> usize {
         self.questions.iter().map(|it| it.answers.len()).sum()
     }
+}
+
+fn review_facts(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> ReviewFacts {
+    let is_conclusive = !review.is_secret() && !review.sealed;
+    ReviewFacts {
+        id: review.id.to_string(),
+        title: pseudonyms.replace_names(&review.title),
+        secrecy: review.secrecy,
+        secrecy_text: secrecy_text(workspace, review, pseudonyms),
+        state: review.state,
+        due: review.due,
+        opened: local_time::local_day(review.opened),
+        as_of: local_time::judged_on(review),
+        fingerprint: if is_conclusive { review.fingerprint.clone() } else { String::new() },
+        inputs_hash: if is_conclusive { review.inputs_hash.clone() } else { String::new() },
+        hides_answers: review.is_secret(),
+        sealed: review.sealed,
+        remarks: review_remarks(workspace, review, pseudonyms),
+    }
+}
+
+/// Returns the remarks about the result. Names that look alike matter only in a report with names.
+fn review_remarks(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> Vec<String> {
+    let mut all =
+        remarks::describe_amendments(&review.amendments, &|it| pseudonyms.display_name(it));
+    let titles = remarks::describe_changed_titles(workspace, review);
+    all.extend(titles.iter().map(|it| pseudonyms.replace_names(it)));
+    if pseudonyms.naming == PeopleNaming::Names {
+        all.extend(remarks::describe_lookalikes_in(workspace, review));
+    }
+    all.iter().map(|it| labels::capitalize(it)).collect()
 }
 
 /// Describes the members who could read other people's answers before the reveal, by name unless the report
@@ -295,7 +321,7 @@ fn assessment_facts(
 /// includes reviews that used an earlier version of its framework.
 fn reviews_with_result<'a>(workspace: &'a Workspace, review: &'a Review) -> Vec<&'a Review> {
     let mut all = workspace.review_series(review);
-    all.retain(|it| !it.is_blind_phase() && !it.sealed && it.result.is_some());
+    all.retain(|it| !it.is_secret() && !it.sealed && it.result.is_some());
     all
 }
 

@@ -136,7 +136,7 @@ impl FinalExport<'_> {
         let assessment = self.workspace.assessments.get(&self.assessment);
         let framework = assessment.and_then(|it| self.workspace.frameworks.get(&it.framework));
         let framework = framework.ok_or(FinalExportError::NoFramework)?;
-        let evidence = evidence_files(&reviews);
+        let evidence = evidence_files(self.workspace, &reviews);
         self.check_evidence(&evidence).await?;
         let mut written = 0_usize;
         for (number, review) in (1..).zip(&reviews) {
@@ -243,9 +243,22 @@ pub(crate) async fn sign_report(
     Ok(signed)
 }
 
-/// Returns the files that are attached to answers as evidence, with their names.
-fn evidence_files(reviews: &[&Review]) -> BTreeMap<FileId, String> {
-    let lanes = reviews.iter().flat_map(|it| it.lanes.values());
+/// Returns a warning if the export of `assessment` would lack answers because a review was never revealed.
+pub(crate) fn secret_reviews_warning(
+    workspace: &Workspace,
+    assessment: AssessmentId,
+) -> Option<String> {
+    let secret =
+        workspace.reviews.values().filter(|it| it.assessment == assessment && it.is_secret());
+    let titles: Vec<String> = secret.map(|it| tr!("words-quoted", text = &it.title)).collect();
+    (!titles.is_empty()).then(|| tr!("destroyed-secret", titles = titles.join(", ")))
+}
+
+/// Returns the files that are attached to answers as evidence, with their names. Files of secret answers are left out.
+fn evidence_files(workspace: &Workspace, reviews: &[&Review]) -> BTreeMap<FileId, String> {
+    let lanes = reviews.iter().flat_map(|review| {
+        review.lanes.values().filter(|it| workspace.may_pass_on(review, it.member))
+    });
     let states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
     let versions = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
     let evidence = versions.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);

@@ -154,13 +154,16 @@ impl Pseudonyms {
     }
 }
 
-/// Returns the names that members had before they were renamed. Older texts still contain them.
+/// Returns the other names that members have had. These include current names if `workspace` has those of a closed
+/// review.
 fn former_names(workspace: &Workspace) -> impl Iterator<Item = &str> {
-    workspace.events.iter().filter_map(|line| {
-        let EventKind::Renamed { what, from, .. } = &line.what.kind else { return None };
+    let renamings = workspace.events.iter().filter_map(|line| {
+        let EventKind::Renamed { what, from, to } = &line.what.kind else { return None };
         let is_person = matches!(what, RenamedItem::Oneself | RenamedItem::Member);
-        if is_person { from.as_deref() } else { None }
-    })
+        let is_shown = workspace.members.values().any(|it| it.name == *to);
+        is_person.then(|| from.iter().chain((!is_shown).then_some(to)))
+    });
+    renamings.flatten().map(String::as_str)
 }
 
 fn is_mail_address(word: &str) -> bool {

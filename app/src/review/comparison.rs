@@ -6,15 +6,13 @@ use muster_model::{
     compare::{self, ComparedNode, ComparedResult, Comparison, Movement},
     framework::{Framework, RulePlace},
     ids::ReviewId,
+    rights::Visibility,
     scoring::{Exact, ReviewOutcome, Tier},
     workspace::{Review, Workspace},
 };
 
 use crate::{
-    review::{
-        early_access,
-        results::{ConditionResult, TierBadge},
-    },
+    review::results::{ConditionResult, TierBadge},
     text::{i18n::tr, labels},
 };
 
@@ -60,7 +58,7 @@ pub fn comparable_reviews(workspace: &Workspace) -> Vec<(ReviewId, String)> {
     let is_comparable = |it: &&Arc<Review>| {
         it.result.is_some()
             && workspace.framework_of(it).is_some()
-            && !early_access::hides_others(workspace, it)
+            && workspace.visibility(it) != Visibility::OwnOnly
     };
     let mut all: Vec<&Arc<Review>> = workspace.reviews.values().filter(is_comparable).collect();
     all.sort_by_key(|it| (std::cmp::Reverse(it.ordinal), it.id));

@@ -2,6 +2,7 @@
 
 use muster_model::{
     control::op::{Role, Secrecy},
+    rights::Visibility,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 
@@ -22,25 +23,13 @@ pub(crate) fn early_readers<'a>(workspace: &'a Workspace, review: &Review) -> Ve
     readers
 }
 
-/// Returns whether this device's member can read other people's answers in `review` before its reveal.
-pub(crate) fn can_read_early(workspace: &Workspace, review: &Review) -> bool {
-    review.secrecy == Secrecy::Blind
-        && review.state == ReviewState::Open
-        && workspace.my_role() >= Some(Role::Facilitator)
-}
-
-/// Returns whether `review` hides other people's answers from this device's member until the reveal. Results then use
-/// only the user's own answers.
-pub(crate) fn hides_others(workspace: &Workspace, review: &Review) -> bool {
-    review.state == ReviewState::Open
-        && review.secrecy != Secrecy::Open
-        && !can_read_early(workspace, review)
-}
-
 /// Returns whether reading `review` early would show this device's member other people's answers before they
 /// submitted their own.
 pub(crate) fn should_answer_first(workspace: &Workspace, review: &Review) -> bool {
-    let Some(me) = workspace.me.filter(|_| can_read_early(workspace, review)) else { return false };
+    let Some(me) = workspace.me else { return false };
+    if workspace.visibility(review) != Visibility::Early || review.state != ReviewState::Open {
+        return false;
+    }
     let is_asked = review.assignments.get(&me).is_some_and(|it| !it.is_empty());
     let has_submitted = review.lanes.get(&me).is_some_and(|it| it.submitted.is_some());
     let others_answered = review

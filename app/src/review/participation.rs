@@ -79,7 +79,7 @@ pub(crate) fn sealed_answers_warning(workspace: &Workspace, member: &Member) -> 
     let is_sealed = |review: &Review| {
         let lane = review.lanes.get(&member.id).filter(|it| it.submitted.is_some());
         review.secrecy == Secrecy::Strict
-            && lane.is_some_and(|it| review.revealed.is_none() || it.access == LaneAccess::Sealed)
+            && lane.is_some_and(|it| review.is_secret() || it.access == LaneAccess::Sealed)
     };
     let review = workspace.reviews.values().find(|it| is_sealed(it))?;
     Some(tr!("people-remove-sealed", name = &member.name, review = &review.title))

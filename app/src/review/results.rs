@@ -7,6 +7,7 @@ pub mod trend;
 use muster_model::{
     framework::{BenchmarkFigure, Framework},
     ids::{Name, NodeId},
+    rights::Visibility,
     scoring::{
         ConditionOutcome, DimensionOutcome, Exact, LadderOutcome, MeasureOutcome, QuestionValue,
         ReviewOutcome, RungOutcome, Tier,
@@ -16,7 +17,6 @@ use muster_model::{
 
 use crate::{
     charts::{bars::ChartBar, radar::RadarAxis},
-    review::early_access,
     text::{
         explain,
         i18n::{self, tr},
@@ -264,11 +264,11 @@ impl ResultsPage {
 
 fn seal_notice(workspace: &Workspace, review: &Review) -> Option<SealNotice> {
     let sealed = review.lanes.values().filter(|it| it.access == LaneAccess::Sealed).count();
-    let is_blind = review.is_blind_phase();
+    let is_blind = review.is_secret();
     let notice = |headline: &str, sentence: String| {
         Some(SealNotice { headline: headline.to_owned(), sentence })
     };
-    if is_blind && (review.sealed || !early_access::can_read_early(workspace, review)) {
+    if is_blind && (review.sealed || workspace.visibility(review) == Visibility::OwnOnly) {
         let sentence = tr!("results-seal-own");
         return notice(tr!("results-seal-headline"), sentence.to_owned());
     }

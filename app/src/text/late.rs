@@ -11,7 +11,7 @@ use muster_model::{
     framework::Framework,
     ids::{MemberId, Name, NodeId, ReviewId},
     setting::{Setting, SettingKey},
-    workspace::{HistoryLine, Review, Workspace, decisions::LateDecision},
+    workspace::{HistoryLine, Review, Workspace, amendments::LateRemedy, decisions::LateDecision},
 };
 
 use crate::text::{
@@ -148,11 +148,55 @@ pub(crate) fn describe_new_late(before: &Workspace, current: &Workspace) -> Vec<
         let what =
             if rest > 0 { tr!("results-xray-more", places = names, n = rest) } else { names };
         sentences.push(tr!("explain-late-own", review = &review.title, what = what));
+        let remedy = current.me.and_then(|me| describe_remedy(current, review, me));
+        if let (Some(sentence), Some(remedy)) = (sentences.last_mut(), remedy) {
+            sentence.push(' ');
+            sentence.push_str(&remedy);
+        }
     }
+    sentences.extend(new_late_submissions(before, current));
     sentences.extend(rejected_events(before, current));
     let exceeded_before = explain::describe_exceeded_invitations(before);
     let exceeded = explain::describe_exceeded_invitations(current).into_iter();
     sentences.extend(exceeded.filter(|it| !exceeded_before.contains(it)));
+    sentences
+}
+
+/// Says how the late answers of `member` can still count; `None` if there are none, or they can't.
+pub(crate) fn describe_remedy(
+    workspace: &Workspace,
+    review: &Review,
+    member: MemberId,
+) -> Option<String> {
+    let remedy = workspace.late_remedy(review, member)?;
+    let name = labels::member_label(workspace, member).name;
+    Some(match remedy {
+        LateRemedy::Submit => tr!("explain-late-submit").to_owned(),
+        LateRemedy::AwaitSubmission => tr!("explain-late-await-submission", name = name),
+        LateRemedy::Accept => tr!("explain-late-accept", name = name),
+        LateRemedy::AwaitAcceptance => tr!("explain-late-await-acceptance", name = name),
+    })
+}
+
+/// Returns a sentence for each other member whose late answers the user can accept in `current`, and couldn't `before`.
+pub(crate) fn new_late_submissions(before: &Workspace, current: &Workspace) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for review in current.reviews.values() {
+        let old = before.reviews.get(&review.id);
+        let is_new = |member: &&MemberId| {
+            current.me != Some(**member)
+                && current.late_remedy(review, **member) == Some(LateRemedy::Accept)
+                && old.and_then(|it| before.late_remedy(it, **member)) != Some(LateRemedy::Accept)
+        };
+        let remedies = review
+            .lanes
+            .keys()
+            .filter(is_new)
+            .filter_map(|it| describe_remedy(current, review, *it));
+        sentences.extend(
+            remedies.map(|it| tr!("explain-late-news", review = &review.title, remedy = it)),
+        );
+    }
     sentences
 }
 
@@ -182,15 +226,21 @@ fn describe_late_change(
     }
 }
 
-/// Returns sentences about the member's own operations that arrived after the review was closed, such as an
+/// Returns sentences about the member's own operations that arrived after the review was closed or signed, such as an
 /// assignment.
 fn rejected_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     let is_rejected = |it: &&HistoryLine| {
         let changes_review = matches!(
             it.what.kind,
-            EventKind::Assigned { .. } | EventKind::Submitted(_) | EventKind::MovedDue(..)
+            EventKind::Assigned { .. }
+                | EventKind::Submitted(_)
+                | EventKind::MovedDue(..)
+                | EventKind::AcceptedLate(..)
+                | EventKind::ExcludedAnswers(..)
         );
-        it.by == current.me && it.reject_reason == Some(RejectReason::Closed) && changes_review
+        let is_late =
+            matches!(it.reject_reason, Some(RejectReason::Closed | RejectReason::AlreadySigned));
+        it.by == current.me && is_late && changes_review
     };
     let known: Vec<&HistoryLine> = before.events.iter().filter(is_rejected).collect();
     // Changing submitted answers submits them again. A rejected repeat isn't reported if an earlier submission counts.
@@ -202,7 +252,7 @@ fn rejected_events(before: &Workspace, current: &Workspace) -> Vec<String> {
     let new = current.events.iter().filter(is_rejected).filter(|it| !known.contains(it));
     let new = new.filter(|it| !is_repeated(it));
     let sentence = |it: &HistoryLine| {
-        let why = explain::describe_reject_reason(RejectReason::Closed);
+        let why = explain::describe_reject_reason(it.reject_reason.unwrap_or(RejectReason::Closed));
         tr!("explain-late-event", what = explain::describe_event(&it.what), why = why)
     };
     new.map(sentence).collect()

@@ -18,6 +18,8 @@ pub(crate) fn is_news(event: &HistoryLine) -> bool {
             event.what.kind,
             EventKind::OpenedReview(_)
                 | EventKind::Revealed(_)
+                | EventKind::AcceptedLate(..)
+                | EventKind::ExcludedAnswers(..)
                 | EventKind::Closed(_)
                 | EventKind::AskedToSign { .. }
                 | EventKind::Signed(_)

@@ -9,7 +9,7 @@ use muster_model::{
     xray::{self, XrayCheck, XrayFinding},
 };
 
-use crate::text::{i18n::tr, labels, screen::Screen};
+use crate::text::{i18n::tr, labels, remarks, screen::Screen};
 
 /// Maximum number of names in a list. The others are counted.
 const MAX_LISTED: usize = 6;
@@ -31,6 +31,10 @@ enum XrayRemedy {
     Assign,
     /// Record an agreed answer.
     Agree,
+    /// Accept a late submission.
+    AcceptLate,
+    /// Nothing: signers only have to know of it.
+    TakeNote,
     /// Plan an action.
     PlanAction,
     /// Update the actions.
@@ -43,6 +47,10 @@ enum XrayRemedy {
 fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
     match (check, state) {
         (XrayCheck::Overdue, _) => XrayRemedy::UpdateActions,
+        (XrayCheck::AcceptedLate | XrayCheck::Excluded, _) => XrayRemedy::TakeNote,
+        (XrayCheck::LateSubmission, _) | (XrayCheck::NotSubmitted, ReviewState::Revealed) => {
+            XrayRemedy::AcceptLate
+        }
         (XrayCheck::NeverTested | XrayCheck::EvidenceOld | XrayCheck::Due, ReviewState::Open) => {
             XrayRemedy::Test
         }
@@ -53,9 +61,7 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
             | XrayCheck::BelowTarget,
             _,
         ) => XrayRemedy::PlanAction,
-        (_, ReviewState::Closed) | (XrayCheck::NotSubmitted, ReviewState::Revealed) => {
-            XrayRemedy::NextReview
-        }
+        (_, ReviewState::Closed) => XrayRemedy::NextReview,
         (XrayCheck::Undecided, ReviewState::Open) => XrayRemedy::ResolveConflict,
         (XrayCheck::NotSubmitted, ReviewState::Open) => XrayRemedy::Submit,
         (XrayCheck::Unanswered | XrayCheck::ManyNotApplicable, ReviewState::Open) => {
@@ -71,6 +77,9 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
 /// Returns a sentence with the remedy that applies after the reveal, when answers can't be changed any more. `None` if
 /// the remedy is the same as in an open review.
 pub(crate) fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Option<&'static str> {
+    if (check, state) == (XrayCheck::Late, ReviewState::Revealed) {
+        return Some(tr!("results-xray-late-remedy"));
+    }
     let current_remedy = remedy(check, state);
     if current_remedy == remedy(check, ReviewState::Open) {
         return None;
@@ -79,7 +88,9 @@ pub(crate) fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Op
         XrayRemedy::Agree => Some(tr!("results-xray-agree")),
         XrayRemedy::PlanAction => Some(tr!("results-xray-plan")),
         XrayRemedy::NextReview => Some(tr!("results-xray-next-review")),
-        XrayRemedy::ResolveConflict
+        XrayRemedy::AcceptLate => Some(tr!("results-xray-accept-late")),
+        XrayRemedy::TakeNote
+        | XrayRemedy::ResolveConflict
         | XrayRemedy::Submit
         | XrayRemedy::Answer
         | XrayRemedy::GiveReason
@@ -93,7 +104,10 @@ pub(crate) fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Op
 pub(crate) fn remedy_page(check: XrayCheck, state: ReviewState) -> Screen {
     match remedy(check, state) {
         XrayRemedy::ResolveConflict => Screen::Conflicts,
-        XrayRemedy::Submit | XrayRemedy::NextReview => Screen::Overview,
+        XrayRemedy::Submit
+        | XrayRemedy::AcceptLate
+        | XrayRemedy::TakeNote
+        | XrayRemedy::NextReview => Screen::Overview,
         XrayRemedy::Answer | XrayRemedy::GiveReason | XrayRemedy::Test => Screen::Answer,
         XrayRemedy::Assign => Screen::Assign,
         XrayRemedy::Agree => Screen::Agree,
@@ -115,6 +129,19 @@ pub(crate) fn remedy_command(check: XrayCheck, state: ReviewState, first: Option
         }
         XrayRemedy::Test => format!("muster answer {question} LEVEL --basis tested --date DAY"),
         XrayRemedy::Assign => format!("muster assign MEMBER {question}"),
+        XrayRemedy::AcceptLate if check == XrayCheck::LateSubmission => {
+            "muster review accept-late MEMBER".to_owned()
+        }
+        XrayRemedy::AcceptLate => {
+            "muster submit, on their device; then, before signing: muster review accept-late MEMBER"
+                .to_owned()
+        }
+        XrayRemedy::TakeNote => tr!("results-xray-only-note").to_owned(),
+        XrayRemedy::Agree if check == XrayCheck::Late => {
+            format!(
+                "muster agree {question} LEVEL --kind KIND; or, before signing: muster review accept-late MEMBER"
+            )
+        }
         XrayRemedy::Agree => format!("muster agree {question} LEVEL --kind KIND"),
         XrayRemedy::PlanAction if check == XrayCheck::BelowTarget => {
             format!("muster action add --gap {question}")
@@ -130,6 +157,9 @@ pub(crate) fn check_title(check: XrayCheck) -> &'static str {
     match check {
         XrayCheck::Undecided => tr!("results-xray-undecided"),
         XrayCheck::NotSubmitted => tr!("results-xray-not-submitted"),
+        XrayCheck::LateSubmission => tr!("results-xray-late-submission"),
+        XrayCheck::AcceptedLate => tr!("results-xray-accepted-late"),
+        XrayCheck::Excluded => tr!("results-xray-excluded"),
         XrayCheck::Unanswered => tr!("results-xray-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-unassigned"),
         XrayCheck::BasisMoved => tr!("results-xray-basis-moved"),
@@ -151,6 +181,9 @@ pub(crate) fn check_reason(check: XrayCheck) -> &'static str {
     match check {
         XrayCheck::Undecided => tr!("results-xray-why-undecided"),
         XrayCheck::NotSubmitted => tr!("results-xray-why-not-submitted"),
+        XrayCheck::LateSubmission => tr!("results-xray-why-late-submission"),
+        XrayCheck::AcceptedLate => tr!("results-xray-why-accepted-late"),
+        XrayCheck::Excluded => tr!("results-xray-why-excluded"),
         XrayCheck::Unanswered => tr!("results-xray-why-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-why-unassigned"),
         XrayCheck::BasisMoved => tr!("results-xray-why-basis-moved"),
@@ -173,6 +206,10 @@ pub(crate) fn finding_places(
     framework: &Framework,
     finding: &XrayFinding,
 ) -> String {
+    if !finding.amendments.is_empty() {
+        let name = |it| remarks::plain_name(workspace, it);
+        return remarks::describe_amendments(&finding.amendments, &name).join("; ");
+    }
     let names: Vec<String> = if !finding.actions.is_empty() {
         finding.actions.iter().map(|it| tr!("words-quoted", text = it)).collect()
     } else if finding.questions.is_empty() {

@@ -11,6 +11,7 @@ mod input;
 mod news;
 mod perform;
 mod replies;
+mod review_names;
 mod shell;
 mod shortcuts;
 mod translator;
@@ -31,6 +32,7 @@ pub use self::closing::close_without_asking;
 use self::{
     closing::CloseGuard,
     input::{InputQueue, KeyReader},
+    review_names::ReviewNames,
     translator::FrameworkTranslator,
 };
 use crate::{
@@ -62,6 +64,7 @@ pub struct App {
     /// The node's state, with framework texts in the language of the window.
     node_state: Arc<NodeState>,
     translator: FrameworkTranslator,
+    review_names: ReviewNames,
     state: WindowState,
     drafts: PageDrafts,
     palette_input: PaletteInput,
@@ -133,6 +136,7 @@ impl App {
             bridge,
             node_state,
             translator: FrameworkTranslator::default(),
+            review_names: ReviewNames::default(),
             state,
             drafts: PageDrafts::default(),
             palette_input: PaletteInput::default(),
@@ -308,7 +312,7 @@ impl App {
         self.input.note_frame();
         shortcuts::handle_keys(ui.ctx(), &self.state, &self.node_state, &mut self.intents);
         focus::scroll_to_focus(ui.ctx());
-        let node_state = Arc::clone(&self.node_state);
+        let node_state = self.review_names.apply(&self.node_state, &self.state);
         let mut cx = PageContext {
             node_state: &node_state,
             state: &self.state,

@@ -293,8 +293,10 @@ struct RequestHandler {
 
 impl RequestHandler {
     async fn run_command(&self, command: NodeCommand, purpose: RequestPurpose) {
-        if let NodeCommand::Edit { workspace, edit: Edit::Remove(_) | Edit::RevokeDevice(_) } =
-            &command
+        if let NodeCommand::Edit {
+            workspace,
+            edit: Edit::Remove(_) | Edit::RemoveWithAnswers(_) | Edit::RevokeDevice(_),
+        } = &command
             && let Err(err) = self.handle.sync_before_removal(*workspace).await
         {
             // The sync before a removal failed. The removal still goes ahead: its dialog has warned the user.

@@ -11,6 +11,7 @@ pub mod answer;
 pub mod ask;
 pub mod assign;
 pub mod bundles;
+pub mod clock_check;
 pub mod compare;
 pub mod conflicts;
 pub mod correct;
@@ -137,6 +138,8 @@ pub struct PageDrafts {
     pub ask: ask::AskDraft,
     /// Blind reviews whose answers the user decided to read early.
     pub early_reading: early_reading::EarlyReadingDraft,
+    /// The question about a doubtful clock, which any page can raise.
+    pub clock: clock_check::ClockDraft,
     /// On Compare.
     pub compare: compare::CompareDraft,
     /// On Agree.
@@ -240,6 +243,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     join_file::ui(ui, cx);
     ask::ui(ui, cx);
     correct::ui(ui, cx);
+    clock_check::ui(ui, cx);
     // These texts wait in their drafts while another page is shown.
     let has_note =
         !cx.drafts.invite.note.trim().is_empty() && cx.state.requests.ticket.result().is_none();

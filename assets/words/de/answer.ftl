@@ -55,6 +55,7 @@ answer-sum-unsaveable =
 answer-sum-unsaveable-means = { $names }: Es fehlt etwas. Bis es ergänzt ist, zählt die frühere Antwort.
 answer-show-unsaveable = Fehlendes zeigen
 answer-submit-late = Die Antwortzeit ist vorbei: Spätere Antworten bleiben erhalten, zählen aber nicht
+answer-round-late = Die Antwortzeit ist vorbei: Änderungen zählen nur, wenn sie abgegeben und von der Moderation angenommen werden
 
 answer-filter-mine = Eigene
 answer-filter-unanswered = Offene

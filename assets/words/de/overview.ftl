@@ -74,6 +74,9 @@ overview-late-mine = { $n ->
    *[other] Zu spät geändert, zählt nicht: { $n } eigene Antworten
 }
 overview-late-decision = Zu spät, zählt nicht: { $what }
+overview-accept-late = Verspätete Antworten von { $name } annehmen
+overview-accept-late-means = Sie zählen dann im Ergebnis, und Berichte nennen, wer sie nachträglich angenommen hat. Das lässt sich nicht zurücknehmen.
+overview-accept-late-now = Annehmen
 overview-late = { $n ->
     [one] Zu spät geändert, zählt nicht: { $n } Antwort von { $name }
    *[other] Zu spät geändert, zählt nicht: { $n } Antworten von { $name }

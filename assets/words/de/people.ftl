@@ -184,6 +184,10 @@ people-remove-devices = { $n ->
 }
 people-remove-key = Neues ist dort nicht lesbar: ein neuer Schlüssel schützt, was kommt.
 people-remove-answers = Die Antworten von { $name } bleiben und zählen. Der Name trägt den Zusatz „entfernt“.
+people-deed-exclude = Mit Antworten entfernen
+people-deed-exclude-only = Antworten herausnehmen
+people-exclude-title = Die Antworten von { $name } herausnehmen?
+people-exclude-answers = Die Antworten von { $name } zählen dann in { $reviews } nicht mehr. Berichte weisen darauf hin.
 people-remove-warning =
     Was { $name } schrieb, zählt nur, wenn Leitung oder Moderation es schon erhalten haben. Im Zweifel zuerst abgleichen.
 people-remove-button = Jetzt entfernen

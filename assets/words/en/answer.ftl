@@ -55,6 +55,7 @@ answer-sum-unsaveable =
 answer-sum-unsaveable-means = { $names }: something is missing. Until you add it, the earlier answer counts.
 answer-show-unsaveable = Show what is missing
 answer-submit-late = Answering has ended: answers given now are kept, but not counted
+answer-round-late = Answering has ended: changes count only if you submit them and a facilitator accepts them
 
 answer-filter-mine = Mine
 answer-filter-unanswered = Unanswered

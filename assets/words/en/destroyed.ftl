@@ -22,6 +22,7 @@ destroyed-type-first = Type the title first
 destroyed-do = Destroy forever
 destroyed-keep = Cancel
 destroyed-first = Everything is first exported to a folder: a readable report of each review, a signed machine-readable copy, and the evidence on this device.
+destroyed-secret = Never revealed: { $titles }. Unless you reveal first, the export has only your own answers from there.
 destroyed-folder = Folder
 destroyed-folder-hint = /home/ana/security-2026
 destroyed-choose = Choose a folder

@@ -72,6 +72,9 @@ overview-late-mine = { $n ->
    *[other] Changed too late to count: { $n } answers by you
 }
 overview-late-decision = Too late to count: { $what }
+overview-accept-late = Accept late answers of { $name }
+overview-accept-late-means = They will count in the result, and reports will say that you accepted them late. This can't be undone.
+overview-accept-late-now = Accept
 overview-late = { $n ->
     [one] Changed too late to count: { $n } answer by { $name }
    *[other] Changed too late to count: { $n } answers by { $name }

@@ -184,6 +184,10 @@ people-remove-devices = { $n ->
 }
 people-remove-key = They can't read future changes, which are protected by a new key.
 people-remove-answers = Answers from { $name } stay and count. { $name } is marked as removed.
+people-deed-exclude = Remove with answers
+people-deed-exclude-only = Take answers out
+people-exclude-title = Take the answers of { $name } out?
+people-exclude-answers = The answers of { $name } will no longer count in { $reviews }. Reports will say so.
 people-remove-warning =
     Changes by { $name } will not count unless an owner or facilitator has received them. If they matter, sync first.
 people-remove-button = Remove now

@@ -12,6 +12,7 @@
 //! 1. `revocations`: read until the set of removals, revoked devices and role changes no longer changes.
 //! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
 //! 3. `closing`: read again to drop operations that are concurrent with the closing of their review.
+//! 4. `closing`: read again to drop amendments that would change a signed or closed result.
 
 mod causal_index;
 mod closing;
@@ -29,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use self::{
     causal_index::CausalIndex,
-    closing::EffectiveClosings,
+    closing::{EffectiveClosings, VoidAmendments},
     order::OperationQueue,
     receipts::Receipts,
     revocations::{Revocation, Revocations},
@@ -70,9 +71,18 @@ pub fn fold_history(
     verify_claim: VerifyClaimOf<'_>,
 ) -> ControlState {
     let past = &CausalIndex::new(entries);
+    let no_amendments = &VoidAmendments::new();
     let read = |revocations: &Revocations, receipts: &Receipts, closings: &EffectiveClosings| {
-        let context =
-            FoldContext { workspace, past, revocations, receipts, closings, verify_claim };
+        let void_amendments = no_amendments;
+        let context = FoldContext {
+            workspace,
+            past,
+            revocations,
+            receipts,
+            closings,
+            void_amendments,
+            verify_claim,
+        };
         read_operations(entries, &context)
     };
     let (no_receipts, no_closings) = (Receipts::default(), EffectiveClosings::new());
@@ -95,6 +105,21 @@ pub fn fold_history(
     if !closings.is_empty() {
         control = read(&revocations, &receipts, &closings).0;
     }
+    // Step 4.
+    let void_amendments = &closing::find_void_amendments(&control, past);
+    if !void_amendments.is_empty() {
+        let (revocations, receipts, closings) = (&revocations, &receipts, &closings);
+        let context = FoldContext {
+            workspace,
+            past,
+            revocations,
+            receipts,
+            closings,
+            void_amendments,
+            verify_claim,
+        };
+        control = read_operations(entries, &context).0;
+    }
     control
 }
 
@@ -107,6 +132,7 @@ struct FoldContext<'a> {
     receipts: &'a Receipts,
     /// The closings that take effect in reviews with concurrent operations.
     closings: &'a EffectiveClosings,
+    void_amendments: &'a VoidAmendments,
     verify_claim: VerifyClaimOf<'a>,
 }
 

@@ -57,6 +57,10 @@ pub enum EventKind {
     PassedKey(String, Option<String>),
     /// Submitted their answers to a review.
     Submitted(Option<String>),
+    /// Accepted a member's late submission in a review.
+    AcceptedLate(String, Option<String>),
+    /// Took a removed member's answers out of a review.
+    ExcludedAnswers(String, Option<String>),
     Revealed(Option<String>),
     /// Published the key to their own answers in a review, after the reveal.
     OpenedAnswers(Option<String>),

@@ -420,6 +420,10 @@ pub enum ControlOp {
         /// Ends of the logs as they had arrived.
         logs: Vec<LogCutoff>,
     },
+    /// Lets the answers count that a member submitted too late for the reveal, as far as the author had seen them.
+    AcceptLate { review: ReviewId, member: MemberId },
+    /// Takes the answers of a removed member out of a review.
+    ExcludeAnswers { review: ReviewId, member: MemberId },
     /// An operation that only a newer version knows. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
@@ -427,7 +431,7 @@ pub enum ControlOp {
 
 impl ControlOp {
     /// Number of operations that this version knows.
-    pub const KNOWN: u32 = 30;
+    pub const KNOWN: u32 = 32;
 
     /// Returns the device that the operation brings in, if it takes effect.
     pub fn admitted_card(&self) -> Option<&DeviceCard> {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
 use crate::{
     answer::{Answer, AnswerRoute, AnswerState, AnswerVersion},
-    control::op::{Role, Secrecy},
+    control::op::Role,
     edit::{Agreement, Edit, GuestEdit},
     ids::{ActionId, AssessmentId, DeviceId, MemberId, NodeId, ReviewId},
     plan::{ActionField, AuthoredEntry},
@@ -120,7 +120,8 @@ impl Workspace {
     /// [`Self::conflicts`] leaves these out, because the answers are hidden until the reveal. Only those members can
     /// resolve them.
     pub fn hidden_conflicts(&self) -> Vec<(ReviewId, MemberId)> {
-        let blind = self.reviews.values().filter(|it| it.is_blind_phase());
+        let open = self.reviews.values().filter(|it| it.state == ReviewState::Open);
+        let blind = open.filter(|it| it.is_secret());
         let all = blind.flat_map(|review| {
             review.members_with_conflicts().into_iter().map(|member| (review.id, member))
         });
@@ -153,9 +154,7 @@ impl Workspace {
         };
         let is_shown = |lane: &&LaneView| match lane.access {
             LaneAccess::Mine => true,
-            LaneAccess::Readable => {
-                review.secrecy == Secrecy::Open || self.may_record_for(lane.member)
-            }
+            LaneAccess::Readable => !review.is_secret() || self.may_record_for(lane.member),
             LaneAccess::Sealed => false,
         };
         let lanes = review.lanes.values().filter(|_| review.state == ReviewState::Open);

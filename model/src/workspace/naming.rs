@@ -2,11 +2,11 @@
 //!
 //! Two devices may give the same name concurrently. Then both items keep it, and either can be renamed.
 
-use super::{Assessment, Review, Workspace};
+use super::{Assessment, Member, Review, Workspace};
 use crate::{
     control::op::RenameTarget,
     ids::{AssessmentId, ReviewId},
-    names::is_same_name,
+    names::{is_same_name, look_alike},
 };
 
 impl Workspace {
@@ -21,7 +21,7 @@ impl Workspace {
                 others.any(|it| it.removed.is_none() && same(&it.name))
             }
             RenameTarget::Device(id) => {
-                let owns_device = |it: &&super::Member| it.devices.iter().any(|it| it.device == id);
+                let owns_device = |it: &&Member| it.devices.iter().any(|it| it.device == id);
                 let devices = self.members.values().filter(owns_device).flat_map(|it| &it.devices);
                 devices.into_iter().any(|it| it.device != id && same(&it.name))
             }
@@ -35,6 +35,18 @@ impl Workspace {
                 assessment.is_some_and(|it| self.has_other_review(it, Some(id), name))
             }
         }
+    }
+
+    /// Returns the pairs of `selected` members whose names look alike, the one who joined earlier first.
+    pub fn lookalikes(&self, selected: impl Fn(&Member) -> bool) -> Vec<(&Member, &Member)> {
+        let mut members: Vec<&Member> = self.members.values().filter(|it| selected(it)).collect();
+        members.sort_by_key(|it| it.seniority);
+        let pairs = members.iter().enumerate().filter_map(|(index, later)| {
+            let earlier =
+                members.iter().take(index).find(|it| look_alike(&it.name, &later.name))?;
+            Some((*earlier, *later))
+        });
+        pairs.collect()
     }
 
     /// Returns the title of a review. Its short id is appended if another review in the same series of assessments has

@@ -45,6 +45,7 @@ use crate::{
         AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, InviteId, KeyId, MemberId,
         NodeId, ReviewId, StreamId, WorkspaceId,
     },
+    rights::Visibility,
     workspace::{GuestHistory, QuestionHistory},
 };
 
@@ -247,6 +248,15 @@ impl WorkspaceViews {
         self.documents.lane(review, member)
     }
 
+    /// Returns whether this device's member may see the answers of `author` in `review`. A removed device keeps the
+    /// rights of its member's last role.
+    pub fn may_read_lane(&self, review: &ReviewRecord, author: MemberId) -> bool {
+        let control = self.control();
+        let me = control.member_id_of(&self.device);
+        let role = me.and_then(|it| control.members.get(&it)).map(|it| it.role);
+        me == Some(author) || review.visibility(role) != Visibility::OwnOnly
+    }
+
     /// Returns the board of `assessment`, if something was written there.
     pub fn board(&self, assessment: AssessmentId) -> Option<Board<'_>> {
         self.documents.board(assessment)
@@ -339,8 +349,9 @@ impl WorkspaceViews {
         only_member: Option<MemberId>,
     ) -> QuestionHistory {
         let record = self.control().reviews.get(&review);
-        let mut people = record.map(|it| self.documents.lane_members(it)).unwrap_or_default();
+        let mut people = record.map(|it| self.documents.counted_members(it)).unwrap_or_default();
         people.retain(|member| only_member.is_none_or(|it| it == *member));
+        people.retain(|member| record.is_some_and(|it| self.may_read_lane(it, *member)));
         let record = record.filter(|it| it.is_pinned());
         let readable = |_: ReviewId, _: MemberId| true;
         let source = self.review_source(&readable);
@@ -354,10 +365,10 @@ impl WorkspaceViews {
         }
     }
 
-    /// Returns all answers that were recorded for guests in reviews that are neither revealed nor closed.
+    /// Returns all answers that were recorded for guests in reviews that aren't closed.
     pub fn guest_history(&self) -> GuestHistory {
         let mut history = GuestHistory::new();
-        for record in self.control().reviews.values().filter(|it| !it.is_pinned()) {
+        for record in self.control().reviews.values().filter(|it| it.closing.is_none()) {
             for member in self.documents.lane_members(record) {
                 let Some(lane) = self.lane(record.id, member) else { continue };
                 let answers = lane.answers();

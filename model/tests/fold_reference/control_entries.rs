@@ -150,6 +150,12 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
                 lanes: lanes.iter().map(lane).collect(),
             }
         }
+        Operation::AcceptLate(review, who) => {
+            ControlOp::AcceptLate { review: review_at(*review), member: person(*who) }
+        }
+        Operation::ExcludeAnswers(review, who) => {
+            ControlOp::ExcludeAnswers { review: review_at(*review), member: person(*who) }
+        }
         Operation::PublishKey(review, number) => {
             ControlOp::PublishKey { review: review_at(*review), key: [published_key(*number); 32] }
         }

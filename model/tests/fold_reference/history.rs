@@ -104,6 +104,10 @@ pub(crate) enum Operation {
     },
     /// Reveals a review, and names the edits that count of each person.
     Reveal(OpIndex, Vec<(Device, HeadSet)>),
+    /// Accepts a person's late submission in a review.
+    AcceptLate(OpIndex, Device),
+    /// Takes a removed person's answers out of a review.
+    ExcludeAnswers(OpIndex, Device),
     PublishKey(OpIndex, KeyNumber),
     /// Closes a review, and names the edits that count of each person.
     CloseReview(OpIndex, Vec<(Device, HeadSet)>),
@@ -307,7 +311,7 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
         }
         let lanes = vec![(1, random.byte(8)), (3, random.byte(8))];
         let device = [1, SECOND][random.below(2)];
-        let (by, operation) = match random.below(20) {
+        let (by, operation) = match random.below(24) {
             0 => ([0, 4][random.below(2)], Operation::Reveal(review, lanes)),
             1 => ([0, 4][random.below(2)], Operation::CloseReview(review, lanes)),
             2 => (2, Operation::Sign(review)),
@@ -317,6 +321,11 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
                 let confirmed = branches[random.below(branches.len())];
                 (4, Operation::ConfirmLogs(vec![(device, vec![confirmed])]))
             }
+            6..=8 => {
+                ([0, 1, 4][random.below(3)], Operation::AcceptLate(review, [1, 3][random.below(2)]))
+            }
+            9 if random.once_in(2) => (0, Operation::Remove(3, Vec::new())),
+            10 => ([0, 1][random.below(2)], Operation::ExcludeAnswers(review, 3)),
             _ => {
                 let (heads, keeps_earlier) = (1 << random.byte(3), random.once_in(2));
                 let by = if random.once_in(3) { 3 } else { device };
@@ -447,6 +456,7 @@ fn random_operation(
         43 => Operation::SetDue(review, random.byte(3)),
         44 | 45 => Operation::RemoveReview(review),
         46 => Operation::RestoreReview(review),
+        47 if random.once_in(2) => Operation::ExcludeAnswers(review, who),
         _ => Operation::ChangeKey(random.byte(4)),
     }
 }
@@ -502,6 +512,10 @@ pub(crate) fn without_operation(
                 Operation::Submit { review: new_index(review)?, heads, keeps_earlier }
             }
             Operation::Reveal(index, it) => Operation::Reveal(new_index(index)?, it),
+            Operation::AcceptLate(index, it) => Operation::AcceptLate(new_index(index)?, it),
+            Operation::ExcludeAnswers(index, it) => {
+                Operation::ExcludeAnswers(new_index(index)?, it)
+            }
             Operation::PublishKey(index, it) => Operation::PublishKey(new_index(index)?, it),
             Operation::CloseReview(index, lanes) => {
                 Operation::CloseReview(new_index(index)?, lanes)

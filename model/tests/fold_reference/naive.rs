@@ -8,6 +8,7 @@
 //! People are identified by the number of their first device, and assessments and reviews by the index of the operation
 //! that created them. A rule returns `None` if its operation has no effect.
 
+mod amendments;
 mod authors;
 mod closing;
 mod corrections;
@@ -54,6 +55,8 @@ struct Assumptions {
     receipts: Receipts,
     /// The closing that takes effect in each closed review.
     closings: BTreeMap<OpIndex, EffectiveClosing>,
+    /// Amendments that would change a signed or closed result.
+    void_amendments: BTreeSet<OpIndex>,
 }
 
 /// Evidence that other members had received an operation before they knew of a revocation. Such an operation counts;
@@ -175,6 +178,8 @@ pub(crate) struct Review {
     pub(crate) asked_to_sign: BTreeMap<Device, Device>,
     /// Signatures: the operation and its author.
     pub(crate) signed: Vec<(OpIndex, Device)>,
+    /// People whose answers were taken out.
+    pub(crate) excluded: BTreeSet<Device>,
     pub(crate) due: u8,
     /// The removal that takes effect.
     pub(crate) removed_by: Option<OpIndex>,
@@ -247,7 +252,7 @@ pub(crate) fn causal_pasts(entries: &[HistoryEntry]) -> Vec<BTreeSet<OpIndex>> {
 ///
 /// 1. Settle the revocations without any receipts.
 /// 2. Find the receipts. If they include confirmations, settle the revocations again.
-/// 3. Choose the closings that take effect, and read once more with them.
+/// 3. Choose the closings that take effect, and read once more with them. Then do the same for void amendments.
 pub(crate) fn read<'a>(
     entries: &'a [HistoryEntry],
     causal_pasts: &'a [BTreeSet<OpIndex>],
@@ -336,11 +341,10 @@ impl<'a> ReferenceFold<'a> {
     fn read_again(&self, receipts: Receipts) -> Self {
         let closings = self.find_effective_closings(&receipts);
         let revocations = self.assumed.revocations.clone();
-        Self::read_with(
-            self.entries,
-            self.causal_pasts,
-            Assumptions { revocations, receipts, closings },
-        )
+        let mut assumed = Assumptions { revocations, receipts, closings, ..Assumptions::default() };
+        let closed = Self::read_with(self.entries, self.causal_pasts, assumed.clone());
+        assumed.void_amendments = closed.find_void_amendments();
+        Self::read_with(self.entries, self.causal_pasts, assumed)
     }
 
     /// Returns the operation to be read next: parents and confirmations come first, then the most senior member, then

@@ -78,6 +78,7 @@ struct ReviewSummary {
     /// People who are asked to sign, with the person who asked.
     asked_to_sign: BTreeMap<Device, Device>,
     signed: Vec<(OpIndex, Device)>,
+    excluded: BTreeSet<Device>,
     lanes: BTreeMap<Device, LaneSummary>,
 }
 
@@ -154,6 +155,7 @@ impl Summary {
             assigned: it.assigned.clone(),
             asked_to_sign: it.asked_to_sign.clone(),
             signed: it.signed.clone(),
+            excluded: it.excluded.clone(),
             lanes: it
                 .lanes
                 .iter()
@@ -312,6 +314,12 @@ impl Numbers {
                 .asked_to_sign
                 .iter()
                 .map(|(member, asked)| (self.people[member], self.people[&asked.by]))
+                .collect(),
+            excluded: self
+                .people
+                .iter()
+                .filter(|it| review.is_excluded(*it.0))
+                .map(|it| *it.1)
                 .collect(),
             signed: signed.map(|it| (self.indexes[&it.op], self.people[&it.by])).collect(),
             lanes: review

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 use muster_model::{
     ids::{DeviceId, FileId, MemberId, WorkspaceId},
     time::Timestamp,
-    workspace::Workspace,
+    workspace::{Review, Workspace},
 };
 
 use super::{
@@ -52,6 +52,16 @@ pub struct SyncedWorkspace {
 }
 
 impl SyncedWorkspace {
+    /// Returns the workspace with the names that members have in `review` (see [`Workspace::with_names_of`]).
+    pub fn with_names_of(self: Arc<Self>, review: &Review) -> Arc<Self> {
+        match self.workspace.with_names_of(review) {
+            Some(renamed) => {
+                Arc::new(Self { workspace: Arc::new(renamed), sync: self.sync.clone() })
+            }
+            None => self,
+        }
+    }
+
     /// Returns a device that reported that this one was removed from the workspace, over the network or by a bundle.
     pub fn removal_reporter(&self) -> Option<DeviceId> {
         let removed = Some(DisconnectReason::Removed);

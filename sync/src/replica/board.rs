@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
+    answer::Answer,
     control::op::Role,
     document::{Board, BoardEdit, DocumentKind, SharedDocument},
     edit::Agreement,
@@ -33,6 +34,11 @@ impl Replica {
         for (question, agreed) in agreed {
             self.check_question(review, &question)?;
             if let Some(it) = &agreed {
+                if let Some(value) = &it.value {
+                    let answer = Answer::new(value.clone());
+                    let framework = self.framework_of(review)?;
+                    framework.check_answer(&question, &answer).map_err(EditRefusal::from)?;
+                }
                 LimitedText::Reason.check_length(&it.reason, plan::MAX_TEXT)?;
                 for (_, text) in &it.dissent {
                     LimitedText::Dissent.check_length(text, plan::MAX_TEXT)?;
@@ -44,7 +50,7 @@ impl Replica {
     }
 
     /// Writes agreed answers or comments of `review` to its assessment's board. Agreed answers need a facilitator, and
-    /// a review that isn't closed.
+    /// a review that is neither closed nor secret: every member can read the board.
     pub(super) fn write_review_edits(
         &mut self,
         review: ReviewId,
@@ -61,6 +67,11 @@ impl Replica {
         }
         if has_agreements && review_record.state == ReviewState::Closed {
             return refuse_edit(EditRefusal::ReviewClosed);
+        }
+        let sets_agreement =
+            |it: &BoardEdit| matches!(it, BoardEdit::Agree { agreed: Some(_), .. });
+        if review_record.is_secret() && edits.iter().any(sets_agreement) {
+            return refuse_edit(EditRefusal::AgreedBeforeReveal);
         }
         self.write_board(assessment, edits, now)
     }

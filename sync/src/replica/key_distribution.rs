@@ -23,6 +23,7 @@ use muster_model::{
         op::{ControlOp, DeviceCard, Role, Secrecy, WrappedKey},
     },
     ids::{DeviceId, KeyId, MemberId, ReviewId, WorkspaceId},
+    rights::Visibility,
     time::Timestamp,
     workspace::{ReviewState, views::WorkspaceViews},
 };
@@ -324,7 +325,7 @@ impl Replica {
         let mut out = Vec::new();
         for (id, review) in &control.reviews {
             let Some(lane) = review.lanes.get(&me) else { continue };
-            if review.secrecy != Secrecy::Open && review.reveal.is_none() {
+            if review.is_secret() {
                 let keys = lane.keys.iter().filter_map(|it| self.state.keys.keyring.get(it));
                 out.extend(keys.filter_map(|it| self.share_own_lane_key(review, me, it)));
             } else if review.secrecy != Secrecy::Open {
@@ -450,8 +451,7 @@ impl Replica {
     /// Returns the operation that announces a key of `member`'s lane: with a copy for each reader while the lane is
     /// secret, and otherwise by publishing it.
     fn announce_key(&self, record: &ReviewRecord, member: MemberId, key: &ContentKey) -> ControlOp {
-        let is_secret = record.secrecy != Secrecy::Open && record.reveal.is_none();
-        let (open, wraps) = if is_secret {
+        let (open, wraps) = if record.is_secret() {
             let to = lane_readers(self.control(), member, record.secrecy);
             (None, wrap_key_for_devices(&*self.crypto, key, to))
         } else {
@@ -503,7 +503,8 @@ pub(super) fn lane_readers(
     author: MemberId,
     secrecy: Secrecy,
 ) -> Vec<&DeviceCard> {
-    let may_read_early = |role: Role| secrecy != Secrecy::Strict && role >= Role::Facilitator;
+    let may_read_early =
+        |role: Role| Visibility::before_reveal(secrecy, Some(role)) != Visibility::OwnOnly;
     let all = control
         .device_cards()
         .filter(|(member, _)| member.id == author || may_read_early(member.role));

@@ -1,7 +1,7 @@
 //! Signing a review off.
 
 use muster_model::{
-    control::op::{ControlOp, Secrecy},
+    control::op::ControlOp,
     ids::ReviewId,
     names::printable_lines,
     signing::{MAX_NOTE, SignatureClaim},
@@ -28,7 +28,7 @@ impl Replica {
     ) -> WriteResult {
         let snapshot = self.snapshot();
         let review_view = snapshot.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
-        if review_view.secrecy != Secrecy::Open && review_view.revealed.is_none() {
+        if review_view.is_secret() {
             return refuse_edit(EditRefusal::NotRevealed);
         }
         if review_view.sealed {

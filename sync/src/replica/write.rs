@@ -163,6 +163,7 @@ impl Replica {
             }
             Edit::Submit(review) => self.write_submission(review, now),
             Edit::Reveal(review) => self.write_reveal(review, now),
+            Edit::AcceptLate { review, member } => self.accept_late(review, member, now),
             Edit::CloseReview(review) => self.close_review(review, now),
             Edit::Destroy(assessment) => self.write_one(Op::Destroy { assessment }, now),
             Edit::Rename { of, to } => self.correct_name(of, &to, now),
@@ -171,6 +172,7 @@ impl Replica {
             Edit::RestoreReview(review) => self.restore_review(review, now),
             Edit::SetRole { member, role } => self.set_role(member, role, now),
             Edit::Remove(member) => self.remove_member(member, now),
+            Edit::RemoveWithAnswers(member) => self.remove_with_answers(member, now),
             Edit::RevokeDevice(device) => self.revoke_device(device, now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {
@@ -350,7 +352,7 @@ impl Replica {
             return refuse_edit(EditRefusal::Observer);
         }
         let secrecy = review_record.secrecy;
-        let is_secret = secrecy != Secrecy::Open && review_record.reveal.is_none();
+        let is_secret = review_record.is_secret();
         for op in self.announcements_to_take_over(review, me) {
             ids.push(self.write_op(op, now)?);
         }
@@ -489,7 +491,10 @@ impl Replica {
         self.write_one(Op::CloseReview { review: id, counted }, now)
     }
 
-    fn framework_of(&self, review: ReviewId) -> Result<std::sync::Arc<Framework>, WriteError> {
+    pub(super) fn framework_of(
+        &self,
+        review: ReviewId,
+    ) -> Result<std::sync::Arc<Framework>, WriteError> {
         let review_record = self.control().review(review).ok_or(EditRefusal::NoReview)?;
         self.assessment_framework(review_record.assessment)
     }

@@ -63,6 +63,8 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::Refuse(_)
         | Edit::Submit(_)
         | Edit::Reveal(_)
+        | Edit::AcceptLate { review: _, member: _ }
+        | Edit::RemoveWithAnswers(_)
         | Edit::CloseReview(_)
         | Edit::Migrate { from: _, pack: _ }
         | Edit::Destroy(_)

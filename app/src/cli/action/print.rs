@@ -24,7 +24,7 @@ struct ActionOutlook {
 
 impl ActionOutlook {
     fn new(planning: &PlanningContext) -> Self {
-        let review = planning.review.as_ref().filter(|it| !it.is_blind_phase());
+        let review = planning.review.as_ref().filter(|it| !it.is_secret());
         let Some(review) = review else { return Self { lift: None, next_rungs: Vec::new() } };
         let inputs = review.inputs.as_deref();
         Self {

@@ -5,16 +5,20 @@ use std::path::PathBuf;
 use clap::ArgGroup;
 use muster_model::{
     edit::Edit,
-    workspace::{Review, ReviewState},
+    ids::AssessmentId,
+    workspace::{Review, ReviewState, Workspace},
 };
 use serde_json::json;
 
 use super::{
-    super::{failure::Failure, find, out::CliOutput, session::CliSession, words},
+    super::{
+        clock_check::check_clock, failure::Failure, find, out::CliOutput, session::CliSession,
+        words,
+    },
     AssessmentArgument,
 };
 use crate::{
-    report::final_export::{FinalExport, FinalExportError},
+    report::final_export::{FinalExport, FinalExportError, secret_reviews_warning},
     text::labels,
 };
 
@@ -54,26 +58,23 @@ impl DestroyCommand {
         if let Some(wanted) = self.assessment.name() {
             find::check_full_name("assessment", wanted, &assessment.title, &assessment.id.short())?;
         }
-        let mut reviews: Vec<&Review> = workspace
-            .reviews
-            .values()
-            .map(AsRef::as_ref)
-            .filter(|it| it.assessment == assessment.id)
-            .collect();
-        reviews.sort_by_key(|it| it.ordinal);
-        if let Some(open) = reviews.iter().find(|it| it.state != ReviewState::Closed) {
-            return Err(Failure::failed(
-                format!("“{}” is not closed", open.title),
-                "Only an assessment that is over can be destroyed: close its reviews with `muster review close` first",
-            ));
+        let reviews = closed_reviews(workspace, assessment.id)?;
+        if let (Some(warning), Some(_)) =
+            (secret_reviews_warning(workspace, assessment.id), &self.export)
+        {
+            out.note(warning)?;
         }
         let n = words::count(reviews.len(), "review", "reviews");
-        if !self.yes {
-            return Err(Failure::decision(
+        let confirmation = if self.yes {
+            Ok(())
+        } else {
+            Err(Failure::decision(
                 format!("“{}” with {n} would be destroyed on every device", assessment.title),
                 "Use --yes to do it. It can't be undone",
-            ));
-        }
+            ))
+        };
+        let edit = Edit::Destroy(assessment.id);
+        check_clock(workspace, &edit, self.yes.into(), confirmation, out)?;
         let written = match &self.export {
             Some(folder) => {
                 let mut paths: Vec<PathBuf> = Vec::new();
@@ -87,7 +88,7 @@ impl DestroyCommand {
             }
             None => 0,
         };
-        session.edit(workspace.id, Edit::Destroy(assessment.id)).await?;
+        session.edit(workspace.id, edit).await?;
         let synced = session.synced_workspace()?;
         out.line(format!(
             "What was in “{}” is destroyed here. Every other device does the same when it next syncs",
@@ -100,6 +101,23 @@ impl DestroyCommand {
             "assessment": assessment.id, "title": assessment.title, "reviews": reviews.len(), "files": written,
         }))
     }
+}
+
+/// Returns the reviews of `assessment`. Fails if one of them isn't closed.
+fn closed_reviews(
+    workspace: &Workspace,
+    assessment: AssessmentId,
+) -> Result<Vec<&Review>, Failure> {
+    let all = workspace.reviews.values().map(AsRef::as_ref);
+    let mut reviews: Vec<&Review> = all.filter(|it| it.assessment == assessment).collect();
+    reviews.sort_by_key(|it| it.ordinal);
+    if let Some(open) = reviews.iter().find(|it| it.state != ReviewState::Closed) {
+        return Err(Failure::failed(
+            format!("“{}” is not closed", open.title),
+            "Only an assessment that is over can be destroyed: close its reviews with `muster review close` first",
+        ));
+    }
+    Ok(reviews)
 }
 
 /// Returns the error for an incomplete export. Nothing was deleted.

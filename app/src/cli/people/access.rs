@@ -20,6 +20,7 @@ use serde_json::json;
 
 use super::super::{
     UserConsent,
+    clock_check::check_clock,
     failure::Failure,
     files, find,
     out::CliOutput,
@@ -30,7 +31,7 @@ use super::super::{
 use crate::{
     review::participation::sealed_answers_warning,
     system::local_time,
-    text::{advice, i18n::tr, labels},
+    text::{advice, i18n::tr, labels, remarks},
 };
 
 /// Maximum length of the text with a recovery code, in bytes.
@@ -193,9 +194,11 @@ pub(super) async fn remove_member(
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let member = find::member_to_remove(workspace, who)?;
-    if consent == UserConsent::Missing {
-        return Err(ask_to_remove(workspace, member, warning));
-    }
+    let confirmation = match consent {
+        UserConsent::Given => Ok(()),
+        UserConsent::Missing => Err(ask_to_remove(workspace, member, warning.clone())),
+    };
+    check_clock(workspace, &Edit::Remove(member.id), consent, confirmation, out)?;
     if let Some(warning) = warning {
         out.note(format!("{warning}."))?;
     }
@@ -210,7 +213,60 @@ pub(super) async fn remove_member(
             member.name
         )
     })?;
+    if !is_me && !workspace.reviews_to_exclude_from(member.id).is_empty() {
+        let command = format!("muster members remove \"{}\" --with-answers", member.name);
+        out.note(format!("Their answers still count. `{command}` takes them out."))?;
+    }
     out.json(json!({ "removed": member.id, "name": member.name }))
+}
+
+/// Removes a member, unless that has happened, and takes their answers out of the reviews that can still change.
+pub(super) async fn remove_with_answers(
+    session: &CliSession,
+    who: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let before = session.synced_workspace()?;
+    let found = find::member(&before.workspace, who)?;
+    find::check_full_name("member", who, &found.name, &found.id.short())?;
+    // Other changes of the member should arrive first, as before any removal.
+    let warning = match found.removed {
+        None => sync_before_removal(session, &before.workspace, &found.name).await,
+        Some(_) => None,
+    };
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let member = workspace.members.get(&found.id).unwrap_or(found);
+    let name = &member.name;
+    let Some(consequence) = remarks::describe_exclusion(workspace, member) else {
+        let headline =
+            format!("{name} has no answers in a review that is neither signed nor closed");
+        return Err(Failure::failed(
+            headline,
+            "Without --with-answers, only the member is removed",
+        ));
+    };
+    if let Some(warning) = warning {
+        out.note(format!("{warning}."))?;
+    }
+    let headline = match member.removed {
+        None => format!("{name} would be removed from “{}”, with their answers", workspace.name),
+        Some(_) => format!("The answers of {name} would be taken out"),
+    };
+    let confirmation = match consent {
+        UserConsent::Given => Ok(()),
+        UserConsent::Missing => {
+            Err(Failure::decision(headline, format!("{consequence} To go on, use --yes")))
+        }
+    };
+    let edit = Edit::RemoveWithAnswers(member.id);
+    check_clock(workspace, &edit, consent, confirmation, out)?;
+    session.edit(workspace.id, edit).await?;
+    out.line(format!("{name} is removed. {consequence}"))?;
+    let reviews: Vec<_> =
+        workspace.reviews_to_exclude_from(member.id).iter().map(|it| it.id).collect();
+    out.json(json!({ "removed": member.id, "name": name, "excluded_from": reviews }))
 }
 
 /// Asks whether to remove a member, and names the consequences. `warning` is from [`sync_before_removal`].
@@ -219,6 +275,13 @@ fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>
     let devices = words::count(member.devices.len(), "device", "devices");
     let sealed = sealed_answers_warning(workspace, member).map(|it| format!(" {it}"));
     let warning: String = sealed.into_iter().chain(warning.map(|it| format!(" {it}."))).collect();
+    let can_exclude =
+        workspace.me != Some(member.id) && !workspace.reviews_to_exclude_from(member.id).is_empty();
+    let warning = if can_exclude {
+        format!(" --with-answers takes the answers out too.{warning}")
+    } else {
+        warning
+    };
     if member.guest {
         let remedy = format!("What {name} answered stays and counts.{warning} To go on, use --yes");
         return Failure::decision(
@@ -255,9 +318,11 @@ pub(super) async fn revoke_device(
     let workspace = &synced.workspace;
     let (member, card) = find::device_to_revoke(workspace, which)?;
     let (name, whose) = (&card.name, owner_phrase(workspace, member));
-    if consent == UserConsent::Missing {
-        return Err(ask_to_revoke(&synced, member, card, warning));
-    }
+    let confirmation = match consent {
+        UserConsent::Given => Ok(()),
+        UserConsent::Missing => Err(ask_to_revoke(&synced, member, card, warning.clone())),
+    };
+    check_clock(workspace, &Edit::RevokeDevice(card.device), consent, confirmation, out)?;
     if let Some(warning) = warning {
         out.note(format!("{warning}."))?;
     }

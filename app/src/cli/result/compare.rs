@@ -71,6 +71,11 @@ impl CompareCommand {
             text.unwrap_or_else(|| id.to_string())
         };
         out.line(format!("{} → {}", earlier.title, later.title))?;
+        for review in [&earlier, &later] {
+            if let Some(note) = words::partial_result(workspace, review) {
+                out.line(format!("{}: {note}", review.title))?;
+            }
+        }
         let (old_tier, new_tier) = &comparison.tier;
         let (before, after) = (words::tier(old_tier.as_ref()), words::tier(new_tier.as_ref()));
         out.line(format!("\nTier: {before} → {after} ({})", movement_label(comparison.movement)))?;

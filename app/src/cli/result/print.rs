@@ -113,7 +113,7 @@ impl ResultPrinter<'_> {
         for it in late::late_decisions(workspace, &self.context.review) {
             out.line(tr!("overview-late-decision", what = it))?;
         }
-        Ok(())
+        crate::cli::review::late::print_remarks(self.context, out)
     }
 
     /// Prints the overall figures, if the framework defines any.

@@ -7,6 +7,7 @@ use serde_json::json;
 use crate::{
     cli::{
         UserConsent,
+        clock_check::check_clock,
         failure::Failure,
         out::CliOutput,
         session::{CliSession, ReviewContext},
@@ -33,24 +34,25 @@ pub(super) async fn reveal_review(
     let context = session.selected_review_preferring(|it| it.state == ReviewState::Open)?;
     let (missing, with_conflicts) =
         (missing_respondents(&context), respondents_with_conflicts(&context));
+    let mut unfinished: Vec<UnfinishedPart> = Vec::new();
     if consent == UserConsent::Missing && context.review.state == ReviewState::Open {
         let remedy = match context.review.secrecy {
             Secrecy::Strict => {
-                "Wait for them, or use --yes: then their answers don't count. Nobody else can read them"
+                "Wait for them, or use --yes: then their answers don't count unless you accept them late. Nobody else can read them"
             }
             Secrecy::Open | Secrecy::Blind => {
                 "Wait for them, or use --yes: the answers received from them so far will count. This can't be undone"
             }
         };
-        let mut unfinished: Vec<UnfinishedPart> = Vec::new();
         if !missing.is_empty() {
             let headline = tr!("compare-not-submitted", n = missing.join(", "));
             unfinished.push(UnfinishedPart { headline, remedy });
         }
         unfinished.extend(unfinished_answers(&context));
-        check_is_finished(&unfinished)?;
     }
-    session.edit(context.workspace().id, Edit::Reveal(context.review.id)).await?;
+    let edit = Edit::Reveal(context.review.id);
+    check_clock(context.workspace(), &edit, consent, check_is_finished(&unfinished), out)?;
+    session.edit(context.workspace().id, edit).await?;
     let title = words::review(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         out.line(format!("{title} is revealed: everybody can read it. It stays closed"))?;
@@ -81,9 +83,9 @@ pub(super) async fn close_review(
         return Err(Failure::failed(format!("{title} is closed already"), ""));
     }
     // Without a reveal, members can't read each other's answers after the end either.
-    let stays_sealed = context.review.revealed.is_none() && context.review.secrecy != Secrecy::Open;
+    let stays_sealed = context.review.is_secret();
+    let mut unfinished: Vec<UnfinishedPart> = Vec::new();
     if consent == UserConsent::Missing {
-        let mut unfinished: Vec<UnfinishedPart> = Vec::new();
         if stays_sealed || !missing.is_empty() {
             let headline = match missing.as_slice() {
                 [] => format!("{title} was never revealed"),
@@ -98,11 +100,13 @@ pub(super) async fn close_review(
             };
             unfinished.push(UnfinishedPart { headline, remedy });
         }
+        unfinished.extend(late_submissions(&context));
         unfinished.extend(conflicting_agreements(&context));
         unfinished.extend(unfinished_answers(&context));
-        check_is_finished(&unfinished)?;
     }
-    session.edit(context.workspace().id, Edit::CloseReview(context.review.id)).await?;
+    let edit = Edit::CloseReview(context.review.id);
+    check_clock(context.workspace(), &edit, consent, check_is_finished(&unfinished), out)?;
+    session.edit(context.workspace().id, edit).await?;
     out.line(format!("{title} is closed"))?;
     if stays_sealed {
         out.line("It was not revealed: `muster review reveal` still lets everybody read what was submitted")?;
@@ -146,6 +150,16 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
         out.push(UnfinishedPart { headline, remedy });
     }
     out
+}
+
+/// Names the members whose late submission could still be accepted.
+fn late_submissions(context: &ReviewContext) -> Option<UnfinishedPart> {
+    let members = context.review.late_submissions.iter();
+    let names: Vec<String> = members.map(|it| words::member(context.workspace(), *it)).collect();
+    let headline = format!("{}: {}", tr!("results-xray-late-submission"), names.join(", "));
+    let remedy =
+        "`muster review accept-late MEMBER` lets them count. Or use --yes: then they never will";
+    (!names.is_empty()).then_some(UnfinishedPart { headline, remedy })
 }
 
 /// Names the questions whose agreed answer has an unresolved conflict from concurrent edits.

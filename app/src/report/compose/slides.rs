@@ -53,6 +53,12 @@ pub(in crate::report) fn compose_slides(facts: &ReportFacts) -> SlideDeck {
         let why = if is_hidden { tr!("reports-answers-hidden") } else { tr!("reports-no-result") };
         vec![text_slide(ReportSection::Result.title(), why)]
     };
+    if !facts.review.remarks.is_empty() {
+        slides.push(text_slide(
+            tr!("reports-note"),
+            &format!("{}.", facts.review.remarks.join(". ")),
+        ));
+    }
     slides.push(plan_slide(facts));
     let source = source_line(facts);
     for slide in &mut slides {

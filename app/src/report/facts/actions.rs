@@ -102,7 +102,7 @@ pub(in crate::report) fn gather_actions(
         return Vec::new();
     };
     // The next tiers depend on answers, so they are left out if answers are hidden.
-    let next_rungs = if source.review.is_blind_phase() {
+    let next_rungs = if source.review.is_secret() {
         Vec::new()
     } else {
         review::gaps(source.framework, source.review).next_rungs

@@ -100,8 +100,7 @@ fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Memb
     };
     let sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
     let is_own = source.workspace.me == Some(member.id);
-    let readable =
-        lane.filter(|_| shows_details && !sealed && (is_own || !review.is_blind_phase()));
+    let readable = lane.filter(|_| shows_details && !sealed && (is_own || !review.is_secret()));
     let removed = member.removed.as_ref().filter(|_| shows_details);
     PersonFacts {
         name: pseudonyms.name_or_empty(member.id),

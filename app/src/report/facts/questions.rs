@@ -233,7 +233,7 @@ impl QuestionFacts {
 
 impl<'a> QuestionReader<'a> {
     fn new(source: ReportSource<'a>, pseudonyms: &'a Pseudonyms) -> Self {
-        let is_blind = source.review.is_blind_phase();
+        let is_blind = source.review.is_secret();
         let spreads = source.review.disagreements.iter().enumerate().filter(|_| !is_blind);
         let seniority = |id: MemberId| {
             let member = source.workspace.members.get(&id);

@@ -1,13 +1,13 @@
 //! Points of the trend chart: the overall result of each review of an assessment.
 
 use muster_model::{
+    rights::Visibility,
     scoring::{Exact, ReviewOutcome},
     workspace::{Review, Workspace},
 };
 
 use crate::{
     charts::trend::TrendReview,
-    review::early_access,
     text::{i18n::tr, labels},
 };
 
@@ -18,7 +18,7 @@ const MAX_POINTS: usize = 8;
 /// versions of the framework. Empty if there is only one result.
 pub fn trend_points(workspace: &Workspace, review: &Review) -> Vec<TrendReview> {
     let mut all = workspace.review_series(review);
-    all.retain(|it| !it.sealed && !early_access::hides_others(workspace, it));
+    all.retain(|it| !it.sealed && workspace.visibility(it) != Visibility::OwnOnly);
     let points: Vec<TrendReview> = all
         .iter()
         .skip(all.len().saturating_sub(MAX_POINTS))

@@ -46,9 +46,7 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         Kind::Revoked(device, of) => describe_revoked_device(who, device, of.as_deref()),
         Kind::RevokedUnknown => tr!("explain-revoked-unknown", who = who),
         Kind::LeftTeam(name) => tr!("explain-out-of-team", who = who, name = name),
-        Kind::JoinedTeam(name, team) => {
-            tr!("explain-into-team", who = who, name = name, team = team)
-        }
+        Kind::JoinedTeam(name, it) => tr!("explain-into-team", who = who, name = name, team = it),
         Kind::Renamed { what, from, to } => {
             describe_renaming(who, *what, from.as_deref().unwrap_or("?"), to)
         }
@@ -59,6 +57,8 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         | Kind::AnnouncedKey(_)
         | Kind::PassedKey(..)
         | Kind::Submitted(_)
+        | Kind::AcceptedLate(..)
+        | Kind::ExcludedAnswers(..)
         | Kind::Revealed(_)
         | Kind::OpenedAnswers(_)
         | Kind::Closed(_)
@@ -93,6 +93,8 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
             tr!("explain-passed-key", who = who, whose = whose, review = title(it))
         }
         Kind::Submitted(it) => tr!("explain-submitted", who = who, review = title(it)),
+        Kind::AcceptedLate(name, it) => describe_acceptance(who, name, &title(it)),
+        Kind::ExcludedAnswers(name, it) => describe_exclusion(who, name, &title(it)),
         Kind::Revealed(it) => tr!("explain-revealed", who = who, review = title(it)),
         Kind::OpenedAnswers(it) => tr!("explain-opened-answers", who = who, review = title(it)),
         Kind::Closed(it) => tr!("explain-closed", who = who, review = title(it)),
@@ -133,6 +135,14 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::ConfirmedChanges(_)
         | Kind::Newer => String::new(),
     }
+}
+
+fn describe_acceptance(who: &str, name: &str, review: &str) -> String {
+    tr!("explain-accepted-late", who = who, name = name, review = review)
+}
+
+fn describe_exclusion(who: &str, name: &str, review: &str) -> String {
+    tr!("explain-excluded-answers", who = who, name = name, review = review)
 }
 
 /// Describes the revocation of a device. `of` is the name of its owner; `None` if the author revoked their own device.

@@ -31,6 +31,7 @@ pub(crate) fn describe_refusal(it: &EditRefusal) -> String {
         EditRefusal::MemberRemoved => tr!("explain-refusal-member-removed"),
         EditRefusal::DeviceRevoked => tr!("explain-refusal-device-revoked"),
         EditRefusal::OnlyFacilitatorsAgree => tr!("explain-refusal-only-facilitators-agree"),
+        EditRefusal::AgreedBeforeReveal => tr!("explain-refusal-agreed-before-reveal"),
         EditRefusal::OnlyFacilitatorsPlan => tr!("explain-refusal-only-facilitators-plan"),
         EditRefusal::ActionOwnerUnknown => tr!("explain-refusal-action-owner-unknown"),
         EditRefusal::AssignedStranger => tr!("explain-refusal-assigned-stranger"),
@@ -41,13 +42,12 @@ pub(crate) fn describe_refusal(it: &EditRefusal) -> String {
             return tr!("explain-refusal-no-question", question = question.as_str());
         }
         EditRefusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
+        EditRefusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
         EditRefusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
         EditRefusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
         EditRefusal::OtherFramework => tr!("explain-refusal-other-framework"),
         EditRefusal::NothingToSign => tr!("explain-refusal-nothing-to-sign"),
-        EditRefusal::ResultMoved { fingerprint } => {
-            return tr!("explain-refusal-result-moved", fingerprint = fingerprint);
-        }
+        EditRefusal::ResultMoved { fingerprint } => return describe_moved_result(fingerprint),
         EditRefusal::NoKey => tr!("explain-refusal-no-key"),
         EditRefusal::LastOwner => tr!("explain-refusal-last-owner"),
         EditRefusal::OtherCode => tr!("explain-refusal-other-code"),
@@ -86,6 +86,10 @@ fn item_name(it: NamedItem) -> &'static str {
         NamedItem::Scope => tr!("explain-named-scope"),
         NamedItem::Review => tr!("explain-named-review"),
     }
+}
+
+fn describe_moved_result(fingerprint: &str) -> String {
+    tr!("explain-refusal-result-moved", fingerprint = fingerprint)
 }
 
 fn describe_long_text(what: LimitedText, most: usize) -> String {

@@ -300,6 +300,8 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::BeganAssessment(text("Security")),
         EventKind::OpenedReview(text("H2")),
         EventKind::PassedKey(text("Ben"), review.clone()),
+        EventKind::AcceptedLate(text("Ben"), review.clone()),
+        EventKind::ExcludedAnswers(text("Ben"), review.clone()),
         EventKind::SetKey,
         EventKind::ChangedKey,
         EventKind::ChangedRole(text("Ben"), Role::Facilitator),

@@ -27,7 +27,7 @@ use muster_sync::{
 };
 
 use super::{describe_event, describe_reject_reason, events::list_first_names};
-use crate::text::{i18n::tr, labels};
+use crate::text::{i18n::tr, labels, remarks};
 
 /// Maximum number of questions named in one sentence.
 const MAX_LISTED: usize = 5;
@@ -37,6 +37,7 @@ pub(crate) fn describe_notes(workspace: &Workspace) -> Vec<String> {
     let warnings = workspace.warnings.iter().map(describe_warning);
     let mut notes = describe_own_losses(workspace);
     notes.extend(describe_exceeded_invitations(workspace));
+    notes.extend(remarks::describe_lookalikes(workspace));
     notes.extend(warnings);
     notes
 }

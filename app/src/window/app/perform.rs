@@ -97,6 +97,9 @@ impl App {
         }
         self.state.toasts.close_replaceable();
         let Some(workspace) = self.state.workspace(&self.node_state) else { return };
+        let Some(edit) = self.drafts.clock.admit(workspace, edit, self.bridge.now()) else {
+            return;
+        };
         let undo = self.state.undo.inverse(workspace, &edit);
         let baseline_change = describe_new_baselines(workspace, &edit);
         let id = workspace.id;

@@ -18,6 +18,7 @@ use super::{
     files::{self, BackgroundTask},
 };
 use crate::{
+    report::final_export,
     system::local_time,
     text::{i18n::tr, labels},
     theme::{self, icon},
@@ -132,7 +133,11 @@ fn draw_destroyed_assessment(ui: &mut Ui, workspace: &Workspace, destroyed: &Des
         text::body(ui, &tr!("destroyed-by", who = &by, day = &day, n = n));
         for review in reviews {
             for it in &review.signed {
-                let who = labels::member_label(workspace, it.by).name;
+                let fixed = review.fixed_names.as_ref().and_then(|names| names.people.get(&it.by));
+                let who = fixed.map_or_else(
+                    || labels::member_label(workspace, it.by).name,
+                    |it| it.name.clone(),
+                );
                 let day = labels::format_day(local_time::local_day(it.at));
                 let signed = match signed_tier(workspace, destroyed, it) {
                     Some(tier) => tr!(
@@ -176,6 +181,9 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
         let title = tr!("destroyed-dialog-title", title = &assessment.title);
         dialog::head(ui, &title, tr!("destroyed-dialog-text"));
         ui.add_enabled_ui(!dialog.is_exporting, |ui| draw_export_choice(ui, &mut dialog));
+        if let Some(warning) = final_export::secret_reviews_warning(workspace, assessment.id) {
+            feedback::warning_card(ui, &warning, "");
+        }
         field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);
         if let Some(problem) = cx.state.requests.final_export.error() {
             feedback::error_card(ui, &problem.headline, &problem.remedy, None);

@@ -64,6 +64,8 @@ pub enum OverviewDialog {
     Reveal,
     /// Confirmation before the review is closed.
     Close,
+    /// Confirmation before the late answers of this member are accepted.
+    AcceptLate(MemberId),
     /// Correction of title and due date.
     Correct,
     /// Confirmation before all answers of this member are cleared.
@@ -105,7 +107,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         }
         draw_next_review(ui, page.next_review.as_deref());
         draw_responsible_role(ui, page.why_not_facilitator);
-        draw_answer_check(ui, &page.answer_check);
+        draw_answer_check(ui, &page.answer_check, read_only, &dialog);
         draw_lost_changes(ui, &page.lost, &mut intents);
         draw_open_tasks(ui, &page, &mut intents);
         draw_dimensions(ui, &page);
@@ -117,7 +119,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         cx.push_intent(Intent::Go(Screen::Room));
     }
     cx.intents.extend(intents);
-    draw_dialogs(ui, cx, &page.controls);
+    draw_dialogs(ui, cx, &page);
 }
 
 /// Draws the buttons beside the title. Returns whether the page Room is to open.
@@ -225,7 +227,12 @@ fn draw_next_step(ui: &mut Ui, next: &NextStep) -> bool {
 }
 
 /// Draws notes about submitted answers, signs of tampering first.
-fn draw_answer_check(ui: &mut Ui, check: &AnswerCheck) {
+fn draw_answer_check(
+    ui: &mut Ui,
+    check: &AnswerCheck,
+    read_only: Option<&str>,
+    dialog: &Cell<OverviewDialog>,
+) {
     for (headline, remedy) in &check.alarms {
         feedback::error_card(ui, headline, remedy, None);
         ui.add_space(theme::S);
@@ -242,7 +249,13 @@ fn draw_answer_check(ui: &mut Ui, check: &AnswerCheck) {
             text::muted(ui, note);
         });
     }
-    if !check.notes.is_empty() || check.own_note.is_some() {
+    for (member, name) in &check.acceptable {
+        let label = tr!("overview-accept-late", name = name);
+        if Button::secondary(&label).icon(icon::CIRCLE_CHECK).why_not(read_only).ui(ui).clicked() {
+            dialog.set(OverviewDialog::AcceptLate(*member));
+        }
+    }
+    if !check.notes.is_empty() || check.own_note.is_some() || !check.acceptable.is_empty() {
         ui.add_space(theme::M);
     }
 }
@@ -422,7 +435,8 @@ fn draw_person(ui: &mut Ui, person: &PersonProgress, dialog: &Cell<OverviewDialo
     });
 }
 
-fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, controls: &ReviewControls) {
+fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &OverviewPage) {
+    let controls = &page.controls;
     let Some(review) = cx.review().map(|it| it.id) else { return };
     let dialog = cx.drafts.overview.dialog;
     let result = match dialog {
@@ -441,14 +455,33 @@ fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, controls: &ReviewControls
         OverviewDialog::Close if !controls.can_close => DialogResult::Dismissed,
         OverviewDialog::Reveal => draw_reveal_dialog(ui, controls),
         OverviewDialog::Close => draw_close_dialog(ui, cx, controls),
+        OverviewDialog::AcceptLate(member) => draw_accept_dialog(ui, &page.answer_check, member),
     };
     if result == DialogResult::With(true) {
-        let closes = dialog == OverviewDialog::Close;
-        cx.edit(if closes { Edit::CloseReview(review) } else { Edit::Reveal(review) });
+        cx.edit(if let OverviewDialog::AcceptLate(member) = dialog {
+            Edit::AcceptLate { review, member }
+        } else if dialog == OverviewDialog::Close {
+            Edit::CloseReview(review)
+        } else {
+            Edit::Reveal(review)
+        });
     }
     if result != DialogResult::Open {
         cx.drafts.overview.dialog = OverviewDialog::Closed;
     }
+}
+
+/// Draws the dialog that confirms accepting the late answers of `member`. It closes once that is no longer possible.
+fn draw_accept_dialog(ui: &mut Ui, check: &AnswerCheck, member: MemberId) -> DialogResult<bool> {
+    let Some((_, name)) = check.acceptable.iter().find(|it| it.0 == member) else {
+        return DialogResult::Dismissed;
+    };
+    let title = tr!("overview-accept-late", name = name);
+    dialog::show(ui, &title, CONFIRMATION_WIDTH, |ui| {
+        dialog::head(ui, &title, tr!("overview-accept-late-means"));
+        let confirm = Button::danger(tr!("overview-accept-late-now"));
+        dialog::choice(ui, Button::secondary(tr!("overview-not-yet")), confirm)
+    })
 }
 
 /// Draws the dialog that confirms the reveal. Returns whether the user confirms it.

@@ -201,6 +201,8 @@ impl UndoHistory {
             | Edit::OpenReview { .. }
             | Edit::Submit(_)
             | Edit::Reveal(_)
+            | Edit::AcceptLate { .. }
+            | Edit::RemoveWithAnswers(_)
             | Edit::CloseReview(_)
             | Edit::Destroy(_)
             | Edit::Remove(_)

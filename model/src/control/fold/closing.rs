@@ -18,6 +18,7 @@ use std::{
 use super::{
     causal_index::CausalIndex,
     receipts::Receipts,
+    rules::RejectReason,
     state::{ControlState, ReviewRecord},
 };
 use crate::{
@@ -48,6 +49,8 @@ pub(super) struct ReviewOps {
     pub(super) closings: Vec<AuthoredOperation>,
     /// Reveals by facilitators and owners, including those that were rejected as a repetition.
     pub(super) reveals: Vec<AuthoredOperation>,
+    /// Amendments by members with the right to them, including those that were rejected as a repetition.
+    pub(super) amendments: Vec<EnvelopeId>,
 }
 
 /// The closing that takes effect in a review.
@@ -167,4 +170,34 @@ pub(super) fn find_concurrent_closings(
         }
     }
     closings
+}
+
+/// Amendments that came too late, each with the reason.
+pub(super) type VoidAmendments = BTreeMap<EnvelopeId, RejectReason>;
+
+/// Returns the amendments that would change a closed or signed result.
+///
+/// An amendment is void if the author of the closing hadn't seen it. It is also void if a signer hadn't seen it, unless
+/// another member signed the amended result without knowing of that signature. In a closed review only the signatures
+/// matter that the author of the closing had seen, so that a later one can't change the result.
+pub(super) fn find_void_amendments(control: &ControlState, past: &CausalIndex) -> VoidAmendments {
+    let mut void = VoidAmendments::new();
+    for (id, ops) in &control.review_ops {
+        let Some(record) = control.reviews.get(id) else { continue };
+        let is_in_time =
+            |op: &EnvelopeId| record.closing.as_ref().is_none_or(|it| past.includes(it.op, *op));
+        for amendment in &ops.amendments {
+            let signatures = record.signed.iter().map(|it| it.op).filter(is_in_time);
+            let (aware, unaware): (Vec<EnvelopeId>, Vec<EnvelopeId>) =
+                signatures.partition(|it| past.includes(*it, *amendment));
+            let signs_amended =
+                |it: &EnvelopeId| !unaware.iter().any(|other| past.includes(*it, *other));
+            if !is_in_time(amendment) {
+                void.insert(*amendment, RejectReason::Closed);
+            } else if !unaware.is_empty() && !aware.iter().any(signs_amended) {
+                void.insert(*amendment, RejectReason::AlreadySigned);
+            }
+        }
+    }
+    void
 }

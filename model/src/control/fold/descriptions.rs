@@ -95,6 +95,8 @@ impl EventDescriber<'_> {
                 EventKind::PassedKey(self.member_name(*member), self.review_title(*review))
             }
             Op::Submit { review, .. } => EventKind::Submitted(self.review_title(*review)),
+            Op::AcceptLate { review, member } => self.describe_acceptance(*review, *member),
+            Op::ExcludeAnswers { review, member } => self.describe_exclusion(*review, *member),
             Op::Reveal { review, .. } => EventKind::Revealed(self.review_title(*review)),
             Op::PublishKey { review, .. } => EventKind::OpenedAnswers(self.review_title(*review)),
             Op::CloseReview { review, .. } => EventKind::Closed(self.review_title(*review)),
@@ -139,6 +141,14 @@ impl EventDescriber<'_> {
         let is_scope = matches!(of, RenameTarget::Scope(_));
         let to = if is_scope { single_line_or_empty(to) } else { single_line(to) };
         EventKind::Renamed { what, from, to }
+    }
+
+    fn describe_acceptance(&self, review: ReviewId, member: MemberId) -> EventKind {
+        EventKind::AcceptedLate(self.member_name(member), self.review_title(review))
+    }
+
+    fn describe_exclusion(&self, review: ReviewId, member: MemberId) -> EventKind {
+        EventKind::ExcludedAnswers(self.member_name(member), self.review_title(review))
     }
 
     fn describe_revocation(&self, device: DeviceId) -> EventKind {

@@ -7,7 +7,9 @@
 //! target that are concurrent with it (see `revocations`), unless other members had received them first (see
 //! `receipts`).
 
+mod amendments;
 mod corrections;
+mod fixed_names;
 mod joining;
 mod reviews;
 mod rights;
@@ -61,6 +63,10 @@ pub enum RejectReason {
     ForeignKey,
     SealedReview,
     NoLane,
+    NothingLate,
+    StillMember,
+    AlreadyExcluded,
+    AlreadySigned,
     DuplicateId,
     AuthorRemoved,
     DeviceRevoked,
@@ -93,6 +99,8 @@ impl RejectReason {
                 | Self::Destroyed
                 | Self::StillOpen
                 | Self::AlreadyRevealed
+                | Self::NothingLate
+                | Self::AlreadyExcluded
                 | Self::AlreadyRemoved
                 | Self::AlreadyRevoked
                 | Self::ReviewRemoved
@@ -148,6 +156,10 @@ impl PendingOperation<'_> {
             ControlOp::LaneKey { .. } => self.apply_lane_key(author?),
             ControlOp::Submit { .. } => self.apply_submission(author?),
             ControlOp::Reveal { review, lanes } => self.apply_reveal(author?, *review, lanes),
+            ControlOp::AcceptLate { review, member } => self.accept_late(author?, *review, *member),
+            ControlOp::ExcludeAnswers { review, member } => {
+                self.exclude_answers(author?, *review, *member)
+            }
             ControlOp::PublishKey { review, key } => self.publish_key(author?, *review, *key),
             ControlOp::CloseReview { review, counted } => {
                 self.close_review(author?, *review, counted)

@@ -17,14 +17,20 @@ use crate::{
             receipts::LogConfirmation,
             rules::RejectReason,
         },
-        op::{AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, Role, Secrecy, SignedState},
+        op::{
+            AuthoredOperation, ControlEntry, DeviceCard, LogCutoff, RenameTarget, Role, Secrecy,
+            SignedState,
+        },
     },
     ids::{
         AssessmentId, DeviceId, EditId, EnvelopeId, InviteId, KeyId, MemberId, NodeId, ReviewId,
         StreamId,
     },
     time::{Date, Timestamp},
-    workspace::{Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState},
+    workspace::{
+        Assessment, HistoryLine, Invite, JoinRequest, Member, ReviewAlarm, ReviewState,
+        amendments::Amendment, fixed_names::FixedNames,
+    },
 };
 
 /// The control history of a workspace, folded.
@@ -81,6 +87,16 @@ pub struct ControlState {
     pub(super) review_ops: BTreeMap<ReviewId, ReviewOps>,
     /// Every change of a team, in the order of the history: operation, member, and name of the team (empty for none).
     pub(super) team_changes: Vec<(EnvelopeId, MemberId, String)>,
+    /// Names over time of everything that was renamed, except devices.
+    pub(super) name_histories: BTreeMap<RenameTarget, NameHistory>,
+}
+
+/// Names of a member or another item over time.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct NameHistory {
+    pub(super) first: String,
+    /// Every later name with the operation that gave it, in the order of the history.
+    pub(super) later: Vec<(EnvelopeId, String)>,
 }
 
 /// Whether a recovery code still works.
@@ -166,6 +182,10 @@ pub struct ReviewRecord {
     pub asked_to_sign: BTreeMap<MemberId, AuthoredOperation>,
     /// Signatures, in the order of the history.
     pub signed: Vec<SignatureRecord>,
+    /// Accepted late submissions and excluded answers, in the order of the history.
+    pub amendments: Vec<Amendment>,
+    /// Names and titles at the first signature or the closing; `None` until then.
+    pub fixed_names: Option<Arc<FixedNames>>,
     /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this
     /// one.
     pub removed: Option<AuthoredOperation>,
@@ -420,6 +440,24 @@ impl ReviewRecord {
     /// Returns the participants: members who are assigned, have a key, or are named by the reveal.
     pub fn participants(&self) -> BTreeSet<MemberId> {
         self.assignments.keys().chain(self.lanes.keys()).copied().collect()
+    }
+
+    /// Returns whether the answers of `member` were taken out of the review.
+    pub fn is_excluded(&self, member: MemberId) -> bool {
+        self.amendments.iter().any(|it| it.excludes(member))
+    }
+
+    /// Returns the members with a submission that came too late for the reveal and can still be accepted.
+    pub fn late_submissions(&self) -> BTreeSet<MemberId> {
+        if self.state != ReviewState::Revealed || !self.signed.is_empty() {
+            return BTreeSet::new();
+        }
+        let is_late = |lane: &LaneRecord| {
+            lane.latest.iter().flat_map(|it| &it.heads).any(|it| !lane.counts(&[*it]))
+        };
+        let late =
+            self.lanes.iter().filter(|(member, it)| is_late(it) && !self.is_excluded(**member));
+        late.map(|(member, _)| *member).collect()
     }
 
     /// Returns whether only pinned answers count: after the reveal or the closing.

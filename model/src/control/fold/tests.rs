@@ -1,5 +1,6 @@
 //! Tests of the fold: control histories written as short scripts, and properties of every history.
 
+mod amendments;
 mod closing;
 mod corrections;
 mod laws;
@@ -52,6 +53,7 @@ const DAY: u64 = 86_400_000;
 /// - `keys REVIEW MEMBER KEY [openly] [DEVICE…]` passes on the member's lane key: to these devices, or `openly` to all
 /// - `submits REVIEW EDITS`, or `adds REVIEW EDITS` if the device can't read what the member submitted before
 /// - `reveals REVIEW MEMBER=EDITS…`, `publishes REVIEW KEY`, `closes REVIEW [MEMBER=EDITS…] [board=EDITS]`
+/// - `accepts REVIEW MEMBER` accepts a late submission, `excludes REVIEW MEMBER` takes answers out
 /// - `approvers REVIEW ADDED [REMOVED]`, `signs REVIEW [NOTE]`
 /// - `renames KIND ID NAME`, `dates REVIEW DAY`, `drops REVIEW`, `restores REVIEW`, `destroys ASSESSMENT`
 #[derive(Default)]
@@ -284,6 +286,8 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         "keys" => parse_lane_key(words),
         "submits" | "adds" => parse_submission(verb, words),
         "reveals" => parse_reveal(words),
+        "accepts" => ControlOp::AcceptLate { review: review(), member: member(words[1]) },
+        "excludes" => ControlOp::ExcludeAnswers { review: review(), member: member(words[1]) },
         "publishes" => ControlOp::PublishKey { review: review(), key: bytes(words[1]) },
         "closes" => {
             ControlOp::CloseReview { review: review(), counted: parse_counted_heads(&words[1..]) }

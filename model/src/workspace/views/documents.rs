@@ -364,6 +364,13 @@ impl DocumentStore {
         people
     }
 
+    /// Returns [`Self::lane_members`] without those whose answers are excluded.
+    pub(super) fn counted_members(&self, record: &ReviewRecord) -> BTreeSet<MemberId> {
+        let mut people = self.lane_members(record);
+        people.retain(|it| !record.is_excluded(*it));
+        people
+    }
+
     /// Finds `heads` in a lane.
     pub(super) fn present_edits(&self, lane: StreamId, heads: &[EditId]) -> PresentEdits {
         if self.lazy_lanes.get(&lane).is_some_and(|it| it.lane.heads == heads) {

@@ -11,12 +11,10 @@ use std::{
 use super::{documents::PresentEdits, review::ReviewSource};
 use crate::{
     answer::{Answer, AnswerState},
-    control::{
-        fold::{LaneRecord, ReviewRecord},
-        op::{Role, Secrecy},
-    },
+    control::fold::{LaneRecord, ReviewRecord},
     ids::{EditId, MemberId, NodeId, ReviewId, StreamId},
     map_diff,
+    rights::Visibility,
     workspace::{LaneAccess, LaneView, ReviewAlarm},
 };
 
@@ -147,13 +145,7 @@ fn lane_access(source: &ReviewSource<'_>, record: &ReviewRecord, member: MemberI
         (source.readable)(record.id, member)
     } else {
         // The member has announced no key, so nothing is written yet. Predict whether this device will get the key.
-        mine || match record.secrecy {
-            Secrecy::Open => true,
-            Secrecy::Blind => {
-                record.reveal.is_some() || source.my_role() >= Some(Role::Facilitator)
-            }
-            Secrecy::Strict => record.reveal.is_some(),
-        }
+        mine || record.visibility(source.my_role()) != Visibility::OwnOnly
     };
     match (readable, mine) {
         (true, true) => LaneAccess::Mine,

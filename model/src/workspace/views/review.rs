@@ -94,18 +94,21 @@ impl ReviewSource<'_> {
         settings::effective_settings(self.control, &page, &scopes, review)
     }
 
-    /// Returns the team of each member with a lane: at the closing of the review if results depend on teams, otherwise
-    /// today's.
+    /// Returns the team of each member with a lane: at the closing of the review if results depend on teams. Otherwise
+    /// it is the team that was fixed with the member's name, else today's.
     fn member_teams(
         &self,
         framework: &Framework,
         record: &ReviewRecord,
         lanes: &BTreeMap<MemberId, LaneView>,
     ) -> BTreeMap<MemberId, String> {
+        let fixed_team = |it: &MemberId| record.fixed_names.as_ref()?.people.get(it)?.team.clone();
         let team = |it: &MemberId| {
             let team = if framework.counts_teams() {
                 let (_, team) = role_and_team(self.control, record, *it)?;
                 team?
+            } else if let Some(team) = fixed_team(it) {
+                team
             } else {
                 self.control.members.get(it)?.team_name()?.to_owned()
             };
@@ -216,7 +219,7 @@ impl ReviewCache {
     ) {
         for review in saved.reviews.values() {
             let Some(record) = source.control.reviews.get(&review.id) else { continue };
-            let people = source.documents.lane_members(record);
+            let people = source.documents.counted_members(record);
             let restore_lane = |member: &MemberId| {
                 let complete = lanes.get(&StreamId::lane(review.id, *member));
                 let lane = match review.lanes.get(member).zip(complete) {
@@ -243,7 +246,7 @@ impl ReviewCache {
         let mut old_cache = std::mem::take(&mut self.reviews);
         let shown = source.control.reviews.iter().filter(|(_, it)| it.removed.is_none());
         for (id, record) in shown {
-            let people = source.documents.lane_members(record);
+            let people = source.documents.counted_members(record);
             let cache_key = ReviewCacheKey::new(source, record, &people);
             let entry = match old_cache.remove(id) {
                 Some(entry) if entry.cache_key == cache_key => CachedReview { cache_key, ..entry },
@@ -320,11 +323,14 @@ fn build_review(
         revealed: record.reveal.as_ref().map(|it| it.at),
         ordinal: record.ordinal,
         as_of: as_of(record, cached),
-        assignments: record.assignments.clone(),
+        assignments: counted_assignments(record),
         settings: source.shown_settings(record, framework, &counted),
         sealed: cached.values().any(|it| it.is_incomplete),
         board: build_board(source, record, framework, &lanes),
         lanes,
+        late_submissions: record.late_submissions(),
+        amendments: record.amendments.clone(),
+        fixed_names: record.fixed_names.clone(),
         inputs: None,
         result: None,
         disagreements: DerivedValue::default(),
@@ -339,6 +345,19 @@ fn build_review(
         review.set_result(framework, inputs, Arc::clone(scored.outcome()));
         scored
     });
+    set_fingerprint(&mut review, source, record, cached, &counted);
+    (review, scored)
+}
+
+/// Sets the fingerprint of a scored review. `counted` are the settings that its result was computed with.
+fn set_fingerprint(
+    review: &mut Review,
+    source: &ReviewSource<'_>,
+    record: &ReviewRecord,
+    cached: &BTreeMap<MemberId, CachedLane>,
+    counted: &ReviewSettings,
+) {
+    let framework = review_framework(source, record);
     let counting = cached.iter().filter(|(_, it)| !it.heads.is_empty());
     let counts_teams = framework.is_some_and(|it| it.counts_teams());
     let counted_teams = review.inputs.as_ref().filter(|_| counts_teams);
@@ -347,7 +366,7 @@ fn build_review(
         framework: assessment.map_or(FrameworkHash::from_bytes([0; 32]), |it| it.framework),
         lanes: counting.map(|(member, it)| (*member, it.heads.clone())).collect(),
         board: &review.board,
-        settings: &counted,
+        settings: counted,
         teams: counted_teams.map_or(&BTreeMap::new(), |it| &it.teams),
         as_of: review.as_of,
     }
@@ -355,7 +374,13 @@ fn build_review(
     let tier = review.result.as_ref().and_then(|it| it.tier.as_ref()).map(|it| &it.id);
     review.fingerprint = fingerprint_text(&inputs_hash, tier);
     review.inputs_hash = inputs_hash.to_string();
-    (review, scored)
+}
+
+/// Returns the assignments, without those of members whose answers are excluded.
+fn counted_assignments(record: &ReviewRecord) -> BTreeMap<MemberId, BTreeSet<NodeId>> {
+    let mut assignments = record.assignments.clone();
+    assignments.retain(|member, _| !record.is_excluded(*member));
+    assignments
 }
 
 /// Returns the inputs for scoring `review`. Parts that equal those of `previous` reuse its `Arc`s, so that only the

@@ -129,6 +129,9 @@ impl ReferenceFold<'_> {
         for review_index in self.reviews.keys().copied().collect::<Vec<_>>() {
             let is_excluded = self.is_excluded_by_closing(review_index, index);
             let review = self.reviews.get_mut(&review_index).unwrap();
+            if review.is_open() && !is_excluded && review.signed.is_empty() {
+                review.excluded.remove(&member);
+            }
             if review.is_open() && !is_excluded && review.assigned_before_removal.remove(&member) {
                 review.assigned.insert(member);
             }

@@ -80,6 +80,8 @@ impl ReferenceFold<'_> {
                 }
                 Some(())
             }
+            Operation::AcceptLate(review, whose) => self.accept_late(index, author, review, whose),
+            Operation::ExcludeAnswers(review, whose) => self.exclude(index, author, review, whose),
             Operation::Sign(review) => self.sign(index, author, review),
             _ => None,
         }
@@ -105,6 +107,7 @@ impl ReferenceFold<'_> {
             lanes: BTreeMap::new(),
             asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
+            excluded: BTreeSet::new(),
             due: 0,
             removed_by: None,
         };
@@ -326,7 +329,7 @@ impl ReferenceFold<'_> {
 
 /// Returns the submitted edits of a lane, if only the operations in `seen` are known. Each submission replaces those
 /// that its author had seen; one that keeps earlier submissions replaces only those from the same device.
-fn submitted_at(
+pub(super) fn submitted_at(
     entries: &[HistoryEntry],
     causal_pasts: &[BTreeSet<OpIndex>],
     lane: &Lane,

@@ -248,7 +248,7 @@ pub fn record_all(review: &Review, unanimous: &[NodeId]) -> Edit {
 
 /// Returns why nothing can be agreed on, if so.
 pub fn why_not(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    let is_blind = review.is_blind_phase();
+    let is_blind = review.is_secret();
     match (workspace.my_role(), review.state) {
         (None, _) => rights::why_outside(workspace),
         (Some(Role::Observer | Role::Respondent), _) => Some(tr!("agree-not-mine")),

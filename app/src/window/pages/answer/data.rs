@@ -266,14 +266,16 @@ impl SubmissionState {
         submitted: Option<&SubmissionRecord>,
         answered: usize,
     ) -> Self {
-        let is_open = context.review.state == ReviewState::Open;
+        let (review, is_open) = (context.review, context.review.state == ReviewState::Open);
+        let has_late = context.lane().is_some_and(|it| !it.late.is_empty());
+        let takes_submission = is_open || (has_late && review.can_be_amended());
         match submitted {
             // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if
             // the answer was changed on a device that didn't know of the submission yet.
-            Some(it) if it.changed == 0 || !is_open => Self::Done,
+            Some(it) if it.changed == 0 || !takes_submission => Self::Done,
             Some(_) | None => match why_not(context) {
                 Some(reason) => Self::Refused(reason),
-                None if !is_open => Self::Refused(tr!("answer-submit-late")),
+                None if !takes_submission => Self::Refused(tr!("answer-submit-late")),
                 None if answered == 0 => Self::Refused(tr!("answer-first")),
                 None => Self::Offered,
             },
@@ -468,6 +470,9 @@ fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
     match (context.review.state, context.review.secrecy) {
         (ReviewState::Open, Secrecy::Blind) => Some(tr!("answer-round-blind")),
         (ReviewState::Open, Secrecy::Strict) => Some(tr!("answer-round-strict")),
+        (ReviewState::Revealed, _) if context.review.can_be_amended() => {
+            Some(tr!("answer-round-late"))
+        }
         (ReviewState::Revealed, _) => Some(tr!("answer-round-revealed")),
         (ReviewState::Open, Secrecy::Open) | (ReviewState::Closed, _) => None,
     }
@@ -476,7 +481,8 @@ fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
 fn last_submission(context: &AnswerContext<'_>) -> Option<SubmissionRecord> {
     let lane = context.lane()?;
     let (at, _) = lane.submitted.as_ref()?;
-    let changed = if context.review.state == ReviewState::Open {
+    let is_waiting = context.review.late_submissions.contains(&lane.member);
+    let changed = if context.review.state == ReviewState::Open || is_waiting {
         lane.answers.values().filter(|it| it.now.at > *at).count()
     } else {
         lane.late.len()

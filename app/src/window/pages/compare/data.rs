@@ -11,12 +11,13 @@ use muster_model::{
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
+    rights::Visibility,
     workspace::{LaneAccess, LaneView, Review, Workspace},
 };
 
 use self::groups::{GroupChoice, GroupComparison, GroupPair};
 use crate::{
-    review::{early_access, participation},
+    review::participation,
     text::{
         file_status,
         i18n::tr,
@@ -317,10 +318,10 @@ fn agreement(review: &Review, question: &Node) -> Option<Decision> {
 
 /// Returns the notice to show instead of answers before the reveal; `None` if they are visible.
 pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<BlindPhaseNotice> {
-    let is_blind = review.is_blind_phase();
+    let is_blind = review.is_secret();
     let can_reveal = workspace.my_role() >= Some(Role::Facilitator);
     // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show only their own.
-    if !is_blind || (!review.sealed && early_access::can_read_early(workspace, review)) {
+    if !is_blind || (!review.sealed && workspace.visibility(review) == Visibility::Early) {
         return None;
     }
     let (mut submitted, mut missing) = (Vec::new(), Vec::new());
@@ -344,7 +345,7 @@ pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<Blin
 }
 
 fn review_note(review: &Review) -> Option<&'static str> {
-    if review.is_blind_phase() {
+    if review.is_secret() {
         return Some(tr!("compare-early"));
     }
     let has_sealed = review.lanes.values().any(|it| it.access == LaneAccess::Sealed);

@@ -4,13 +4,13 @@
 use egui::Ui;
 use muster_model::{
     framework::Framework,
+    rights::Visibility,
     time::Timestamp,
     workspace::{Review, Workspace},
 };
 use muster_sync::node::command::NodeCommand;
 
 use crate::{
-    review::early_access,
     text::{day, i18n::tr, labels},
     theme::{self, icon},
     window::{
@@ -49,7 +49,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, r
         tr!("history-past"),
         |_| {},
         |ui| {
-            if early_access::hides_others(workspace, review) {
+            if workspace.visibility(review) == Visibility::OwnOnly {
                 text::strong(ui, tr!("results-seal-headline"));
                 text::muted(ui, tr!("history-past-hidden"));
                 return;

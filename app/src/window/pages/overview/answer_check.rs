@@ -5,11 +5,11 @@
 
 use muster_model::{
     control::op::Role,
-    ids::{NodeId, ReviewId},
-    workspace::{LaneView, Review, ReviewState, Workspace},
+    ids::{MemberId, NodeId, ReviewId},
+    workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
 };
 
-use crate::text::{explain::describe_alarm, i18n::tr, labels, late};
+use crate::text::{explain::describe_alarm, i18n::tr, labels, late, remarks};
 
 /// Largest number of questions named in one sentence.
 const MAX_NAMED: usize = 5;
@@ -23,6 +23,8 @@ pub struct AnswerCheck {
     pub notes: Vec<String>,
     /// Result of the check of the user's own answers, if there is no problem.
     pub own_note: Option<String>,
+    /// Members whose late answers the user can accept, with their names.
+    pub acceptable: Vec<(MemberId, String)>,
 }
 
 /// Changes of the user that no longer count.
@@ -63,7 +65,13 @@ impl AnswerCheck {
                 None => {}
             }
             check.notes.extend(late_note(lane, (!is_own).then_some(&name)));
+            if workspace.late_remedy(review, lane.member) == Some(LateRemedy::Accept) {
+                check.acceptable.push((lane.member, name));
+            } else {
+                check.notes.extend(late::describe_remedy(workspace, review, lane.member));
+            }
         }
+        check.notes.extend(remarks::review_remarks(workspace, review));
         let late = late::late_decisions(workspace, review).into_iter();
         check.notes.extend(late.map(|it| tr!("overview-late-decision", what = it)));
         check
@@ -76,6 +84,7 @@ fn own_note(review: &Review, lane: &LaneView) -> Option<String> {
         return None;
     }
     match &lane.submitted {
+        Some(_) if review.late_submissions.contains(&lane.member) => None,
         Some(_) => Some(tr!("overview-mine-checked").to_owned()),
         None if !lane.counted.is_empty() => {
             let is_unrevealed = review.state == ReviewState::Closed && review.revealed.is_none();

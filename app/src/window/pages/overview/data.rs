@@ -272,7 +272,7 @@ impl ReviewControls {
         Self {
             can_reveal: is_facilitator && review.is_some_and(can_be_revealed),
             has_visible_answers: review.is_some_and(|it| it.secrecy == Secrecy::Open),
-            is_sealed: review.is_some_and(is_sealed),
+            is_sealed: review.is_some_and(Review::is_secret),
             can_close: is_facilitator
                 && matches!(state, Some(ReviewState::Open | ReviewState::Revealed)),
             missing: names(missing.collect()),
@@ -300,12 +300,8 @@ fn can_be_revealed(review: &Review) -> bool {
     match review.state {
         ReviewState::Open => true,
         ReviewState::Revealed => false,
-        ReviewState::Closed => is_sealed(review),
+        ReviewState::Closed => review.is_secret(),
     }
-}
-
-fn is_sealed(review: &Review) -> bool {
-    review.secrecy != Secrecy::Open && review.revealed.is_none()
 }
 
 /// Returns a next step with a button that leads to `screen`.

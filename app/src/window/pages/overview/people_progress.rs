@@ -97,7 +97,7 @@ fn respondent_progress(context: &AnswerContext<'_>, member: MemberId) -> Respond
     let is_hidden = match lane.access {
         LaneAccess::Mine => context.workspace.has_sealed_answers(context.review.id),
         LaneAccess::Sealed => true,
-        LaneAccess::Readable => context.review.is_blind_phase(),
+        LaneAccess::Readable => context.review.is_secret(),
     };
     if is_hidden {
         return RespondentProgress::Answering(None);

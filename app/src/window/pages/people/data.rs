@@ -268,13 +268,16 @@ impl PersonRow {
                 MemberAction::Remove(label.id),
             ],
         };
+        let can_exclude = !is_me && !workspace.reviews_to_exclude_from(label.id).is_empty();
+        let exclusion = can_exclude.then_some(MemberAction::RemoveWithAnswers(label.id));
+        let member_actions = member_actions.iter().copied().chain(exclusion);
         Some(Self {
             title: if is_me { tr!("people-me", name = &label.name) } else { label.name.clone() },
             is_me,
             subtitle,
             received,
             devices,
-            actions: member_actions.iter().map(|it| OfferedAction::new(workspace, *it)).collect(),
+            actions: member_actions.map(|it| OfferedAction::new(workspace, it)).collect(),
             label,
         })
     }

@@ -84,6 +84,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             MemberAction::BecomeOwner => code.map(MemberDialogButton::UseCode),
             MemberAction::ChangeRole(_)
             | MemberAction::Remove(_)
+            | MemberAction::RemoveWithAnswers(_)
             | MemberAction::RevokeDevice(_)
             | MemberAction::InviteBack(_)
             | MemberAction::RenewInvitation(_)
@@ -169,6 +170,7 @@ fn draw_buttons(
         MemberAction::BecomeOwner => tr!("people-code-first"),
         MemberAction::ChangeRole(_)
         | MemberAction::Remove(_)
+        | MemberAction::RemoveWithAnswers(_)
         | MemberAction::RevokeDevice(_)
         | MemberAction::InviteBack(_)
         | MemberAction::RenewInvitation(_)
@@ -176,7 +178,9 @@ fn draw_buttons(
     };
     let why_not = read_only.or(confirmation.is_none().then_some(missing));
     let button = match action {
-        MemberAction::Remove(_) | MemberAction::RevokeDevice(_) => Button::danger(texts.button),
+        MemberAction::Remove(_)
+        | MemberAction::RemoveWithAnswers(_)
+        | MemberAction::RevokeDevice(_) => Button::danger(texts.button),
         MemberAction::ChangeRole(_)
         | MemberAction::InviteBack(_)
         | MemberAction::RenewInvitation(_)
@@ -184,7 +188,12 @@ fn draw_buttons(
         | MemberAction::ReplaceCode => Button::primary(texts.button),
     };
     let (cancel, confirm) = (Button::secondary(tr!("people-not-now")), button.why_not(why_not));
-    if matches!(action, MemberAction::Remove(_) | MemberAction::RevokeDevice(_)) {
+    if matches!(
+        action,
+        MemberAction::Remove(_)
+            | MemberAction::RemoveWithAnswers(_)
+            | MemberAction::RevokeDevice(_)
+    ) {
         let is_confirmed = dialog::choice(ui, cancel, confirm)?;
         return if is_confirmed { confirmation } else { Some(MemberDialogButton::Cancel) };
     }

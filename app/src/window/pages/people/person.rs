@@ -121,7 +121,7 @@ fn draw_devices(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
 fn action_icon(action: MemberAction) -> icon::Icon {
     match action {
         MemberAction::ChangeRole(_) => icon::USER_CHECK,
-        MemberAction::Remove(_) => icon::USER_MINUS,
+        MemberAction::Remove(_) | MemberAction::RemoveWithAnswers(_) => icon::USER_MINUS,
         MemberAction::RevokeDevice(_) => icon::BAN,
         MemberAction::InviteBack(_) => icon::TICKET,
         MemberAction::RenewInvitation(_) => icon::ROTATE_CCW,
@@ -139,7 +139,9 @@ pub(super) fn draw_action_button(
 ) {
     let why_not = cx.read_only().or(offered.why_not);
     let button = match offered.action {
-        MemberAction::Remove(_) | MemberAction::RevokeDevice(_) => Button::danger(offered.label),
+        MemberAction::Remove(_)
+        | MemberAction::RemoveWithAnswers(_)
+        | MemberAction::RevokeDevice(_) => Button::danger(offered.label),
         MemberAction::ChangeRole(_)
         | MemberAction::InviteBack(_)
         | MemberAction::RenewInvitation(_)

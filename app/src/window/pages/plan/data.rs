@@ -433,8 +433,12 @@ pub fn title_for_gap(framework: &Framework, review: &Review, node: &NodeId) -> S
     }
 }
 
-/// Returns the recommendation of the framework for `question` at the level that it has reached in `review`.
+/// Returns the recommendation of the framework for `question` at the level that it has reached in `review`. A secret
+/// review has none, because all members read the plan and the recommendation gives the level away.
 fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
+    if review.is_secret() {
+        return None;
+    }
     let outcome = review.result.as_ref()?.questions.get(question)?;
     let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
     let node = framework.node(question)?;

@@ -60,7 +60,7 @@ impl NextGoalsSearch {
             self.latest_key = Some(key);
         }
         // During a blind phase, goals would reveal something about the answers.
-        let (Some(inputs), false) = (&review.inputs, review.is_blind_phase()) else {
+        let (Some(inputs), false) = (&review.inputs, review.is_secret()) else {
             *self = Self::default();
             return;
         };

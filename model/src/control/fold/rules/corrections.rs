@@ -4,8 +4,8 @@
 
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
-    control::op::RenameTarget,
-    ids::{AssessmentId, DeviceId, MemberId, ReviewId},
+    control::{fold::state::NameHistory, op::RenameTarget},
+    ids::{AssessmentId, DeviceId, ReviewId},
     time::Date,
     workspace::{Assessment, ReviewState},
 };
@@ -21,38 +21,30 @@ impl PendingOperation<'_> {
         of: RenameTarget,
         name: &str,
     ) -> Result<(), RejectReason> {
-        match of {
+        let name_now = match of {
             RenameTarget::Workspace => {
                 author.require_owner()?;
-                self.control.name = single_line(name);
+                &mut self.control.name
             }
-            RenameTarget::Member(member) => self.rename_member(author, member, name)?,
-            RenameTarget::Device(device) => self.rename_device(author, device, name)?,
-            RenameTarget::Assessment(id) => {
-                self.assessment_to_change(author, id)?.title = single_line(name);
+            RenameTarget::Member(id) => {
+                if author.member != id {
+                    author.require_facilitator()?;
+                }
+                &mut self.control.members.get_mut(&id).ok_or(RejectReason::NoSuchMember)?.name
             }
-            RenameTarget::Scope(id) => {
-                self.assessment_to_change(author, id)?.scope = single_line_or_empty(name);
-            }
+            RenameTarget::Device(device) => return self.rename_device(author, device, name),
+            RenameTarget::Assessment(id) => &mut self.assessment_to_change(author, id)?.title,
+            RenameTarget::Scope(id) => &mut self.assessment_to_change(author, id)?.scope,
             RenameTarget::Review(id) => {
                 author.require_facilitator()?;
-                self.review(id)?.title = single_line(name);
+                &mut self.review(id)?.title
             }
-        }
-        Ok(())
-    }
-
-    fn rename_member(
-        &mut self,
-        author: OperationAuthor,
-        id: MemberId,
-        name: &str,
-    ) -> Result<(), RejectReason> {
-        if author.member != id {
-            author.require_facilitator()?;
-        }
-        let member = self.control.members.get_mut(&id).ok_or(RejectReason::NoSuchMember)?;
-        member.name = single_line(name);
+        };
+        let is_scope = matches!(of, RenameTarget::Scope(_));
+        let name = if is_scope { single_line_or_empty(name) } else { single_line(name) };
+        let first = std::mem::replace(name_now, name.clone());
+        let history = self.control.name_histories.entry(of);
+        history.or_insert(NameHistory { first, later: Vec::new() }).later.push((self.id, name));
         Ok(())
     }
 

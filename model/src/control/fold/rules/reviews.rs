@@ -88,6 +88,8 @@ impl PendingOperation<'_> {
             closing: None,
             asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
+            amendments: Vec::new(),
+            fixed_names: None,
             removed: None,
         };
         self.control.reviews.insert(id, Arc::new(review));
@@ -141,8 +143,7 @@ impl PendingOperation<'_> {
                 return Err(RejectReason::Closed);
             }
         }
-        let are_answers_secret = review.secrecy != Secrecy::Open && review.reveal.is_none();
-        if open.is_some() && are_answers_secret {
+        if open.is_some() && review.is_secret() {
             return Err(RejectReason::SealedReview);
         }
         let has_ended = review.closing.is_some();
@@ -321,6 +322,7 @@ impl PendingOperation<'_> {
                 lane.add_confirmed(past, &deadline_ops);
             }
         }
+        self.fix_names_at_closing(id);
         Ok(())
     }
 
@@ -488,7 +490,7 @@ impl LaneRecord {
     }
 
     /// Lets `heads` count, too.
-    fn add_pinned(&mut self, heads: Vec<EditId>) {
+    pub(super) fn add_pinned(&mut self, heads: Vec<EditId>) {
         let pinned = self.pinned.get_or_insert_default();
         pinned.extend(heads);
         *pinned = sorted_heads(pinned);

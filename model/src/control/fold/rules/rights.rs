@@ -338,9 +338,10 @@ impl PendingOperation<'_> {
         }
     }
 
-    /// Restores the assignments in `reviews` that `member` had before the removal.
+    /// Restores the assignments in `reviews` that `member` had before the removal, and their excluded answers.
     pub(super) fn restore_assignments(&mut self, member: MemberId, reviews: Vec<ReviewId>) {
         for review in reviews {
+            self.end_exclusion(review, member);
             let Ok(record) = self.review_record(review) else { continue };
             if let Some(nodes) = record.assigned_before_removal.remove(&member) {
                 record.assignments.entry(member).or_default().extend(nodes);

@@ -2,10 +2,7 @@
 
 use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
-    control::{
-        fold::state::SignatureRecord,
-        op::{ControlOp, Secrecy},
-    },
+    control::{fold::state::SignatureRecord, op::ControlOp},
     ids::{MemberId, ReviewId},
     names::printable_lines,
     signing::MAX_NOTE,
@@ -42,17 +39,17 @@ impl PendingOperation<'_> {
     ///
     /// The signed result isn't checked here: every device computes it again from the lanes and the board.
     pub(super) fn apply_signature(&mut self, author: OperationAuthor) -> Result<(), RejectReason> {
-        let ControlOp::Sign { review, state, note, proof } = &self.entry.body.op else {
+        let ControlOp::Sign { review: id, state, note, proof } = &self.entry.body.op else {
             return Ok(());
         };
         let (op, at, device) = (self.id, self.timestamp(), self.entry.author);
-        let review = self.review(*review)?;
+        let review = self.review(*id)?;
         if !review.asked_to_sign.contains_key(&author.member)
             && author.require_facilitator().is_err()
         {
             return Err(RejectReason::NotAsked);
         }
-        if review.secrecy != Secrecy::Open && review.reveal.is_none() {
+        if review.is_secret() {
             return Err(RejectReason::NotRevealed);
         }
         review.signed.push(SignatureRecord {
@@ -66,6 +63,7 @@ impl PendingOperation<'_> {
         });
         // A signature undoes a concurrent removal of the review, because a signed review can't be removed.
         review.removed = None;
+        self.fix_names_at_signature(*id);
         Ok(())
     }
 }

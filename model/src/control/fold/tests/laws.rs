@@ -117,6 +117,7 @@ fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
             revocations: &revocations,
             receipts: &receipts,
             closings: &closings,
+            void_amendments: &BTreeMap::new(),
             verify_claim: &verify_claim,
         };
         let (control, effective_revocations) = read_slowly(entries, &context);

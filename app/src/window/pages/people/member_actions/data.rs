@@ -13,7 +13,7 @@ use muster_sync::node::{command::NodeCommand, state::SyncState};
 
 use crate::{
     review::participation::sealed_answers_warning,
-    text::{i18n::tr, labels},
+    text::{i18n::tr, labels, remarks},
     window::pages::rights,
 };
 
@@ -27,6 +27,8 @@ pub enum MemberAction {
     ChangeRole(MemberId),
     /// Removes a member. The user leaves the workspace this way.
     Remove(MemberId),
+    /// Removes a member, unless that has happened, and takes their answers out of the reviews that can still change.
+    RemoveWithAnswers(MemberId),
     /// Revokes a device.
     RevokeDevice(DeviceId),
     /// Invites a member who lost their devices, under the same identity.
@@ -76,6 +78,10 @@ impl MemberAction {
             Self::ChangeRole(_) => tr!("people-deed-role"),
             Self::Remove(member) if Some(member) == workspace.me => tr!("people-deed-leave"),
             Self::Remove(_) => tr!("people-deed-remove"),
+            Self::RemoveWithAnswers(member) if removed_reason(workspace, member).is_some() => {
+                tr!("people-deed-exclude-only")
+            }
+            Self::RemoveWithAnswers(_) => tr!("people-deed-exclude"),
             Self::RevokeDevice(_) => tr!("people-deed-revoke"),
             Self::InviteBack(_) => tr!("people-deed-back"),
             Self::RenewInvitation(_) => tr!("people-deed-renew"),
@@ -105,8 +111,15 @@ impl MemberAction {
                 let no_right = if member == Some(me) { None } else { not_owner };
                 no_right.or_else(|| why_owner_needed(workspace, |_, it| it.device == device))
             }
-            Self::InviteBack(member) if may_manage_guest(member) => None,
-            Self::InviteBack(_) | Self::RenewInvitation(_) | Self::ReplaceCode => not_owner,
+            Self::InviteBack(member) | Self::RemoveWithAnswers(member)
+                if may_manage_guest(member) =>
+            {
+                None
+            }
+            Self::InviteBack(_)
+            | Self::RemoveWithAnswers(_)
+            | Self::RenewInvitation(_)
+            | Self::ReplaceCode => not_owner,
             Self::BecomeOwner => is_owner.then_some(tr!("people-owner-already")),
         }
     }
@@ -120,6 +133,9 @@ impl MemberAction {
                 let (member, card) = member_of_device(workspace, device)?;
                 Some(revocation_texts(workspace, member, card))
             }
+            Self::RemoveWithAnswers(member) => {
+                exclusion_texts(workspace, workspace.members.get(&member)?)
+            }
             Self::InviteBack(member) => Some(reinvite_texts(workspace.members.get(&member)?)),
             Self::RenewInvitation(invite) => renewal_texts(workspace, invite, now),
             Self::BecomeOwner => (workspace.my_role() < Some(Role::Owner)).then(recovery_texts),
@@ -130,7 +146,8 @@ impl MemberAction {
     /// Returns a warning if a member or device is to be removed while no other device is connected. Their changes that
     /// haven't reached this device would stop counting.
     pub fn unsynced_warning(self, sync: &SyncState) -> Option<&'static str> {
-        let removes = matches!(self, Self::Remove(_) | Self::RevokeDevice(_));
+        let removes =
+            matches!(self, Self::Remove(_) | Self::RemoveWithAnswers(_) | Self::RevokeDevice(_));
         let is_alone = !sync.peers.is_empty() && !sync.peers.values().any(|it| it.online);
         (removes && is_alone).then_some(tr!("people-unsynced"))
     }
@@ -140,6 +157,7 @@ impl MemberAction {
         Some(match self {
             Self::ChangeRole(member) => MemberRequest::Edit(Edit::SetRole { member, role: role? }),
             Self::Remove(member) => MemberRequest::Edit(Edit::Remove(member)),
+            Self::RemoveWithAnswers(member) => MemberRequest::Edit(Edit::RemoveWithAnswers(member)),
             Self::RevokeDevice(device) => MemberRequest::Edit(Edit::RevokeDevice(device)),
             Self::RenewInvitation(invite) => MemberRequest::Edit(Edit::RenewInvite(invite)),
             Self::InviteBack(member) => MemberRequest::Ticket(NodeCommand::InviteBack {
@@ -253,6 +271,20 @@ fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogT
     };
     texts.consequences.extend(sealed_answers_warning(workspace, member));
     Some(texts)
+}
+
+fn exclusion_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogTexts> {
+    let mut consequences = vec![remarks::describe_exclusion(workspace, member)?];
+    let name = &member.name;
+    let mut title = tr!("people-exclude-title", name = name);
+    let mut warning = String::new();
+    if let Some(removal) = removal_texts(workspace, member) {
+        let answers_stay = tr!("people-remove-answers", name = name);
+        consequences.extend(removal.consequences.into_iter().filter(|it| *it != answers_stay));
+        (title, warning) = (removal.title, removal.warning);
+    }
+    let button = MemberAction::RemoveWithAnswers(member.id).label(workspace);
+    Some(MemberDialogTexts { title, consequences, warning, undo: irreversible(), button })
 }
 
 fn revocation_texts(

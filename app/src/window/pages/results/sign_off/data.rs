@@ -134,7 +134,7 @@ fn why_not(
     let me = workspace.me?;
     let is_asked = sign_off.is_some_and(|it| it.asked.contains_key(&me));
     let own_signature = sign_off.and_then(|it| it.signature_of(me));
-    if review.is_blind_phase() {
+    if review.is_secret() {
         Some(tr!("results-sign-not-revealed"))
     } else if review.sealed {
         Some(tr!("results-sign-sealed"))

@@ -1,0 +1,141 @@
+//! Tests of amendments, and of the names that a signed or closed review keeps. [`Story`] explains the scripts.
+
+use super::*;
+use crate::{
+    control::fold::{RejectReason, ReviewRecord},
+    workspace::{ReviewAlarm, amendments::AmendmentKind},
+};
+
+/// Ana founds, Fay facilitates, Ben and Cleo answer. Fay reveals `r` without having seen Ben's submission `sb`.
+const REVEALED: &str = "
+    g ana founds Acme
+    tf ana invites f facilitator
+    tb ana invites b respondent uses 2
+    fay ana admits fay f
+    ben ana admits ben b
+    cleo ana admits cleo b
+    x ana begins Programme
+    r ana opens x blind ben=it cleo=it
+    sc cleo submits r c
+    v fay reveals r cleo=c
+    sb ben <sc submits r b
+";
+
+fn state_after(text: &str) -> ControlState {
+    Story::from_script(&format!("{REVEALED}{text}")).fold()
+}
+
+fn review(control: &ControlState) -> &ReviewRecord {
+    &control.reviews[&ReviewId::of_op(op("r"))]
+}
+
+fn reject_reason(control: &ControlState, label: &str) -> Option<RejectReason> {
+    control.log.iter().find(|it| it.op == op(label)).unwrap().reject_reason
+}
+
+fn counts(control: &ControlState, edit: &str) -> bool {
+    review(control).lanes.get(&member("ben")).is_some_and(|it| it.counts(&heads(edit)))
+}
+
+#[test]
+fn an_acceptance_pins_the_submission_and_ends_the_alarm() {
+    let waiting = state_after("");
+    assert_eq!(review(&waiting).late_submissions(), BTreeSet::from([member("ben")]));
+    assert_eq!(review(&waiting).lanes[&member("ben")].alarm, Some(ReviewAlarm::Concurrent));
+    let control = state_after("a fay accepts r ben");
+    assert!(counts(&control, "b") && review(&control).late_submissions().is_empty());
+    assert_eq!(review(&control).lanes[&member("ben")].alarm, None);
+    let [amendment] = review(&control).amendments[..] else { panic!("one amendment") };
+    assert_eq!((amendment.kind, amendment.by), (AmendmentKind::AcceptedUnaware, member("fay")));
+}
+
+#[test]
+fn an_acceptance_says_whether_the_author_had_seen_the_reveal() {
+    let kind = |text: &str| review(&state_after(text)).amendments[0].kind;
+    assert_eq!(kind("s ben submits r b2\n a fay accepts r ben"), AmendmentKind::AcceptedAware);
+    // The same answers, submitted once more.
+    assert_eq!(kind("s ben submits r b\n a fay accepts r ben"), AmendmentKind::AcceptedUnaware);
+}
+
+#[test]
+fn an_acceptance_covers_only_what_its_author_had_seen() {
+    let control = state_after("s ben submits r b2\n a fay <v,sb accepts r ben");
+    assert!(counts(&control, "b") && !counts(&control, "b2"));
+}
+
+#[test]
+fn an_acceptance_that_is_not_allowed_or_too_late_has_no_effect() {
+    for (text, reason) in [
+        ("a ben accepts r ben", RejectReason::NotFacilitator),
+        ("a ana <sb accepts r ben", RejectReason::NotRevealed),
+        ("a fay accepts r cleo", RejectReason::NothingLate),
+        ("s ana signs r\n a fay accepts r ben", RejectReason::AlreadySigned),
+        ("c ana closes r\n a fay accepts r ben", RejectReason::Closed),
+        // Concurrent operations, in both orders of reading.
+        ("s ana <v signs r\n a fay <v,sb accepts r ben", RejectReason::AlreadySigned),
+        ("s fay <v signs r\n a ana <v,sb accepts r ben", RejectReason::AlreadySigned),
+        ("c ana <v closes r\n a fay <v,sb accepts r ben", RejectReason::Closed),
+        ("c fay <v closes r\n a ana <v,sb accepts r ben", RejectReason::Closed),
+        // A confirmation doesn't bring it into the closed review.
+        (
+            "c ana <v closes r\n a fay <v,sb accepts r ben\n k fay <a confirms ben sb",
+            RejectReason::Closed,
+        ),
+        // The second signer had seen it void.
+        (
+            "s fay <v signs r\n a ana <v,sb accepts r ben\n t ana signs r",
+            RejectReason::AlreadySigned,
+        ),
+    ] {
+        let control = state_after(text);
+        assert_eq!(reject_reason(&control, "a"), Some(reason), "{text}");
+        assert!(!counts(&control, "b") && review(&control).amendments.is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn a_concurrent_signature_does_not_change_an_amended_result_that_is_signed_or_closed() {
+    for ending in ["signs", "closes"] {
+        let control =
+            state_after(&format!("a fay accepts r ben\n e fay {ending} r\n s ana <v signs r"));
+        assert!(counts(&control, "b"), "{ending}");
+    }
+}
+
+#[test]
+fn only_an_owner_excludes_answers_of_a_removed_member_before_signing() {
+    for (text, reason) in [
+        ("d ana removes cleo\n e ana excludes r cleo", None),
+        ("e ana excludes r cleo", Some(RejectReason::StillMember)),
+        ("d ana removes cleo\n e fay excludes r cleo", Some(RejectReason::NotOwner)),
+        (
+            "d ana removes cleo\n e ana excludes r cleo\n s fay <d signs r",
+            Some(RejectReason::AlreadySigned),
+        ),
+        (
+            "d ana removes cleo\n e ana excludes r cleo\n c fay <d closes r",
+            Some(RejectReason::Closed),
+        ),
+    ] {
+        let control = state_after(text);
+        assert_eq!(reject_reason(&control, "e"), reason, "{text}");
+        assert_eq!(review(&control).is_excluded(member("cleo")), reason.is_none(), "{text}");
+    }
+}
+
+#[test]
+fn names_are_fixed_as_the_first_signer_or_else_the_closing_knew_them() {
+    for (text, name) in [
+        ("n fay renames member ben Bo\n s ana signs r", "Bo"),
+        ("s ana signs r\n n fay renames member ben Bo\n t fay signs r\n c fay closes r", "ben"),
+        ("n ana renames member ben Bo\n c fay <v closes r", "ben"),
+        ("c fay closes r\n n ana renames member ben Bo\n s ana signs r", "ben"),
+        // This signature is read before the closing, whose author hadn't seen it.
+        ("c fay closes r\n n ana <v renames member ben Bo\n s ana <n signs r", "ben"),
+    ] {
+        let control = state_after(text);
+        assert_eq!(control.members[&member("ben")].name, "Bo");
+        let fixed = review(&control).fixed_names.as_ref().unwrap();
+        assert_eq!(fixed.people[&member("ben")].name, name, "{text}");
+    }
+}

@@ -1,0 +1,91 @@
+//! Amendments: decisions that change whose answers count in a review. They are possible until the review is signed or
+//! closed, and every view of the result names them.
+
+use serde::{Deserialize, Serialize};
+
+use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
+use crate::{answer::AnswerState, control::op::Role, ids::MemberId, time::Timestamp};
+
+/// A decision about the answers of one member.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Amendment {
+    pub kind: AmendmentKind,
+    /// Author of the answers.
+    pub member: MemberId,
+    /// Member who decided.
+    pub by: MemberId,
+    /// Time, as claimed.
+    pub at: Timestamp,
+}
+
+/// Kind of an amendment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AmendmentKind {
+    /// A late submission counts. The reveal hadn't reached its author's device yet.
+    AcceptedUnaware,
+    /// A late submission counts. The reveal had reached its author's device, so the other answers could be read there.
+    AcceptedAware,
+    /// The answers of a removed member don't count.
+    Excluded,
+}
+
+impl Amendment {
+    /// Returns whether it takes the answers of `member` out.
+    pub fn excludes(&self, member: MemberId) -> bool {
+        self.kind == AmendmentKind::Excluded && self.member == member
+    }
+}
+
+/// Next step towards counting a member's late answers, for this device's member.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LateRemedy {
+    /// The user submits their answers.
+    Submit,
+    /// The author of the answers has to submit them.
+    AwaitSubmission,
+    /// The user accepts them.
+    Accept,
+    /// A facilitator has to accept them.
+    AwaitAcceptance,
+}
+
+impl Review {
+    /// Returns whether the review is neither signed nor closed.
+    pub fn can_be_amended(&self) -> bool {
+        self.state != ReviewState::Closed && self.fixed_names.is_none()
+    }
+}
+
+impl Workspace {
+    /// Returns the next step towards counting the late answers of `member`; `None` if there are none, or they can't count
+    /// any more. Accepting a guest's answers also submits them.
+    pub fn late_remedy(&self, review: &Review, member: MemberId) -> Option<LateRemedy> {
+        let is_submitted = review.late_submissions.contains(&member);
+        let is_present = self.members.get(&member).is_some_and(|it| it.removed.is_none());
+        let has_late = review.lanes.get(&member).is_some_and(|it| !it.late.is_empty());
+        if !review.can_be_amended() || !(is_submitted || has_late && is_present) {
+            return None;
+        }
+        Some(if is_submitted || self.is_guest(member) {
+            let may_accept = self.my_role() >= Some(Role::Facilitator);
+            if may_accept { LateRemedy::Accept } else { LateRemedy::AwaitAcceptance }
+        } else if self.me == Some(member) {
+            LateRemedy::Submit
+        } else {
+            LateRemedy::AwaitSubmission
+        })
+    }
+
+    /// Returns the reviews from which a removal of `member` can take answers along, the earliest first.
+    pub fn reviews_to_exclude_from(&self, member: MemberId) -> Vec<&Review> {
+        let has_answers = |it: &LaneView| {
+            let mut answers = it.answers.values().chain(it.counted.values());
+            it.access == LaneAccess::Sealed || answers.any(AnswerState::is_given)
+        };
+        let mut reviews: Vec<&Review> = self.reviews.values().map(AsRef::as_ref).collect();
+        reviews.retain(|it| it.can_be_amended() && it.lanes.get(&member).is_some_and(has_answers));
+        reviews.sort_by_key(|it| it.ordinal);
+        reviews
+    }
+}

@@ -1,0 +1,74 @@
+//! The names that a review keeps from its first signature or its closing on.
+//!
+//! Members can be renamed at any time. Without fixed names, swapping two names would give one person's signed answers
+//! to another. Titles can still be corrected, because users find reviews by them; views then name the earlier title.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Member, Review, Workspace};
+use crate::ids::MemberId;
+
+/// Names and titles as the first signer knew them, or else the member who closed the review.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FixedNames {
+    pub people: BTreeMap<MemberId, FixedPerson>,
+    /// Name of the workspace, title and scope of the assessment, and title of the review.
+    pub titles: [String; 4],
+}
+
+/// Name and team of a member in a signed or closed review.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FixedPerson {
+    pub name: String,
+    /// `None` if the member had no team. The review then uses the team that they are given later.
+    pub team: Option<String>,
+}
+
+impl FixedPerson {
+    fn differs_from(&self, member: &Member) -> bool {
+        self.name != member.name
+            || self.team.as_deref().is_some_and(|it| member.team_name() != Some(it))
+    }
+
+    fn apply_to(&self, member: &mut Member) {
+        member.name.clone_from(&self.name);
+        if let Some(team) = &self.team {
+            member.teams.truncate(1);
+            for it in &mut member.teams {
+                it.name.clone_from(team);
+            }
+        }
+    }
+}
+
+impl Workspace {
+    /// Returns the workspace with the names and teams that members have in `review`; `None` if these are the current
+    /// ones. Every view of a single review is made from this workspace.
+    pub fn with_names_of(&self, review: &Review) -> Option<Self> {
+        let people = &review.fixed_names.as_ref()?.people;
+        let differs = |it: &Member| people.get(&it.id).is_some_and(|fixed| fixed.differs_from(it));
+        if !self.members.values().any(differs) {
+            return None;
+        }
+        let mut workspace = self.clone();
+        for (id, fixed) in people {
+            if let Some(member) = workspace.members.get_mut(id) {
+                fixed.apply_to(member);
+            }
+        }
+        Some(workspace)
+    }
+
+    /// Returns the titles that changed since `review` was signed or closed: the earlier one and the current one.
+    pub fn changed_titles<'a>(&'a self, review: &'a Review) -> Vec<(&'a str, &'a str)> {
+        let assessment = self.assessments.get(&review.assessment);
+        let (Some(fixed), Some(assessment)) = (&review.fixed_names, assessment) else {
+            return Vec::new();
+        };
+        let current = [&self.name, &assessment.title, &assessment.scope, &review.title];
+        let changed = fixed.titles.iter().zip(current).filter(|(fixed, current)| fixed != current);
+        changed.map(|(fixed, current)| (fixed.as_str(), current.as_str())).collect()
+    }
+}

@@ -1,0 +1,150 @@
+//! Amendments: late submissions can be accepted and a removed person's answers taken out, until the review is signed or
+//! closed. Every view of the result says so.
+
+use muster_model::{control::op::Secrecy, edit::Edit, signing::SignOffProgress};
+use muster_world::World;
+use serde_json::{Value, json};
+
+use crate::devices::{Device, FRAMEWORK, Team, start_review};
+
+fn people_counted(device: &Device) -> Value {
+    device.json(&["--offline", "result"])["coverage"]["people"].clone()
+}
+
+fn assert_all_views_say(device: &Device, sentence: &str) {
+    let report = |format| vec!["report", "--format", format, "--out", "-"];
+    for args in
+        [vec!["review", "status"], vec!["result"], vec!["xray"], report("md"), report("json")]
+    {
+        let output = device.ok(&args);
+        assert!(output.contains(sentence), "{args:?}: {output}");
+    }
+}
+
+#[test]
+fn a_submission_that_arrives_after_the_reveal_counts_once_it_is_accepted() {
+    for secrecy in ["--blind", "--strict"] {
+        let team = Team::new(&[secrecy]);
+        let Team { ana, ben, .. } = &team;
+        for (device, level) in [(ana, "4"), (ben, "1")] {
+            device.ok(&["--offline", "answer", "S2", level]);
+            device.ok(&["--offline", "submit"]);
+        }
+        ana.ok(&["review", "reveal", "--yes"]);
+        ben.sync_with(ana);
+        ben.sync_with(ana);
+        assert_eq!(people_counted(ana), json!(1));
+        assert!(ana.ok(&["review", "status"]).contains("muster review accept-late \"Ben\""));
+        assert!(
+            ana.run(&["review", "close"])
+                .err
+                .contains("Late submissions that don’t count yet: Ben")
+        );
+        assert_eq!(ben.run(&["review", "accept-late", "me"]).code, 1);
+
+        ana.ok(&["review", "accept-late", "Ben"]);
+        ben.sync_with(ana);
+        assert_eq!(people_counted(ana), json!(2));
+        assert_eq!(ana.json(&["result"]), ben.json(&["result"]));
+        assert_all_views_say(
+            ben,
+            "Ana accepted the late answers of Ben, submitted without having seen",
+        );
+        assert!(!ana.ok(&["review", "status"]).contains("too late"));
+    }
+}
+
+#[test]
+fn answers_given_after_the_reveal_are_marked_and_count_only_until_signing() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, cleo, .. } = &team;
+    ana.ok(&["review", "reveal", "--yes"]);
+    for device in [ben, cleo] {
+        device.sync_with(ana);
+        assert!(device.ok(&["--offline", "answer", "S2", "3"]).contains("can still accept it"));
+        assert!(device.ok(&["--offline", "submit"]).contains("doesn't count yet"));
+        device.sync_with(ana);
+    }
+    ana.ok(&["review", "accept-late", "Ben"]);
+    assert_all_views_say(ana, "late answers of Ben, submitted after the reveal");
+    ana.ok(&["sign", "--yes"]);
+    let refused = ana.run(&["review", "accept-late", "Cleo"]);
+    assert!(refused.code == 1 && refused.err.contains("is signed"), "{refused:?}");
+    assert_eq!(people_counted(ana), json!(1));
+    assert!(!ana.ok(&["review", "status"]).contains("accept-late"));
+}
+
+#[test]
+fn a_guests_mail_after_the_reveal_is_recorded_and_can_be_accepted() {
+    let (folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["members", "add", "Gus", "--dimensions", "staffing"]);
+    ana.ok(&["review", "reveal", "--yes"]);
+    let mail = folder.path().join("reply.eml");
+    std::fs::write(&mail, "From: Gus <gus@example.org>\nSubject: Re\n\nS2 1\n").unwrap();
+    let imported = ana.run(&["answers", "import", mail.to_str().unwrap(), "--for", "Gus", "--yes"]);
+    assert!(imported.code == 0 && imported.out.contains("accept-late"), "{imported:?}");
+    assert_eq!(people_counted(&ana), json!(0));
+    ana.ok(&["review", "accept-late", "Gus"]);
+    assert_eq!(people_counted(&ana), json!(1));
+}
+
+#[test]
+fn a_signature_that_did_not_know_of_an_acceptance_keeps_its_result() {
+    let mut world = World::new("ana");
+    world.join("ana", "ben");
+    world.join("ana", "cleo");
+    let review = world.open_review(Secrecy::Blind);
+    let [ben, cleo] = ["ben", "cleo"].map(|it| world.snapshot(it).me.unwrap());
+    world.edit("ana", Edit::AskToSign { review, add: vec![cleo], remove: Vec::new() }).unwrap();
+    world.sync_all();
+    world.play_story(
+        review,
+        "ben: staffing.capacity=1\n ben: submits\n ana: staffing.capacity=4\n ana: reveals",
+    );
+    world.sync_all();
+    let fingerprint = world.snapshot("cleo").reviews[&review].fingerprint.clone();
+    let signature = Edit::SignOff { review, fingerprint: fingerprint.clone(), note: String::new() };
+    world.edit("cleo", signature).unwrap();
+    world.edit("ana", Edit::AcceptLate { review, member: ben }).unwrap();
+    assert_ne!(world.snapshot("ana").reviews[&review].fingerprint, fingerprint);
+    world.sync_all();
+    for name in ["ana", "ben", "cleo"] {
+        let snapshot = world.snapshot(name);
+        assert_eq!(snapshot.reviews[&review].fingerprint, fingerprint, "{name}");
+        assert_eq!(snapshot.sign_offs[&review].progress(), SignOffProgress::Signed);
+    }
+}
+
+#[test]
+fn a_removal_can_take_answers_along_at_once_or_later() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["answer", "S2", "1"]);
+    for name in ["Max", "Nina"] {
+        ana.ok(&["members", "add", name]);
+        ana.ok(&["answer", "S2", "5", "--for", name, "--note", "invented"]);
+    }
+    let remove =
+        |name, more: &[&str]| ana.run(&[&["--offline", "members", "remove", name], more].concat());
+    assert_eq!(remove("Max", &["--with-answers"]).code, 3);
+    assert!(remove("Nina", &["--yes"]).err.contains("--with-answers"));
+    assert_eq!(people_counted(&ana), json!(3));
+    for name in ["Max", "Nina"] {
+        assert_eq!(remove(name, &["--with-answers", "--yes"]).code, 0);
+    }
+    assert_eq!(people_counted(&ana), json!(1));
+    assert_all_views_say(&ana, "Ana took out the answers of Max, Nina");
+    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
+    assert!(
+        anonymous.contains("took out")
+            && !anonymous.contains("Max")
+            && !anonymous.contains("invented")
+    );
+
+    // A guest who comes back counts again, and stays in a closed review.
+    ana.ok(&["members", "add", "Max"]);
+    assert_eq!(people_counted(&ana), json!(2));
+    ana.ok(&["review", "close", "--yes"]);
+    assert_eq!(remove("Max", &["--with-answers", "--yes"]).code, 1);
+    assert_eq!(people_counted(&ana), json!(2));
+    ana.ok(&["verify"]);
+}

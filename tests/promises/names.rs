@@ -1,0 +1,85 @@
+//! Names: a signed or closed review keeps them, and those that look alike are pointed out.
+
+use crate::devices::{Device, FRAMEWORK, start_review};
+
+const NOTE: &str = "the boss is the problem";
+
+/// Returns the outputs that attribute answers or signatures to people.
+fn views(ana: &Device) -> Vec<String> {
+    let report =
+        |format| vec!["report", "--format", format, "--sections", "answers,people", "--out", "-"];
+    let commands = [
+        report("md"),
+        vec!["report", "--format", "csv", "--out", "-"],
+        vec!["disagreement", "--all"],
+        vec!["history", "--question", "S2"],
+        vec!["sign", "--list"],
+    ];
+    // The first lines of a report name the state of the review.
+    let from_answers =
+        |text: String| text.split_once("\n## ").map_or(text.clone(), |it| it.1.to_owned());
+    commands.iter().map(|it| from_answers(ana.ok(it))).collect()
+}
+
+#[test]
+fn names_and_teams_cannot_be_swapped_under_a_signature() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    for (name, level, note) in [("Ben", "1", NOTE), ("Cem", "5", "all is well")] {
+        ana.ok(&["members", "add", name]);
+        ana.ok(&["answer", "S2", level, "--for", name, "--note", note]);
+    }
+    ana.ok(&["members", "team", "Ben", "IT"]);
+    ana.ok(&["sign", "--yes"]);
+    let signed = views(&ana);
+    assert!(signed[0].contains(NOTE) && signed[0].contains(", IT"), "{}", signed[0]);
+
+    ana.ok(&["members", "team", "Ben", "Sales"]);
+    for [from, to] in [["Ben", "Other"], ["Cem", "Ben"], ["Other", "Cem"], ["me", "Eva"]] {
+        ana.ok(&["members", "rename", from, to]);
+    }
+    assert_eq!(views(&ana), signed);
+    ana.ok(&["review", "close", "--yes"]);
+    ana.ok(&["members", "rename", "me", "Zoe"]);
+    assert_eq!(views(&ana), signed);
+    assert!(ana.ok(&["members", "list"]).contains("Zoe"));
+
+    ana.ok(&["comment", "S2", "Zoe, formerly Ana, asked"]);
+    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
+    assert!(
+        anonymous.contains("formerly") && !anonymous.contains("Zoe") && !anonymous.contains("Ana")
+    );
+    ana.ok(&["review", "open", "2026 H2"]);
+    assert!(ana.ok(&["review", "status"]).contains("Zoe"));
+}
+
+#[test]
+fn a_report_names_the_title_that_was_signed() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["sign", "--yes"]);
+    ana.ok(&["review", "rename", "2031"]);
+    ana.ok(&["assessment", "rename", "Security", "--scope", "Whole group"]);
+    let report = ana.ok(&["report", "--format", "md", "--summary", "--out", "-"]);
+    assert!(report.contains("“2026 H1” is now “2031”"), "{report}");
+    assert!(report.contains("“Whole group” was added later"), "{report}");
+}
+
+#[test]
+fn names_that_look_alike_are_pointed_out() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    let warning = "names that look alike";
+    assert!(!ana.run(&["members", "add", "Dora Lind"]).err.contains(warning));
+    let added = ana.run(&["members", "add", "D\u{43e}ra Lind", "--dimensions", "staffing"]);
+    assert!(added.err.contains(warning), "{added:?}");
+    for args in [
+        &["members", "list"][..],
+        &["workspace", "show"],
+        &["review", "status"],
+        &["report", "--format", "md", "--out", "-"],
+    ] {
+        let output = ana.run(args);
+        assert!(
+            output.out.contains(warning) || output.err.contains(warning),
+            "{args:?}: {output:?}"
+        );
+    }
+}
