@@ -215,7 +215,9 @@ fn submitting_is_offered_only_while_there_is_something_to_submit() {
         let window = open_page(state, 2, &[]);
         assert!(shows(&window, "Submitted") && !offered(&window), "changed back: {state:?}");
         let window = open_page(state, 2, &[question]);
-        assert!(shows(&window, "Submitted · 1 changed since") && !offered(&window), "{state:?}");
+        assert!(shows(&window, "Submitted · 1 changed since"), "{state:?}");
+        // A facilitator can accept a late submission until the review is closed.
+        assert_eq!(offered(&window), state == ReviewState::Revealed, "{state:?}");
     }
     let test_review =
         TestReview::begin(Secrecy::Blind, ReviewState::Revealed).answer(MARA, question, level(4));
