@@ -136,6 +136,27 @@ fn files_that_are_too_large_are_named_and_the_others_are_imported() {
     assert_eq!(review.level("S1"), "level3");
 }
 
+#[test]
+fn a_comment_that_is_too_long_does_not_stop_the_import() {
+    let review = GuestReview::new();
+    let output = review.import_mail(&format!("\nS1 3, {}\nS2 2\n", "word ".repeat(7000)));
+    assert!(output.contains("this answer can’t be recorded"), "{output}");
+    assert_eq!((review.level("S1"), review.level("S2")), (Value::Null, json!("level2")));
+}
+
+#[test]
+fn a_hidden_sheet_of_a_workbook_has_no_answers() {
+    let review = GuestReview::new();
+    let mut workbook = rust_xlsxwriter::Workbook::new();
+    for (level, is_hidden) in [("5", true), ("1", false)] {
+        let sheet = workbook.add_worksheet().set_active(!is_hidden).set_hidden(is_hidden);
+        sheet.write_row_matrix(0, 0, [["question", "level"], ["S1", level]]).unwrap();
+    }
+    workbook.save(review.write("in/reply.xlsx", "")).unwrap();
+    review.import("in");
+    assert_eq!(review.level("S1"), "level1");
+}
+
 #[cfg(unix)]
 #[test]
 fn pipes_and_links_in_a_folder_are_not_read() {

@@ -192,6 +192,7 @@ pub fn reason(reason: UnreadReason) -> &'static str {
         UnreadReason::Quoted => tr!("ask-reason-quoted"),
         UnreadReason::UnknownColumn => tr!("ask-reason-column"),
         UnreadReason::Hidden => tr!("ask-reason-hidden"),
+        UnreadReason::Invalid => tr!("ask-reason-invalid"),
     }
 }
 

@@ -13,6 +13,7 @@ use muster_model::{
 use muster_sync::node::command::AttachedFile;
 
 use super::{ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason, question_text, request};
+use crate::text::explain::describe_answer_error;
 
 /// Changes that received responses would make.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -220,6 +221,10 @@ impl RecordedAnswers<'_> {
                     continue;
                 }
             };
+            if let Some(line) = self.invalid_line(response, question, &after) {
+                preview.unread.push(line);
+                continue;
+            }
             let change = AnswerChange { question: question.clone(), before, after };
             match self.age(response, entry, &change) {
                 AnswerAge::Recorded => preview.same += 1,
@@ -383,6 +388,21 @@ impl RecordedAnswers<'_> {
         });
         recorded
             .any(|it| apply_entry(entry, Some(it)).is_ok_and(|after| after.as_ref() == Some(it)))
+    }
+
+    /// Returns the unread line for an answer that can't be recorded, such as one with too long a comment. Its edit would
+    /// be refused, and that would end the import of all other replies.
+    fn invalid_line(
+        &self,
+        response: &ReceivedResponse,
+        question: &NodeId,
+        answer: &Answer,
+    ) -> Option<UnreadLine> {
+        let framework =
+            self.workspace.framework_of(self.workspace.reviews.get(&response.review)?)?;
+        let err = framework.check_answer(question, answer).err()?;
+        let text = describe_answer_error(&err);
+        Some(UnreadLine { question: String::new(), text, reason: UnreadReason::Invalid })
     }
 
     /// Returns the unread line for an entry that has a comment or other details, but no answer.

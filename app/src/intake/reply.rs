@@ -109,6 +109,8 @@ pub enum UnreadReason {
     UnknownColumn,
     /// The line is in the mail, but mail programs don't show it.
     Hidden,
+    /// The answer can't be recorded; the text says why.
+    Invalid,
 }
 
 /// A line that couldn't be parsed, for the user to read.

@@ -89,6 +89,7 @@ ask-reason-no-last = es gibt keine Antwort vom letzten Mal
 ask-reason-quoted = aus einer älteren Mail zitiert
 ask-reason-column = diese Spalte wurde nicht gelesen
 ask-reason-hidden = in einem Teil der Mail, den Mailprogramme nicht anzeigen
+ask-reason-invalid = diese Antwort kann nicht erfasst werden
 ask-file-unreadable = { $name } ist nicht lesbar: { $why }
 ask-file-large = { $name } ist zu groß oder zu verschachtelt, um vollständig gelesen zu werden
 ask-file-many = Es sind zu viele Antworten auf einmal, daher wurde { $name } nicht gelesen. Importieren Sie weniger auf einmal

@@ -84,6 +84,7 @@ ask-reason-no-last = there is no answer from last time
 ask-reason-quoted = quoted from an older mail
 ask-reason-column = this column wasn’t read
 ask-reason-hidden = in a part of the mail that mail programs don’t show
+ask-reason-invalid = this answer can’t be recorded
 ask-file-unreadable = { $name } can’t be read: { $why }
 ask-file-large = { $name } is too large or too complex to be read completely
 ask-file-many = There are too many replies at once, so { $name } wasn’t read. Import fewer at a time

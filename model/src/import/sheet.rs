@@ -104,8 +104,8 @@ impl SheetProblem {
 
 /// Reads a sheet of answers to `framework`, or returns all its problems.
 ///
-/// In a workbook, the first sheet with columns of answers is read, and every visible one with the same columns. A note
-/// names the others that have columns of answers.
+/// In a workbook, the first visible sheet with columns of answers is read, and every visible one with the same columns.
+/// A note names the others that have columns of answers.
 pub fn read_answers(bytes: &[u8], framework: &Framework) -> Result<AnswerSheet, Vec<SheetProblem>> {
     read_answers_of(bytes, framework, None)
 }
@@ -168,11 +168,11 @@ fn read_rows<'a>(
         .map_err(|err| vec![SheetProblem::from_import_error(&err)])?;
     let mut tables: Vec<table::SourceTable> =
         tables.into_iter().map(|it| it.below_titles(header::is_header)).collect();
-    let position = tables.iter().position(|it| header::is_header(&it.header)).unwrap_or(0);
-    if position >= tables.len() {
+    let position = tables.iter().position(|it| !it.hidden && header::is_header(&it.header));
+    let Some(position) = position.or_else(|| tables.iter().position(|it| !it.hidden)) else {
         let hint = "export your answers first to get one that fits";
         return Err(vec![SheetProblem::file_problem("the workbook has no sheet with cells", hint)]);
-    }
+    };
     let table = tables.remove(position);
     let header = header::SheetHeader::new(&table)?;
     let mut reader = row::AnswerSheetReader::new(framework, header, respondent);
