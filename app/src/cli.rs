@@ -37,6 +37,7 @@ mod network;
 mod out;
 mod people;
 mod report;
+mod restore;
 mod result;
 mod review;
 mod room;
@@ -253,7 +254,8 @@ enum DataCommand {
     Workspace(workspace::WorkspaceCommand),
     Invite(invitation::InviteCommand),
     Join(invitation::JoinCommand),
-    /// List members and join requests; change roles, remove people and devices, recover ownership
+    Restore(restore::RestoreCommand),
+    /// List members and join requests; change roles, remove people, approve and revoke devices
     #[command(subcommand)]
     Members(people::MembersCommand),
     Assign(people::AssignCommand),
@@ -387,8 +389,11 @@ pub fn main(args: impl Iterator<Item = OsString>) -> ExitCode {
 
 /// Returns whether `command` may be the first to write to the data directory.
 fn creates_data(command: Option<&CliCommand>) -> bool {
-    use DataCommand::{Join, Workspace};
-    matches!(command, Some(CliCommand::Demo(_) | CliCommand::Data(Workspace(_) | Join(_))))
+    use DataCommand::{Join, Restore, Workspace};
+    matches!(
+        command,
+        Some(CliCommand::Demo(_) | CliCommand::Data(Workspace(_) | Join(_) | Restore(_)))
+    )
 }
 
 fn run_command(args: CliArgs, out: &mut CliOutput) -> Result<(), Failure> {
@@ -482,6 +487,7 @@ impl DataCommand {
         let needs_network = matches!(self, Self::Members(command) if command.needs_network())
             || matches!(self, Self::Serve(command) if command.needs_network())
             || matches!(self, Self::Join(command) if command.needs_network())
+            || matches!(self, Self::Restore(command) if command.needs_network())
             || matches!(self, Self::Room(_) | Self::Invite(_) | Self::Sync(_) | Self::Address(_));
         if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
     }
@@ -496,6 +502,7 @@ impl DataCommand {
             Self::Workspace(command) => command.run(session, out).await,
             Self::Invite(command) => command.run(session, out).await,
             Self::Join(command) => command.run(session, out).await,
+            Self::Restore(command) => command.run(session, out).await,
             Self::Members(command) => command.run(session, out).await,
             Self::Assign(command) => command.run(session, out).await,
             Self::Framework(command) => command.run(Some(session), out),

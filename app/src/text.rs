@@ -10,6 +10,7 @@ pub mod help;
 pub mod i18n;
 pub mod labels;
 pub(crate) mod late;
+pub(crate) mod marked_devices;
 pub(crate) mod migration;
 pub mod network_mode;
 pub(crate) mod news;

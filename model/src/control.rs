@@ -5,4 +5,4 @@ pub mod fold;
 pub mod history_event;
 pub mod op;
 
-pub use fold::{ControlState, JoinClaim, fold_history};
+pub use fold::{Claimant, ControlState, JoinClaim, fold_history};

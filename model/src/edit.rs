@@ -170,6 +170,8 @@ pub enum Edit {
     RemoveWithAnswers(MemberId),
     /// Revokes a device that was lost, stolen or is no longer used.
     RevokeDevice(DeviceId),
+    /// Approves a device: a marked one as the user's own, or one that presented a replaced recovery code.
+    ApproveDevice(DeviceId),
     /// Renews an invitation whose author was removed, so that it stays valid.
     RenewInvite(InviteId),
     /// Changes which members are asked to sign off a review.

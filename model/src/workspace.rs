@@ -10,6 +10,7 @@ mod closed_reviews;
 pub mod conflict;
 pub mod decisions;
 pub mod fixed_names;
+pub mod marked_devices;
 pub mod naming;
 mod snapshot_bytes;
 pub mod snapshot_diff;
@@ -26,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     answer::{Answer, AnswerState, PastAnswer},
     control::{
-        fold::{DestroyedAssessment, RejectReason},
+        fold::{DestroyedAssessment, DeviceMark, RejectReason, WaitingRecovery},
         history_event::HistoryEvent,
         op::{AuthoredOperation, DeviceCard, Role, Secrecy},
     },
@@ -63,6 +64,10 @@ pub struct Workspace {
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices waiting for an owner's decision.
     pub requests: BTreeMap<DeviceId, JoinRequest>,
+    /// Marks of current and former devices that their member has neither admitted nor approved.
+    pub marks: BTreeMap<DeviceId, DeviceMark>,
+    /// Devices that presented a replaced recovery code, and wait for a confirmation.
+    pub waiting_recoveries: Vec<WaitingRecovery>,
     /// Frameworks whose packs are here.
     pub frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
     pub assessments: BTreeMap<AssessmentId, Assessment>,

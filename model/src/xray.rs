@@ -19,7 +19,7 @@ use crate::{
     setting::Setting,
     time::Date,
     workspace::{
-        LaneAccess, LaneView, Review, ReviewState,
+        LaneAccess, LaneView, Review, ReviewState, Workspace,
         amendments::{Amendment, AmendmentKind},
     },
 };
@@ -28,6 +28,8 @@ use crate::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum XrayCheck {
+    /// Answers or signatures from a device that another member admitted, and its own member hasn't approved.
+    UnapprovedDevice,
     /// Unresolved conflicts between concurrent edits.
     Undecided,
     /// Respondents who haven't submitted.
@@ -69,7 +71,8 @@ pub enum XrayCheck {
 
 impl XrayCheck {
     /// Every check, the most important for the result first.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
+        Self::UnapprovedDevice,
         Self::Undecided,
         Self::NotSubmitted,
         Self::LateSubmission,
@@ -119,14 +122,14 @@ const MIN_NOT_APPLICABLE: usize = 3;
 /// Minimum share of “not applicable” questions for a finding: one in four.
 const NOT_APPLICABLE_SHARE: usize = 4;
 
-/// Checks `review` and the plan of its assessment, if there is one, as of `today`. Returns the most important findings
+/// Checks `review` and the plan of its assessment as of `today`. Returns the most important findings
 /// first.
 ///
 /// Before the reveal of a blind review, checks that would disclose answers find nothing.
 pub fn run_checks(
+    workspace: &Workspace,
     framework: &Framework,
     review: &Review,
-    plan: Option<&ActionPlan>,
     today: Date,
 ) -> Vec<XrayFinding> {
     let (Some(outcome), Some(inputs)) = (&review.result, &review.inputs) else {
@@ -134,13 +137,24 @@ pub fn run_checks(
     };
     let is_blind = review.is_secret();
     let questions = review.questions(framework);
-    let context =
-        XrayContext { framework, review, outcome, inputs, plan, today, questions, is_blind };
+    let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
+    let context = XrayContext {
+        workspace,
+        framework,
+        review,
+        outcome,
+        inputs,
+        plan,
+        today,
+        questions,
+        is_blind,
+    };
     XrayCheck::ALL.into_iter().filter_map(|it| context.run_check(it)).collect()
 }
 
 /// Data for the checks.
 struct XrayContext<'a> {
+    workspace: &'a Workspace,
     framework: &'a Framework,
     review: &'a Review,
     outcome: &'a ReviewOutcome,
@@ -185,6 +199,13 @@ impl<'a> XrayContext<'a> {
 
     fn find_places(&self, check: XrayCheck) -> FindingPlaces {
         match check {
+            XrayCheck::UnapprovedDevice => {
+                let uses = self.workspace.marked_devices_in(self.review);
+                FindingPlaces {
+                    people: uses.iter().map(|it| it.mark.member).collect(),
+                    ..FindingPlaces::default()
+                }
+            }
             XrayCheck::Undecided => {
                 let (questions, people) = (self.undecided_questions(), self.undecided_people());
                 FindingPlaces { questions, people, ..FindingPlaces::default() }

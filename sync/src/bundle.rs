@@ -41,6 +41,8 @@ const MAGIC: &[u8; 12] = b"MUSTERBUNDLE";
 const VERSION: u8 = 1;
 /// Largest content, in bytes: four thousand of the largest envelopes, or some millions of ordinary ones.
 pub const MAX_CONTENT: u64 = 1 << 30;
+/// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
+pub const MAX_BUNDLE: u64 = MAX_CONTENT + (64 << 20);
 /// Largest content of a removal notice, in bytes: some thousand removals.
 const MAX_NOTICE: u64 = 1 << 20;
 /// Highest work factor of scrypt in a file that is opened: 2^20 rounds take some seconds and 1 GiB.

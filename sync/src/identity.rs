@@ -5,7 +5,10 @@
 use std::fmt;
 
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
-use muster_model::{control::op::DeviceCard, ids::DeviceId};
+use muster_model::{
+    control::op::DeviceCard,
+    ids::{DeviceId, InviteId},
+};
 use zeroize::Zeroizing;
 
 use crate::keys::{self, LocalKey};
@@ -14,7 +17,7 @@ mod key_file;
 mod recovery;
 mod statement;
 
-pub use recovery::{RecoveryError, RecoveryNote, RecoverySecret};
+pub use recovery::{RecoveryError, RecoverySecret};
 pub use statement::SignedStatement;
 
 /// The device's keys could not be read or written.
@@ -92,10 +95,13 @@ impl Identity {
         Self { seed, signer, age }
     }
 
-    /// Derives the identity of a stand-in device, with which this device signs a guest's answers. `number` tells its
-    /// guests apart. It is derived again when needed, never stored.
-    pub(crate) fn for_guest(&self, number: usize) -> Self {
-        Self::from_seed(*derive_secret(&self.seed, &format!("guest {number}")))
+    /// Derives the identity of a stand-in device, with which this device signs a guest's answers. It is derived
+    /// again when needed, never stored.
+    ///
+    /// `invite` is the invitation that admits it. That id is random, so a restored backup or a cloned machine never
+    /// derives the same stand-in for another guest.
+    pub(crate) fn for_guest(&self, invite: InviteId) -> Self {
+        Self::from_seed(*derive_secret(&self.seed, &format!("guest {invite}")))
     }
 
     /// Returns the public signing key, by which others know the device.

@@ -23,6 +23,7 @@ mod migrate;
 mod names;
 mod network_info;
 mod quota;
+mod recovery;
 mod removal;
 mod sign_off;
 mod submission;
@@ -60,6 +61,7 @@ pub use self::{
     ingest::IngestResult,
     join::{JoinAnswer, JoinRequest},
     lazy_lanes::{LazyLaneSource, ReadRows, SavedReviews},
+    recovery::{RestoreError, RestorePreview},
     verification::VerifyProblem,
     write::WriteError,
 };
@@ -90,6 +92,10 @@ pub struct Replica {
     crypto: Arc<dyn CryptoProvider>,
     /// The log.
     store: Box<dyn EnvelopeStore>,
+    /// Keys of the recovery code, if the user entered it in this run. They are never stored.
+    recovery: Option<Identity>,
+    /// Recovery code that the last edit made, until it is taken to be shown.
+    new_recovery_code: Option<String>,
     /// Source of unloaded lanes. Without it, all lanes stay in memory.
     lazy: Option<LazyLaneSource>,
     state: DerivedState,
@@ -127,8 +133,8 @@ struct DerivedState {
     views: WorkspaceViews,
     /// Records that can't be read.
     warnings: Vec<Warning>,
-    /// Stand-in devices with which this device writes for guests, in the order of their admission.
-    stand_ins: Vec<Identity>,
+    /// Stand-in devices with which this device writes for guests.
+    stand_ins: BTreeMap<DeviceId, Identity>,
 }
 
 impl DerivedState {
@@ -158,7 +164,7 @@ impl DerivedState {
             pending_edits: Vec::new(),
             views,
             warnings: Vec::new(),
-            stand_ins: Vec::new(),
+            stand_ins: BTreeMap::new(),
         }
     }
 }
@@ -192,6 +198,8 @@ impl Replica {
             identity,
             crypto,
             store,
+            recovery: None,
+            new_recovery_code: None,
             lazy,
             state,
             revision: 0,
@@ -278,7 +286,7 @@ impl Replica {
     pub fn own_envelopes(&self) -> u64 {
         let written =
             |it: &Identity| self.state.index.count_in(DevicePrefix::of_device(&it.device_id()));
-        let authors = std::iter::once(&self.identity).chain(&self.state.stand_ins);
+        let authors = std::iter::once(&self.identity).chain(self.state.stand_ins.values());
         authors.map(|it| u64::from(written(it))).sum()
     }
 
@@ -490,6 +498,7 @@ impl Replica {
         for (key, by) in keys.keys_with_broken_copies() {
             out.push(Warning::UnusableKey { key, from: by.iter().copied().collect() });
         }
+        out.extend(self.needs_recovery_code().then_some(Warning::NeedsRecoveryCode));
         out.extend(device_logs.forked_devices().map(Warning::ForkedLog));
         let (waiting, missing) = (device_logs.waiting_count(), erasures.missing_payloads().count());
         out.extend((waiting > 0).then_some(Warning::EnvelopesWait(waiting)));
@@ -544,6 +553,7 @@ impl Replica {
 
     pub fn rebuild_state(&mut self) -> Result<(), StoreError> {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
+        self.state.keys.recovery.clone_from(&self.recovery);
         let new_envelopes = std::mem::take(&mut self.new_envelopes);
         let read = self.read_log();
         // Envelopes of a transaction that was rolled back are gone.

@@ -20,7 +20,7 @@ pub mod lock;
 mod sqlite;
 
 pub use lock::FileLock;
-pub use sqlite::{SalvagedLog, SqliteStore, salvage_log};
+pub use sqlite::{SalvagedLog, SqliteStore, read_log_files, salvage_log};
 
 /// Failure to read or write the log. Nothing was changed.
 #[derive(Debug, thiserror::Error)]

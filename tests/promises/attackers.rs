@@ -75,14 +75,15 @@ impl TestNode {
         Workspace::clone(&all.workspaces.values().next().unwrap().workspace)
     }
 
+    /// Returns the envelopes of the edit; none if it replaced the recovery code, which is the reply then.
     async fn edit(&self, edit: Edit) -> Vec<EnvelopeId> {
         let workspace = self.snapshot().id;
-        let CommandReply::Saved { envelopes } =
-            self.call(NodeCommand::Edit { workspace, edit }).await
-        else {
-            panic!("an edit is saved")
-        };
-        envelopes
+        let reply = self.call(NodeCommand::Edit { workspace, edit }).await;
+        if let CommandReply::Saved { envelopes } = reply {
+            return envelopes;
+        }
+        assert!(matches!(reply, CommandReply::Created { .. }), "{reply:?}");
+        Vec::new()
     }
 
     pub(crate) async fn address(&self) -> DeviceAddress {

@@ -183,6 +183,34 @@ impl Device {
         laptop["id"].as_str().unwrap().to_owned()
     }
 
+    /// Replaces the recovery code, and returns the new one.
+    pub(crate) fn new_recovery_code(&self) -> String {
+        self.json(&["workspace", "new-recovery-code"])["recovery"].as_str().unwrap().to_owned()
+    }
+
+    /// Writes a bundle with all changes to the file `name` beside the data directory, and returns its path.
+    pub(crate) fn export_bundle(&self, name: &str) -> String {
+        let path = self.dir.with_file_name(name).to_str().unwrap().to_owned();
+        self.ok(&["bundle", "export", &path, "--force"]);
+        path
+    }
+
+    /// Restores `source` on a new device called `name` beside this one.
+    pub(crate) fn restore_beside(&self, name: &str, code: &str, source: &[&str]) -> Self {
+        let device = Self::new(self.dir.with_file_name(name));
+        let output = device.run_with_input(
+            code,
+            &[&LOOPBACK_ONLY, &["restore", "--device", name][..], source].concat(),
+        );
+        assert_eq!(output.code, 0, "{output:?}");
+        device
+    }
+
+    /// Returns the Markdown report.
+    pub(crate) fn report(&self) -> String {
+        self.ok(&["report", "--format", "md", "--out", "-"])
+    }
+
     /// Returns a new ticket.
     pub(crate) fn invite(&self, args: &[&str]) -> String {
         self.run_online(&[&["invite"], args].concat()).trim().to_owned()

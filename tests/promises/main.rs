@@ -54,6 +54,8 @@ mod guests;
 #[cfg(test)]
 mod hostile_replies;
 #[cfg(test)]
+mod impersonation;
+#[cfg(test)]
 mod interrupted_start;
 #[cfg(test)]
 mod join_file;
@@ -85,6 +87,8 @@ mod reply_senders;
 mod report_templates;
 #[cfg(test)]
 mod reports;
+#[cfg(test)]
+mod restore;
 #[cfg(test)]
 mod results;
 #[cfg(test)]

@@ -244,7 +244,7 @@ fn malformed_content_in_valid_envelopes_is_refused() {
         workspace: "Harbour".to_owned(),
         member: "Ana".to_owned(),
         card: identity.device_card("pad"),
-        recovery: identity.device_id(),
+        recovery: identity.device_card(""),
         nonce: [9; 16],
     };
     let body = ControlBody { parents: vec![EnvelopeId::from_bytes([1; 32])], at: Timestamp(1), op };

@@ -160,24 +160,19 @@ fn the_recovery_code_restores_an_owner() {
     drop(online);
 
     // Ana lost her laptop. Ben, a respondent, admits her new device.
-    let id = workspace_id(&ben);
     let online = ben.serve();
     let without_address = run_online_with_input(&new_laptop, &code, &["members", "recover"]);
     assert!(
-        without_address.code == 2 && without_address.err.contains("recover --from ADDRESS --id ID"),
+        without_address.code == 2 && without_address.err.contains("muster restore"),
         "{without_address:?}"
     );
     let address = ben.run(&["--bind", "127.0.0.1", "address"]);
-    assert!(address.err.contains(&format!("--id {id}")), "Ben finds what Ana needs: {address:?}");
-    let recover = ["members", "recover", "--from", &online.address, "--device", "new laptop"];
-    let mistyped = "0000-0000-0000-0000-0000-0000-0000";
+    assert!(address.err.contains("muster restore "), "Ben finds what Ana needs: {address:?}");
+    let restore = ["restore", &online.address, "--device", "new laptop"];
     let mistyped =
-        run_online_with_input(&new_laptop, mistyped, &[&recover[..], &["--id", &id]].concat());
+        run_online_with_input(&new_laptop, "0000-0000-0000-0000-0000-0000-0000", &restore);
     assert_eq!(mistyped.code, 1, "{mistyped:?}");
-    let code_alone = run_online_with_input(&new_laptop, code.lines().next().unwrap(), &recover);
-    assert!(code_alone.err.contains("The id of the workspace is missing"), "{code_alone:?}");
-    // The file with the code names the workspace.
-    let done = run_online_with_input(&new_laptop, &code, &recover);
+    let done = run_online_with_input(&new_laptop, &code, &restore);
     assert_eq!(done.code, 0, "{done:?}");
     drop(online);
     assert_eq!(members(&new_laptop), [member("Ana", "owner", 2), member("Ben", "respondent", 1)]);

@@ -141,6 +141,9 @@ fn concurrent_answers_on_an_old_and_a_new_laptop_are_shown_as_a_conflict() {
     rejoin(ana, &laptop, &ticket);
     answer_all(ben, &[("S1", "2")]);
     answer_all(&laptop, &[("S1", "4")]);
+    ben.sync_with(ana);
+    let marked = ben.json(&["members", "list"])["marked_devices"][0]["device"].clone();
+    ben.ok(&["members", "approve", marked.as_str().unwrap(), "--yes"]);
     sync_twice(&[ben, &laptop], ana);
     ben.sync_with(ana);
     for device in [ben, &laptop] {
@@ -192,8 +195,8 @@ fn answers_of_an_old_laptop_count_in_a_strict_review() {
 }
 
 #[test]
-fn answers_of_an_owner_count_after_a_recovery() {
-    let team = Team::new(&["--blind"]);
+fn answers_of_an_owner_count_in_a_strict_review_after_a_restore() {
+    let team = Team::new(&["--strict"]);
     let Team { ana, ben, .. } = &team;
     let code_file = ana.dir.with_file_name("recovery-code");
     ana.ok(&["workspace", "new-recovery-code", "--recovery-out", code_file.to_str().unwrap()]);
@@ -202,7 +205,7 @@ fn answers_of_an_owner_count_after_a_recovery() {
     ana.sync_with(ben);
     let laptop = Device::new(ana.dir.with_file_name("laptop"));
     let online = ben.serve();
-    let recover = [&LOOPBACK_ONLY[..], &["members", "recover", "--from", &online.address]].concat();
+    let recover = [&LOOPBACK_ONLY[..], &["restore", &online.address]].concat();
     let done = laptop.run_with_input(&std::fs::read_to_string(&code_file).unwrap(), &recover);
     assert_eq!(done.code, 0, "{done:?}");
     drop(online);

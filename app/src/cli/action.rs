@@ -18,6 +18,7 @@ use muster_model::{
     time::{Date, Timestamp},
 };
 use muster_sync::node::clock;
+use muster_sync::node::randomness::new_action_id;
 use serde_json::json;
 
 use super::{
@@ -313,7 +314,7 @@ impl PlanSession<'_> {
             (None, None, None) => (None, None, String::new()),
         };
         let title = args.title.unwrap_or(default_title);
-        let id = ActionId::generate(self.planning.workspace().device, self.now, &title, 0);
+        let id = new_action_id()?;
         let mut entries =
             vec![ActionEntry::Title(title), ActionEntry::Review(self.planning.review_id())];
         entries.extend(origin.map(|it| ActionEntry::Origin(Some(it))));

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use muster_sync::{
-    bundle::{BundleCover, BundleError, LockKind, NeedFile, Passphrase, RequestFile},
+    bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, NeedFile, Passphrase, RequestFile},
     node::command::{BundleImportMode, CommandError, CommandReply, NodeCommand},
     replica::BundleSummary,
 };
@@ -21,14 +21,14 @@ use super::{
 };
 use crate::text::{explain::describe_bundle_refusals, i18n::tr, news};
 
-/// Maximum size of a bundle in bytes: the largest content and the overhead of its encryption.
-const MAX_BUNDLE: u64 = (1 << 30) + (64 << 20);
 /// Maximum size of a need file, in bytes.
 const MAX_NEED: u64 = 8 << 20;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum BundleCommand {
     /// Write the changes that others are missing to a file
+    ///
+    /// A bundle with all changes is also a backup: `muster restore` opens it with the recovery code.
     Export {
         /// The file to write
         file: PathBuf,
@@ -85,7 +85,9 @@ impl BundleCommand {
                 let need = need.map(|it| read_need(&it)).transpose()?;
                 let passphrase = read_passphrase(passphrase.as_ref())?;
                 let access_note = match &passphrase {
-                    Some(_) => "Whoever has the passphrase can open it.",
+                    Some(_) => {
+                        "Whoever has the passphrase can open it. Restoring it takes the recovery code too."
+                    }
                     None => tr!("bundles-packed-members"),
                 };
                 let workspace = session.synced_workspace()?.workspace.id;
@@ -152,7 +154,7 @@ async fn write_need(
 }
 
 /// Reads a bundle. A file of another kind is refused after its first bytes.
-fn read_bundle(path: &Path) -> Result<Vec<u8>, Failure> {
+pub(super) fn read_bundle(path: &Path) -> Result<Vec<u8>, Failure> {
     files::read_checked_file(path, MAX_BUNDLE, |first| {
         if RequestFile::is_request(first) {
             let headline = format!("{} asks to join, and is not a bundle", path.display());

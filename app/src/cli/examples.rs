@@ -56,6 +56,16 @@ const EXAMPLES: &CommandExamples = &[
         ],
     ),
     (
+        "restore",
+        &[
+            (
+                "Restore a bundle on a new computer, and type the recovery code",
+                "muster restore harbour.bundle",
+            ),
+            ("Read the code from its file", "muster restore harbour.bundle --code code.txt"),
+        ],
+    ),
+    (
         "members accept",
         &[
             ("Accept Ben's join request from the network", "muster members accept Ben"),

@@ -227,7 +227,7 @@ impl ExerciseSession<'_> {
         }
         let (workspace, review) = (self.context.workspace(), &self.context.review);
         let entries =
-            exercise::begin_exercise(workspace, review, scenario, participants, clock::now());
+            exercise::begin_exercise(workspace, review, scenario, participants, clock::now())?;
         let id = entries.first().map(|it| it.0);
         let edit = Edit::Plan { assessment: review.assessment, entries };
         let saved = self.session.edit(workspace.id, edit).await?;

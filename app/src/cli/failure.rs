@@ -2,7 +2,10 @@
 
 use std::{io, path::Path};
 
-use muster_sync::{node::command::CommandError, refusal::EditRefusal};
+use muster_sync::{
+    node::{command::CommandError, randomness::RandomnessError},
+    refusal::EditRefusal,
+};
 
 use crate::text::advice::{self, Advice, io_message};
 
@@ -94,6 +97,12 @@ impl Failure {
 impl From<CommandError> for Failure {
     fn from(err: CommandError) -> Self {
         Self::Command(err)
+    }
+}
+
+impl From<RandomnessError> for Failure {
+    fn from(err: RandomnessError) -> Self {
+        Self::Command(err.into())
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::{
     fs,
-    io::{self, Read as _, Write as _},
+    io::{self, BufRead as _, Read as _, Write as _},
     path::{MAIN_SEPARATOR, Path, PathBuf},
 };
 
@@ -105,6 +105,18 @@ pub(super) fn read_stdin(limit: u64) -> Result<Vec<u8>, Failure> {
     let to_failure = |err: io::Error| Failure::file("read", Path::new("Standard input"), &err);
     stdin.take(limit.saturating_add(1)).read_to_end(&mut bytes).map_err(to_failure)?;
     check_length(bytes, limit, "Standard input")
+}
+
+/// Reads the next line of standard input that isn't blank or a comment, as the file of a recovery code has. Returns an
+/// empty text at its end.
+pub(super) fn read_stdin_line() -> Result<String, Failure> {
+    for line in io::stdin().lock().take(MAX_PASSPHRASE).lines() {
+        let line = line.map_err(|err| Failure::file("read", Path::new("Standard input"), &err))?;
+        if !line.trim().is_empty() && !line.starts_with("# ") {
+            return Ok(line);
+        }
+    }
+    Ok(String::new())
 }
 
 /// Maximum length of a passphrase, in bytes.

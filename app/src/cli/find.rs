@@ -2,13 +2,14 @@
 //!
 //! `matching` compares names. Commands that remove or end something use `exact`, which accepts no abbreviations.
 
+mod devices;
 mod exact;
 mod matching;
 
 use std::{collections::BTreeSet, sync::Arc};
 
 use muster_model::{
-    control::op::{DeviceCard, Role},
+    control::op::Role,
     exercise::{Scenario, shipped_scenarios},
     framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
     ids::{Name, NodeId, ReviewId, WorkspaceId},
@@ -16,13 +17,14 @@ use muster_model::{
     plan::{Action, ActionPlan},
     setting::TargetLevel,
     time::Timestamp,
-    workspace::{Assessment, Invite, JoinRequest, Member, RemovedReview, Review, Workspace},
+    workspace::{Assessment, Member, RemovedReview, Review, Workspace},
 };
 use muster_sync::{
     identity::IdentityError,
     node::state::{NodeState, SyncedWorkspace},
 };
 
+pub(super) use self::devices::{device, device_to_approve, invite, request};
 pub(super) use self::exact::{
     check_full_name, device_to_revoke, member_to_remove, review_for_step,
 };
@@ -268,54 +270,6 @@ pub(super) fn members_like<'a>(workspace: &'a Workspace, wanted: &str) -> Vec<&'
         match_any_word(&it.name, &wanted).is_some() || is_near(&it.name) || long_words.any(is_near)
     };
     workspace.members.values().filter(|it| it.removed.is_none()).filter(is_similar).collect()
-}
-
-/// Finds a member's device by its name, its id or the name of its owner.
-pub(super) fn device<'a>(
-    workspace: &'a Workspace,
-    wanted: &str,
-) -> Result<(&'a Member, &'a DeviceCard), Failure> {
-    let devices_of = |member: &'a Member| member.own_devices().map(move |it| (member, it));
-    let all: Vec<(&Member, &DeviceCard)> =
-        workspace.members.values().flat_map(devices_of).collect();
-    let fits = |(owner, card): &(&Member, &DeviceCard)| {
-        match_any_word(&card.name, wanted)
-            .or_else(|| match_name(&card.device.to_string(), wanted))
-            .or_else(|| match_any_word(&owner.name, wanted))
-    };
-    let name = |(owner, card): &(&Member, &DeviceCard)| {
-        format!("{} of {} ({})", card.name, owner.name, card.device.short())
-    };
-    pick_match("device", wanted, all, fits, name)
-}
-
-/// Finds a pending request to join, by the requester's name or the id of their device.
-pub(super) fn request<'a>(
-    workspace: &'a Workspace,
-    wanted: &str,
-) -> Result<&'a JoinRequest, Failure> {
-    let all: Vec<&JoinRequest> = workspace.requests.values().collect();
-    let name = |it: &JoinRequest| workspace.requester_name(it).to_owned();
-    let fits = |it: &&JoinRequest| {
-        match_any_word(&name(it), wanted)
-            .or_else(|| match_name(&it.card.device.to_string(), wanted))
-    };
-    pick_match("request", wanted, all, fits, |it| {
-        format!("{} ({})", name(it), it.card.device.short())
-    })
-}
-
-/// Finds an invitation by the beginning of its id.
-pub(super) fn invite<'a>(workspace: &'a Workspace, wanted: &str) -> Result<&'a Invite, Failure> {
-    let wanted = wanted.to_lowercase();
-    let begins = |it: &&Invite| !wanted.is_empty() && it.id.to_string().starts_with(&wanted);
-    let mut fitting = workspace.invites.values().filter(begins);
-    if let (Some(invite), None) = (fitting.next(), fitting.next()) {
-        Ok(invite)
-    } else {
-        let headline = format!("No single invitation begins with “{wanted}”");
-        Err(Failure::usage(headline, "`muster invite --list` lists them"))
-    }
 }
 
 /// Finds a site by its name or a word of it.

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     review::early_access,
     system::local_time,
-    text::{explain, news},
+    text::{explain, marked_devices, news},
 };
 
 /// Show the events of the workspace, or all answers to a question in a review
@@ -180,10 +180,14 @@ fn print_question(
                 (false, false) => "",
             };
             let at = local_time::format_minute(value.at);
-            out.line(format!("  {at}  {by}: {text}  {mark}").trim_end())?;
+            let origin = workspace
+                .mark_of(value)
+                .map(|it| marked_devices::describe_origin(it, &|it| words::member(workspace, it)));
+            let remark = origin.as_ref().map_or_else(String::new, |it| format!(" ({it})"));
+            out.line(format!("  {at}  {by}{remark}: {text}  {mark}").trim_end())?;
             values.push(json!({
                 "at": value.at, "device": value.device, "answer": value.answer,
-                "change": value.change, "counts": past.counts, "late": past.is_late,
+                "change": value.change, "counts": past.counts, "late": past.is_late, "marked_device": origin,
             }));
         }
         members.push(json!({ "member": member, "name": by, "values": values }));

@@ -249,7 +249,7 @@ impl AddressCommand {
         let address = show_address(session, workspace, out).await?;
         out.note(format!(
             "An owner who lost every device comes back with the recovery code, while `muster serve` runs here:\n\
-             muster members recover --from {address} --id {workspace}"
+             muster restore {address}"
         ))
     }
 }

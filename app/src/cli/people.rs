@@ -19,12 +19,13 @@ use super::{
     find,
     invitation::{self, RoleArgument},
     out::CliOutput,
+    restore::CodeOption,
     session::{CliSession, ReviewContext},
     words,
 };
 use crate::{
     system::local_time,
-    text::{explain, i18n::tr, labels::join_names, remarks},
+    text::{explain, i18n::tr, labels::join_names, marked_devices, remarks},
 };
 
 #[derive(Debug, Subcommand)]
@@ -130,16 +131,34 @@ pub(super) enum MembersCommand {
         /// The beginning of its id, as `muster invite --list` shows it
         invite: String,
     },
-    Recover(access::RecoverCommand),
+    /// Approve a device that another member admitted for you, or that presented a replaced recovery code
+    ///
+    /// An owner can admit a device for any member, and could keep it. Until you approve such a device on an earlier one
+    /// of yours, reports say who admitted it, and it can't read your answers in strict reviews.
+    Approve {
+        /// Its name, or the beginning of its id
+        device: String,
+        /// Approve it, after you compared the verification words
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Become an owner with the recovery code
+    ///
+    /// This is for a device that is in the workspace. On a new device, use `muster restore`.
+    Recover {
+        #[command(flatten)]
+        code: CodeOption,
+    },
 }
 
 impl MembersCommand {
     /// Returns whether the command connects to another device.
     pub(super) fn needs_network(&self) -> bool {
         match self {
-            Self::Recover(recover) => recover.needs_network(),
             Self::Reinvite { .. } | Self::Remove { .. } | Self::RevokeDevice { .. } => true,
             Self::List
+            | Self::Approve { .. }
+            | Self::Recover { .. }
             | Self::Add { .. }
             | Self::RenewInvite { .. }
             | Self::Accept(_)
@@ -195,7 +214,10 @@ impl MembersCommand {
                 access::reinvite_member(session, &who, file.as_deref(), force.into(), out).await
             }
             Self::RenewInvite { invite } => access::renew_invite(session, &invite, out).await,
-            Self::Recover(recover) => recover.run(session, out).await,
+            Self::Approve { device, yes } => {
+                access::approve_device(session, &device, yes.into(), out).await
+            }
+            Self::Recover { code } => access::recover_ownership(session, &code, out).await,
         }
     }
 }
@@ -312,7 +334,32 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
         out.line(note)?;
     }
     let waiting = list_requests(workspace, out)?;
-    out.json(json!({ "members": json, "requests": waiting }))
+    let marked = list_marked_devices(workspace, out)?;
+    out.json(json!({ "members": json, "requests": waiting, "marked_devices": marked }))
+}
+
+/// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
+/// marked ones as JSON.
+fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+    let mut json = Vec::new();
+    for (device, mark) in &workspace.marks {
+        let text =
+            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it));
+        if *device == workspace.device {
+            out.line(format!(
+                "{text}. It is this one, and its words are: {}",
+                ticket::verification_words(workspace.id, device)
+            ))?;
+        } else if !workspace.may_approve(device) {
+            out.line(&text)?;
+        }
+        json.push(json!({ "device": device, "member": mark.member, "other_holder": mark.other_holder(), "text": text }));
+    }
+    for it in marked_devices::devices_to_approve(workspace) {
+        out.line(format!("\n{}. Its words: {}", it.description, it.words))?;
+        out.line(format!("  {} `muster members approve {} --yes`", it.advice, it.id.short()))?;
+    }
+    Ok(json)
 }
 
 /// Prints the requests to join with their verification words, and returns them as JSON.

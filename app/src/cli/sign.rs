@@ -94,9 +94,7 @@ fn find_members<'a>(
 fn sign_off_rows(context: &ReviewContext) -> Vec<SignOffRow> {
     let workspace = context.workspace();
     let name = |it: MemberId| words::member(workspace, it);
-    let Some(sign_off) = workspace.sign_offs.get(&context.review.id) else { return Vec::new() };
-    let fingerprint = &context.review.fingerprint;
-    sign_off::sign_off_rows(&context.framework, sign_off, fingerprint, &name)
+    sign_off::sign_off_rows(workspace, &context.framework, &context.review, &name)
 }
 
 fn list_signatures(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {

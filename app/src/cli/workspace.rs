@@ -6,7 +6,7 @@ use clap::Subcommand;
 use muster_model::ids::{AssessmentId, ReviewId, WorkspaceId};
 use muster_sync::{
     bundle::Passphrase,
-    identity::RecoveryNote,
+    identity::RecoverySecret,
     node::{
         command::{CommandError, CommandReply, NodeCommand},
         state::SyncedWorkspace,
@@ -152,10 +152,10 @@ impl WorkspaceCommand {
 }
 
 /// A new recovery code. It is shown only once.
-struct NewCode<'a> {
-    text: String,
+pub(super) struct NewCode<'a> {
+    pub(super) text: String,
     /// The file that it was written to.
-    file: Option<&'a Path>,
+    pub(super) file: Option<&'a Path>,
 }
 
 /// Runs a command that makes a recovery code, and writes the code to `file`, if one is given.
@@ -173,7 +173,9 @@ async fn request_code<'a>(
         return Err(unexpected_reply(&reply));
     };
     if let Some(path) = file {
-        let text = RecoveryNote::text_of(&recovery, workspace);
+        let name =
+            session.node_state().workspaces.get(&workspace).map(|it| it.workspace.name.clone());
+        let text = RecoverySecret::file_text(&recovery, &name.unwrap_or_default());
         files::write_file(path, text.as_bytes(), Overwrite::Never)?;
     }
     Ok((workspace, NewCode { text: recovery, file }))
@@ -182,23 +184,23 @@ async fn request_code<'a>(
 impl NewCode<'_> {
     /// Prints the recovery code or the path of its file, then `json`. Without a file the code is added to
     /// `json`.
-    fn print(self, mut json: Value, out: &mut CliOutput) -> Result<(), Failure> {
+    pub(super) fn print(self, mut json: Value, out: &mut CliOutput) -> Result<(), Failure> {
         if let Some(path) = self.file {
             out.line(format!(
-                "The recovery code and the workspace's id are in {}",
+                "The recovery code is in {}. Move it off this computer.",
                 path.display()
             ))?;
         } else {
             out.line("Recovery code, shown only now. Write it down and store it separately:")?;
             out.line(format!("  {}", self.text))?;
-            out.note(
-                "On a new device, `muster members recover` also asks for the id of the workspace and for a \
-                 colleague's device. `muster address` there shows both.",
-            )?;
             if let Value::Object(fields) = &mut json {
                 fields.insert("recovery".to_owned(), self.text.into());
             }
         }
+        out.note(
+            "Make backups with `muster bundle export FILE`. If this computer is lost, `muster restore FILE` and the code \
+             bring the workspace back.",
+        )?;
         out.json(json)
     }
 }

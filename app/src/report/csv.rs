@@ -61,7 +61,8 @@ fn to_answer(it: &StatedAnswer) -> Answer {
     }
 }
 
-/// Returns remarks about an answer: changes after the reveal, and different answers of the same person's other devices.
+/// Returns remarks about an answer: a marked device, changes after the reveal, and different answers of the same
+/// person's other devices.
 pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
     let describe = |it: Option<&StatedAnswer>| match it {
         Some(it) if it.note.is_empty() => it.text.clone(),
@@ -76,5 +77,6 @@ pub(super) fn describe_remarks(answer: &RespondentAnswer) -> String {
     let conflicting = answer.conflicting_values.iter();
     let conflicting =
         conflicting.map(|it| tr!("reports-remark-conflict", what = describe(it.as_ref())));
-    late.into_iter().chain(conflicting).collect::<Vec<_>>().join("; ")
+    let marked_device = answer.counted.as_ref().and_then(|it| it.marked_device.clone());
+    marked_device.into_iter().chain(late).chain(conflicting).collect::<Vec<_>>().join("; ")
 }

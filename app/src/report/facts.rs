@@ -42,7 +42,7 @@ use crate::{
         i18n::{in_english, tr},
         labels,
         late::DecisionFormatter,
-        remarks, result_json,
+        marked_devices, remarks, result_json,
     },
 };
 
@@ -259,6 +259,7 @@ fn review_facts(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms)
 fn review_remarks(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> Vec<String> {
     let mut all =
         remarks::describe_amendments(&review.amendments, &|it| pseudonyms.display_name(it));
+    all.extend(marked_devices::describe_uses(workspace, review, &|it| pseudonyms.display_name(it)));
     let titles = remarks::describe_changed_titles(workspace, review);
     all.extend(titles.iter().map(|it| pseudonyms.replace_names(it)));
     if pseudonyms.naming == PeopleNaming::Names {

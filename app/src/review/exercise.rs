@@ -20,6 +20,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{Member, Review, Workspace},
 };
+use muster_sync::node::randomness::{RandomnessError, new_action_id};
 
 use crate::{
     system::local_time,
@@ -147,9 +148,8 @@ pub fn begin_exercise(
     scenario: &Scenario,
     participants: &str,
     now: Timestamp,
-) -> Vec<(ActionId, ActionEntry)> {
+) -> Result<Vec<(ActionId, ActionEntry)>, RandomnessError> {
     let plan = workspace.plans.get(&review.assessment);
-    let planned = plan.map_or(0, |it| it.actions.len());
     let day = labels::format_day(local_time::local_day(now));
     let title = tr!("exercise-name", scenario = scenario_text(&scenario.title), day = day);
     let is_taken = |title: &String| {
@@ -158,7 +158,7 @@ pub fn begin_exercise(
     let numbered = (2_u32..).map(|number| format!("{title} ({number})"));
     let title = std::iter::once(title.clone()).chain(numbered).find(|it| !is_taken(it));
     let title = title.unwrap_or_default();
-    let id = ActionId::generate(workspace.device, now, &title, planned as u64);
+    let id = new_action_id()?;
     let framework = workspace.framework_of(review);
     let node = framework.and_then(|it| it.questions().into_iter().find(|it| asks_for_record(it)));
     let entries = [
@@ -169,7 +169,7 @@ pub fn begin_exercise(
         ActionEntry::Node(node.map(|it| it.id.clone())),
         ActionEntry::Status(ActionState::InProgress),
     ];
-    entries.into_iter().map(|it| (id, it)).collect()
+    Ok(entries.into_iter().map(|it| (id, it)).collect())
 }
 
 fn asks_for_record(question: &Node) -> bool {

@@ -132,7 +132,7 @@ impl RoomIntake {
                     responses.push(ReceivedResponse { respondent, route, ..response });
                     receipts.push(receipt);
                 }
-                Ok(_) if self.can_add_guest(&answers) => {
+                Ok(_) if self.can_add_guest(workspace, &answers) => {
                     if self.added.insert(answers.name.clone()) {
                         edits.push(self.new_guest_edit(workspace, &answers.name));
                     }
@@ -157,13 +157,19 @@ impl RoomIntake {
     }
 
     /// Returns whether the unknown sender of `answers` can become a guest. An attacker could invent any number of names.
-    fn can_add_guest(&self, answers: &PageAnswers) -> bool {
+    ///
+    /// A removed guest would return with their earlier answers, so only the facilitator can add them again.
+    fn can_add_guest(&self, workspace: &Workspace, answers: &PageAnswers) -> bool {
         let name = answers.name.trim();
         let is_name = !is_same_name(name, "")
             && name.chars().count() <= MAX_NAME
             && !name.contains(char::is_control);
         let has_room = self.added.len() < MAX_NEW_GUESTS || self.added.contains(&answers.name);
-        answers.guest.is_none() && is_name && has_room
+        let was_removed = workspace
+            .members
+            .values()
+            .any(|it| it.removed.is_some() && is_same_name(&it.name, name));
+        answers.guest.is_none() && is_name && has_room && !was_removed
     }
 
     /// Confirms the deliveries whose edits have reached `workspace`.

@@ -16,6 +16,7 @@ use muster_sync::{
     identity::IdentityError,
     node::command::{AddressError, CommandError, RelayError, SyncSummary},
     refusal::EditRefusal,
+    replica::RestoreError,
     store::StoreError,
     ticket::TicketError,
     wire::DisconnectReason,
@@ -85,6 +86,7 @@ pub fn on_command(err: &CommandError) -> Advice {
             (headline, tr!("advice-data-dir-remedy"))
         }
         CommandError::Bundle(err) => return on_bundle(err),
+        CommandError::Restore(err) => return on_restore(err),
         CommandError::Store(err) => return on_store(err),
         CommandError::File(err) => return on_file(err),
         CommandError::Identity(err) => return on_identity(err),
@@ -111,6 +113,8 @@ pub(crate) fn english_error(err: &CommandError) -> String {
         english_refusal(why)
     } else if let CommandError::Bundle(why) = err {
         in_english(|| headlines::bundle_headline(why))
+    } else if let CommandError::Restore(why) = err {
+        in_english(|| on_restore(why).headline)
     } else {
         err.to_string()
     }
@@ -135,6 +139,35 @@ pub fn on_bundle(err: &BundleError) -> Advice {
         BundleError::NotSealed(_) => tr!("advice-report-this"),
     };
     Advice::new(headlines::bundle_headline(err), remedy)
+}
+
+/// Explains why nothing was restored.
+fn on_restore(err: &RestoreError) -> Advice {
+    match err {
+        RestoreError::NoCopy => {
+            Advice::new(tr!("advice-restore-no-copy"), tr!("advice-restore-no-copy-remedy"))
+        }
+        RestoreError::Incomplete => {
+            Advice::new(tr!("advice-restore-incomplete"), tr!("advice-restore-incomplete-remedy"))
+        }
+        RestoreError::WrongCode => {
+            Advice::new(tr!("advice-restore-wrong-code"), tr!("advice-restore-wrong-code-remedy"))
+        }
+        RestoreError::WhichOwner(names) => Advice::new(
+            tr!("advice-restore-which-owner", names = names.join(", ")),
+            tr!("advice-restore-which-owner-remedy"),
+        ),
+        RestoreError::AlreadyHere(name) => Advice::new(
+            tr!("advice-restore-already-here", name = name),
+            tr!("advice-restore-already-here-remedy"),
+        ),
+        RestoreError::Unreachable => {
+            Advice::new(tr!("advice-restore-unreachable"), tr!("advice-restore-unreachable-remedy"))
+        }
+        RestoreError::Refused(why) => {
+            Advice::new(tr!("advice-restore-refused", why = why), tr!("advice-nothing-changed"))
+        }
+    }
 }
 
 /// Explains an error with an attached file.

@@ -30,6 +30,8 @@ pub(crate) fn is_news(event: &HistoryLine) -> bool {
                 | EventKind::Revoked(_, Some(_))
                 | EventKind::Recovered(_)
                 | EventKind::ReplacedRecoveryCode
+                | EventKind::AdmittedDevice { .. }
+                | EventKind::ConfirmedRecovery
         )
 }
 
@@ -62,7 +64,7 @@ pub(crate) fn describe_new_events(before: &Workspace, current: &Workspace) -> Ve
 }
 
 /// Describes the side effects of changes between two snapshots: changed results of closed reviews, admissions without
-/// effect and, for facilitators, members who joined too late to answer.
+/// effect, devices and recovery codes that the user has to act on and, for facilitators, members who joined too late to answer.
 pub(crate) fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<String> {
     let mut sentences: Vec<String> = current
         .reviews
@@ -71,6 +73,9 @@ pub(crate) fn describe_side_effects(before: &Workspace, current: &Workspace) -> 
         .collect();
     let lost = lost_admissions(before, current).into_iter();
     sentences.extend(lost.filter_map(describe_lost_admission));
+    let warnings =
+        current.warnings.iter().filter(|it| it.concerns_access() && !before.warnings.contains(it));
+    sentences.extend(warnings.map(explain::describe_warning));
     if current.my_role() >= Some(Role::Facilitator) {
         let joined_devices = |workspace: &Workspace| -> Vec<DeviceId> {
             let invites = workspace.invites.values();

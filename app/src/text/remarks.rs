@@ -1,4 +1,4 @@
-//! Remarks that a reader needs to judge a result: amendments, changed titles, and names that look alike. Also the
+//! Remarks that a reader needs to judge a result: amendments, marked devices, changed titles, and names that look alike. Also the
 //! sentence about a doubtful clock. The sentences have no full stops.
 
 use std::collections::BTreeMap;
@@ -12,11 +12,13 @@ use muster_model::{
     },
 };
 
-use crate::text::{i18n::tr, labels, sign_off::NameOfMember};
+use crate::text::{i18n::tr, labels, marked_devices, sign_off::NameOfMember};
 
 /// Returns all remarks about `review`, with the members' names.
 pub(crate) fn review_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
     let mut remarks = describe_amendments(&review.amendments, &|it| plain_name(workspace, it));
+    remarks
+        .extend(marked_devices::describe_uses(workspace, review, &|it| plain_name(workspace, it)));
     remarks.extend(describe_changed_titles(workspace, review));
     remarks.extend(describe_lookalikes_in(workspace, review));
     remarks

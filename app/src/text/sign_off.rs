@@ -7,12 +7,13 @@ use muster_model::{
         MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus, SignedPart,
         changes::ReviewChange,
     },
+    workspace::{Review, Workspace},
 };
 use serde::{Serialize, Serializer};
 
 use crate::{
     system::local_time,
-    text::{i18n::tr, labels},
+    text::{i18n::tr, labels, marked_devices},
 };
 
 /// Function that returns the name of a member, as it should be shown.
@@ -117,14 +118,21 @@ fn describe_changes(sign_off: &SignOff) -> String {
     }
 }
 
-/// Returns a row for each member: signatures first, then open requests. `fingerprint` is the review's
-/// current fingerprint.
+/// Returns a row for each member: signatures first, then open requests.
 pub(crate) fn sign_off_rows(
+    workspace: &Workspace,
     framework: &Framework,
-    sign_off: &SignOff,
-    fingerprint: &str,
+    review: &Review,
     name: NameOfMember<'_>,
 ) -> Vec<SignOffRow> {
+    let Some(sign_off) = workspace.sign_offs.get(&review.id) else { return Vec::new() };
+    let describe = |it: &Signature| {
+        let text = describe_signature(sign_off, it, &review.fingerprint, name);
+        match workspace.marks.get(&it.device) {
+            Some(mark) => format!("{text}; {}", marked_devices::describe_origin(mark, name)),
+            None => text,
+        }
+    };
     let mut out: Vec<SignOffRow> = sign_off
         .signatures
         .iter()
@@ -132,7 +140,7 @@ pub(crate) fn sign_off_rows(
             member: it.by,
             name: name(it.by),
             state: SignOffRowState::new(it),
-            text: describe_signature(sign_off, it, fingerprint, name),
+            text: describe(it),
             fingerprint: it.fingerprint.clone(),
             note: it.note.clone(),
             changes: list_changes(framework, &it.changes, name),

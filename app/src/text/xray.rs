@@ -4,10 +4,11 @@
 use muster_model::{
     framework::Framework,
     ids::{MemberId, NodeId},
-    time::Date,
-    workspace::{Review, ReviewState, Workspace},
-    xray::{self, XrayCheck, XrayFinding},
+    workspace::{ReviewState, Workspace},
+    xray::{XrayCheck, XrayFinding},
 };
+
+pub(crate) use muster_model::xray::run_checks;
 
 use crate::text::{i18n::tr, labels, remarks, screen::Screen};
 
@@ -31,6 +32,8 @@ enum XrayRemedy {
     Assign,
     /// Record an agreed answer.
     Agree,
+    /// The member approves or revokes the device.
+    CheckDevice,
     /// Accept a late submission.
     AcceptLate,
     /// Nothing: signers only have to know of it.
@@ -46,6 +49,7 @@ enum XrayRemedy {
 /// Returns the remedy for a finding of `check` while the review is in `state`.
 fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
     match (check, state) {
+        (XrayCheck::UnapprovedDevice, _) => XrayRemedy::CheckDevice,
         (XrayCheck::Overdue, _) => XrayRemedy::UpdateActions,
         (XrayCheck::AcceptedLate | XrayCheck::Excluded, _) => XrayRemedy::TakeNote,
         (XrayCheck::LateSubmission, _) | (XrayCheck::NotSubmitted, ReviewState::Revealed) => {
@@ -90,6 +94,7 @@ pub(crate) fn remedy_after_answering(check: XrayCheck, state: ReviewState) -> Op
         XrayRemedy::NextReview => Some(tr!("results-xray-next-review")),
         XrayRemedy::AcceptLate => Some(tr!("results-xray-accept-late")),
         XrayRemedy::TakeNote
+        | XrayRemedy::CheckDevice
         | XrayRemedy::ResolveConflict
         | XrayRemedy::Submit
         | XrayRemedy::Answer
@@ -110,6 +115,7 @@ pub(crate) fn remedy_page(check: XrayCheck, state: ReviewState) -> Screen {
         | XrayRemedy::NextReview => Screen::Overview,
         XrayRemedy::Answer | XrayRemedy::GiveReason | XrayRemedy::Test => Screen::Answer,
         XrayRemedy::Assign => Screen::Assign,
+        XrayRemedy::CheckDevice => Screen::People,
         XrayRemedy::Agree => Screen::Agree,
         XrayRemedy::PlanAction if check == XrayCheck::BelowTarget => Screen::Targets,
         XrayRemedy::PlanAction | XrayRemedy::UpdateActions => Screen::Plan,
@@ -136,6 +142,9 @@ pub(crate) fn remedy_command(check: XrayCheck, state: ReviewState, first: Option
             "muster submit, on their device; then, before signing: muster review accept-late MEMBER"
                 .to_owned()
         }
+        XrayRemedy::CheckDevice => {
+            "muster members approve DEVICE, on an earlier device of theirs".to_owned()
+        }
         XrayRemedy::TakeNote => tr!("results-xray-only-note").to_owned(),
         XrayRemedy::Agree if check == XrayCheck::Late => {
             format!(
@@ -155,6 +164,7 @@ pub(crate) fn remedy_command(check: XrayCheck, state: ReviewState, first: Option
 /// Returns the title of a check in the current language.
 pub(crate) fn check_title(check: XrayCheck) -> &'static str {
     match check {
+        XrayCheck::UnapprovedDevice => tr!("results-xray-unapproved-device"),
         XrayCheck::Undecided => tr!("results-xray-undecided"),
         XrayCheck::NotSubmitted => tr!("results-xray-not-submitted"),
         XrayCheck::LateSubmission => tr!("results-xray-late-submission"),
@@ -179,6 +189,7 @@ pub(crate) fn check_title(check: XrayCheck) -> &'static str {
 /// Returns the explanation of a check in the current language.
 pub(crate) fn check_reason(check: XrayCheck) -> &'static str {
     match check {
+        XrayCheck::UnapprovedDevice => tr!("results-xray-why-unapproved-device"),
         XrayCheck::Undecided => tr!("results-xray-why-undecided"),
         XrayCheck::NotSubmitted => tr!("results-xray-why-not-submitted"),
         XrayCheck::LateSubmission => tr!("results-xray-why-late-submission"),
@@ -232,17 +243,6 @@ pub(crate) fn question_name(framework: &Framework, id: &NodeId) -> String {
 
 fn person_name(workspace: &Workspace, id: MemberId) -> String {
     labels::member_label(workspace, id).name
-}
-
-/// Runs the checks on `review` and the plan of its assessment.
-pub(crate) fn run_checks(
-    workspace: &Workspace,
-    framework: &Framework,
-    review: &Review,
-    today: Date,
-) -> Vec<XrayFinding> {
-    let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
-    xray::run_checks(framework, review, plan, today)
 }
 
 /// Returns the number of findings as a sentence.

@@ -55,10 +55,13 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, Workspace},
 };
+use muster_sync::node::command::CommandError;
 use muster_sync::node::state::{NodeState, SyncedWorkspace};
 
 use crate::{
+    text::advice::Advice,
     text::{guide::Guide, screen::Screen},
+    window::state::{requests::window_advice, toasts::ToastKind},
     window::{
         command::{Intent, Intents},
         state::WindowState,
@@ -113,6 +116,12 @@ impl<'a> PageContext<'a> {
         self.intents.push(intent);
     }
 
+    /// Shows `err` as a message.
+    pub fn show_error(&mut self, err: &CommandError) {
+        let Advice { headline, remedy } = window_advice(err);
+        self.push_intent(Intent::ShowMessage(ToastKind::Error, headline, remedy));
+    }
+
     /// Queues a change to the current workspace.
     pub fn edit(&mut self, edit: Edit) {
         self.intents.push(Intent::Edit(edit));
@@ -126,6 +135,8 @@ pub struct PageDrafts {
     pub welcome: welcome::WelcomeDraft,
     /// The guide that is shown in the help, which the key `?` opens.
     pub guide: Option<Guide>,
+    /// The dialog that restores a backup, while it is open.
+    pub restore: Option<welcome::RestoreDraft>,
     /// The dialog that saves the recovery code, while it is open.
     pub recovery_file: Option<files::BackgroundTask<std::path::PathBuf>>,
     /// On Home.
@@ -200,6 +211,7 @@ impl PageDrafts {
         swap(self, other);
         // These belong to the device.
         swap(&mut self.welcome, &mut other.welcome);
+        swap(&mut self.restore, &mut other.restore);
         swap(&mut self.recovery_file, &mut other.recovery_file);
         swap(&mut self.home, &mut other.home);
         swap(&mut self.join, &mut other.join);

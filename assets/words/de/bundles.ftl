@@ -1,7 +1,7 @@
 # Bündel: eines schreiben, eines einlesen.
 
 bundles-packed = Das Bündel ist gepackt
-bundles-packed-members = Nur die Geräte von Mitgliedern können es öffnen; tragen kann es jeder.
+bundles-packed-members = Nur die Geräte von Mitgliedern und der Wiederherstellungscode können es öffnen; tragen kann es jeder.
 bundles-packed-words = Wer die Passphrase hat, kann es öffnen. Sie auf anderem Weg mitteilen als die Datei.
 bundles-need-ready = Die Bedarfsdatei ist fertig
 bundles-need-about = Sie sagt, was schon hier ist, und nennt niemanden. Wer sie bekommt, packt nur den Rest.

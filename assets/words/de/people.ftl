@@ -83,7 +83,7 @@ people-has-guest = Gast
 people-has-gone = Nicht mehr dabei
 people-device-here = dieses Gerät
 people-device-has-everything = { $there }, hat alles
-people-mine-alone = Noch niemand sonst ist hier; alles ist nur auf diesem Gerät.
+people-mine-alone = Noch niemand sonst ist hier; alles ist nur auf diesem Gerät. Ein Bündel als Sicherung schreiben.
 people-mine-everywhere = Alles von hier ist auf mindestens einem anderen Gerät.
 people-mine-only-here = { $n ->
     [one] { $n } Änderung ist nur auf diesem Gerät.
@@ -208,6 +208,7 @@ people-back-means = Wenn alle Geräte verloren sind: { $name } kommt zurück wie
 people-back-words =
     Wer das Ticket hat, kann sich als { $name } melden. Vor dem Aufnehmen werden sechs Wörter verglichen.
 people-back-once = Es gilt 7 Tage, einmal.
+people-back-marked = Berichte nennen, wer dieses Gerät aufgenommen hat, bis { $name } es auf einem früheren bestätigt.
 people-back-warning = { $n ->
     [one] { $name } hat noch { $n } Gerät dabei. Verlorenes sperren: wer es findet, kann lesen, was kommt.
    *[other] { $name } hat noch { $n } Geräte dabei. Verlorenes sperren: wer es findet, kann lesen, was kommt.
@@ -231,8 +232,15 @@ people-recover-code =
 people-recover-means = Er gibt hier die Rolle Leitung mit allem, was sie darf. Alle sehen, dass es geschah.
 people-recover-undo = Die Leitung kann wieder eine andere Rolle geben.
 people-recover-button = Leitung werden
+people-reopen-title = Den Wiederherstellungscode noch einmal eingeben?
+people-reopen-button = Änderungen öffnen
+people-reopen-undo = Der Code wird nicht gespeichert.
+people-new-code-follows = Die Leitung kann den Wiederherstellungscode kennen, darum wird er ersetzt. Der neue wird einmal gezeigt; danach neu sichern.
+people-approvals = Zu prüfende Geräte
+people-approve = Bestätigen
+people-approve-name = { $device } bestätigen
 people-replace-code-title = Einen neuen Wiederherstellungscode machen?
 people-replace-code-means =
     Der alte Code gilt nicht mehr, sobald ein Gerät vom neuen weiß. Alle sehen, dass er ersetzt wurde.
-people-replace-code-once = Der neue Code wird einmal gezeigt. Stift und Papier bereitlegen.
+people-replace-code-once = Der neue Code wird einmal gezeigt. Frühere Sicherungen brauchen weiter den alten, also danach neu sichern.
 people-replace-code-button = Neuen Code machen

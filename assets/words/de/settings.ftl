@@ -53,13 +53,14 @@ settings-network-of = Netz von { $workspace }
 settings-files = Dateien
 settings-data-folder = Datenordner
 settings-data-folder-about =
-    Die Arbeitsbereiche mit ihren Schlüsseln. Was darin steht, ist auf der Platte versiegelt.
+    Die Arbeitsbereiche und ihre Schlüssel. Wer diesen Ordner lesen kann, liest die Antworten und kann im Namen dieses
+    Mitglieds handeln, solange keine Passphrase den Schlüssel schützt. Die Festplatte verschlüsseln.
 settings-file = Einstellungsdatei
 settings-file-about = Was auf dieser Seite eingestellt ist. Ohne sie beginnt Muster mit seinem Standardaussehen.
 settings-backup = Sicherung
 settings-backup-about =
-    Muster schließen, dann den Datenordner kopieren: mehr gibt es nicht. Kommt eine Kopie später zurück, ist nichts
-    verloren und nichts doppelt gezählt. Auch alle anderen Mitglieder haben eine Kopie.
+    Muster sichert nicht von selbst. Unter Personen & Sync nach jedem Arbeitstag ein Bündel auf einen anderen
+    Datenträger schreiben. Mit dem Wiederherstellungscode stellt es den Arbeitsbereich auf einem neuen Computer wieder her.
 settings-copy = Kopieren
 settings-copy-name = Kopieren: { $what }
 settings-copied = Der Pfad

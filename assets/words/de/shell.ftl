@@ -32,8 +32,9 @@ shell-cancel = Abbrechen
 shell-recovery-dialog = Wiederherstellungscode
 shell-recovery-title = Der Wiederherstellungscode
 shell-recovery-about =
-    Geht dieses Gerät verloren, führt nur dieser Code zurück zur Leitung des Arbeitsbereichs. Er wird einmal gezeigt
-    und nirgends gespeichert. Auf Papier schreiben und sicher aufbewahren.
+    Geht dieses Gerät verloren, stellt dieser Code den Arbeitsbereich aus einer Sicherung oder von einem anderen Gerät
+    wieder her. Er wird einmal gezeigt und nirgends gespeichert. Auf Papier schreiben und getrennt von den Sicherungen
+    aufbewahren: zusammen öffnen sie die Antworten.
 shell-recovery-done = Ist aufgeschrieben
 shell-recovery-save = Als Datei speichern
 shell-recovery-saved = Der Wiederherstellungscode steht in { $path }

@@ -54,7 +54,7 @@ state-open-relay =
     Die Adresse beginnt mit http: wer unterwegs mithört, kann das Token lesen, nicht aber, was ausgetauscht wird.
     Außerhalb eines eigenen Netzes https verwenden.
 state-switch-on = Unten rechts einschalten
-state-join-again = Mit einem Ticket neu beitreten
+state-join-again = Mit einem Ticket beitreten. Für eine eigene Sicherung auf der Startseite „Sicherung wiederherstellen“ wählen
 state-stays-readable = Was gespeichert ist, bleibt lesbar
 state-muster-file = Eine Datei wählen, die Muster geschrieben hat
 state-bundle-words = Die Wörter eingeben, unter denen es geschrieben wurde

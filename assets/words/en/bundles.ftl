@@ -1,7 +1,7 @@
 # Bundles: writing one, taking one in.
 
 bundles-packed = The bundle is ready
-bundles-packed-members = Only members' devices can open it, so anyone can deliver it.
+bundles-packed-members = Only members' devices and the recovery code can open it, so anyone can deliver it.
 bundles-packed-words = Anyone with the passphrase can open it. Send the passphrase separately.
 bundles-need-ready = The need file is ready
 bundles-need-about = It lists what this device already has and contains no names. The recipient bundles only the rest.

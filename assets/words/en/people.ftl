@@ -83,7 +83,7 @@ people-has-guest = Guest
 people-has-gone = No longer a member
 people-device-here = this device
 people-device-has-everything = { $there }, has everything
-people-mine-alone = There are no other members yet; everything is on this device only.
+people-mine-alone = There are no other members yet; everything is on this device only. Write a bundle as a backup.
 people-mine-everywhere = All your changes are on at least one other device.
 people-mine-only-here = { $n ->
     [one] { $n } of your changes is only on this device.
@@ -207,6 +207,7 @@ people-back-title = Invite { $name } again?
 people-back-means = For a member who lost every device: { $name } returns with the same identity and all their answers.
 people-back-words = Anyone with the ticket can ask to join as { $name }. You compare six words before you accept.
 people-back-once = The ticket is valid for 7 days and one use.
+people-back-marked = Reports will say that you admitted this device, until { $name } approves it on an earlier one.
 people-back-warning = { $n ->
     [one] { $name } has { $n } active device. Revoke any lost device, or its finder can read future changes.
    *[other] { $name } has { $n } active devices. Revoke any lost device, or its finder can read future changes.
@@ -229,8 +230,15 @@ people-recover-code = The code was shown once, when it was created: 28 letters a
 people-recover-means = You become an owner of this workspace, with full permissions. All members can see this.
 people-recover-undo = An owner can give you another role again.
 people-recover-button = Become an owner
+people-reopen-title = Enter the recovery code once more?
+people-reopen-button = Open the changes
+people-reopen-undo = The code isn't stored.
+people-new-code-follows = An owner may know the recovery code, so it is replaced. The new one is shown once; make a new backup afterwards.
+people-approvals = Devices to check
+people-approve = Approve
+people-approve-name = Approve { $device }
 people-replace-code-title = Create a new recovery code?
 people-replace-code-means =
     The old code stops working on each device once it syncs. All members can see that it was replaced.
-people-replace-code-once = The new code is shown once. Have pen and paper ready.
+people-replace-code-once = The new code is shown once. Earlier backups still need the old code, so make a new backup afterwards.
 people-replace-code-button = Create a new code

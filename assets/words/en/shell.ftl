@@ -31,8 +31,8 @@ shell-cancel = Cancel
 shell-recovery-dialog = Recovery code
 shell-recovery-title = Your recovery code
 shell-recovery-about =
-    If this device is lost, this code is the only way to regain ownership of the workspace. It is shown once and stored nowhere.
-    Write it on paper and keep it safe.
+    If this device is lost, this code restores the workspace from a backup or from a colleague's device. It is shown
+    once and stored nowhere. Write it on paper and keep it away from the backups: together they open the answers.
 shell-recovery-done = I have written it down
 shell-recovery-save = Save as file
 shell-recovery-saved = The recovery code is in { $path }

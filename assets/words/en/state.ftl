@@ -54,7 +54,7 @@ state-open-relay =
     The address begins with http: an eavesdropper can read the token, but not the synced data. Outside your own network,
     use https.
 state-switch-on = Switch it on at the lower right
-state-join-again = Join it again with a ticket
+state-join-again = Join it with a ticket. If this is your backup, choose Restore a backup on the Welcome page
 state-stays-readable = Saved data stays readable
 state-muster-file = Choose a file created by Muster
 state-bundle-words = Enter the passphrase it was created with

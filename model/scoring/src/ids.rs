@@ -9,8 +9,6 @@ use std::{fmt, str::FromStr, sync::Arc};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
-use crate::time::Timestamp;
-
 /// Reason why a text isn't a valid id.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum IdError {
@@ -141,7 +139,7 @@ bytes_id!(
     /// A review: the first half of the id of the operation that opened it.
     ReviewId, 16);
 bytes_id!(
-    /// An action of a plan ([`ActionId::generate`]).
+    /// An action of a plan: random.
     ActionId, 16);
 bytes_id!(
     /// An invitation: the Ed25519 public key derived from its ticket's secret.
@@ -185,18 +183,6 @@ impl ReviewId {
     /// Returns the review opened by the operation `op`.
     pub fn of_op(op: EnvelopeId) -> Self {
         Self(first_half(*op.as_bytes()))
-    }
-}
-
-impl ActionId {
-    /// Returns a new id for the `nth` action that `device` creates at this moment under this title. The inputs only
-    /// make the id unique.
-    pub fn generate(device: DeviceId, at: Timestamp, title: &str, nth: u64) -> Self {
-        let (at, nth) = (at.0.to_le_bytes(), nth.to_le_bytes());
-        Self(first_half(derive_id(
-            "muster action v1",
-            &[device.as_bytes(), &at, &nth, title.as_bytes()],
-        )))
     }
 }
 

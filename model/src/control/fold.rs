@@ -13,12 +13,16 @@
 //! 2. `receipts`: read again to keep operations that other members had received before they knew of a revocation.
 //! 3. `closing`: read again to drop operations that are concurrent with the closing of their review.
 //! 4. `closing`: read again to drop amendments that would change a signed or closed result.
+//!
+//! These steps are repeated only if a device presented a recovery code while another replaced it (see `recoveries`).
 
 mod causal_index;
 mod closing;
 mod descriptions;
+mod marks;
 mod order;
 mod receipts;
+mod recoveries;
 mod revocations;
 mod rules;
 mod state;
@@ -38,27 +42,37 @@ use self::{
 };
 use crate::{
     control::op::{ControlEntry, DeviceCard},
-    ids::{EnvelopeId, InviteId, KeyId, WorkspaceId},
+    ids::{EnvelopeId, InviteId, KeyId, MemberId, WorkspaceId},
     workspace::HistoryLine,
 };
 
 pub use self::closing::ReviewClosing;
+pub use self::marks::{DeviceMark, MarkReason};
+pub use self::recoveries::{RecoveryCode, RecoveryCodeStatus, WaitingRecovery};
 pub use self::rules::RejectReason;
 pub use self::state::{
-    ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission,
-    RecoveryCodeStatus, ReviewRecord, RoleChange, RoleHistory, SignatureRecord,
+    ControlState, DestroyedAssessment, FormerDevice, LaneRecord, LaneSubmission, ReviewRecord,
+    RoleChange, RoleHistory, SignatureRecord,
 };
 
-/// Statement that a joining device signed: it holds this invitation, and its user has this name.
+/// Statement that a joining device signed: it holds this invitation or recovery code, and this person uses it.
 #[derive(Debug, Clone, Copy)]
 pub struct JoinClaim<'a> {
     /// Public key of the secret that the device holds: that of the invitation, or of the recovery code.
     pub invite: &'a InviteId,
     pub card: &'a DeviceCard,
-    /// Name given by the joining person; `None` with the recovery code, which adds no new member.
-    pub name: Option<&'a str>,
+    pub claimant: Claimant<'a>,
     /// Signatures by that key and by the device.
     pub proof: &'a [u8],
+}
+
+/// Person who uses a joining device, as that device claims.
+#[derive(Debug, Clone, Copy)]
+pub enum Claimant<'a> {
+    /// The holder of a ticket, with the name that they gave.
+    Invited(&'a str),
+    /// An owner with the recovery code.
+    Owner(MemberId),
 }
 
 /// Checks the signatures of a [`JoinClaim`]. The first argument is the id of the operation that carries the claim, so
@@ -71,19 +85,56 @@ pub fn fold_history(
     verify_claim: VerifyClaimOf<'_>,
 ) -> ControlState {
     let past = &CausalIndex::new(entries);
-    let no_amendments = &VoidAmendments::new();
+    let mut suspended = recoveries::find_disputed(entries, past);
+    loop {
+        let read = |assumed: Assumptions<'_>| {
+            let Assumptions { revocations, receipts, closings, void_amendments } = assumed;
+            let suspended = &suspended;
+            let context = FoldContext {
+                workspace,
+                past,
+                revocations,
+                receipts,
+                closings,
+                void_amendments,
+                suspended,
+                verify_claim,
+            };
+            read_operations(entries, &context)
+        };
+        let control = settle_history(entries, past, read);
+        match recoveries::next_to_release(&control, past) {
+            Some(recovery) => drop(suspended.remove(&recovery)),
+            None => return control,
+        }
+    }
+}
+
+/// Result of one reading: the state, and the revocations that had effect.
+type Reading = (ControlState, BTreeMap<EnvelopeId, Revocation>);
+
+/// Findings of earlier readings, which the next one builds on.
+#[derive(Clone, Copy)]
+struct Assumptions<'a> {
+    revocations: &'a Revocations,
+    receipts: &'a Receipts,
+    closings: &'a EffectiveClosings,
+    void_amendments: &'a VoidAmendments,
+}
+
+/// Reads the history with `read_with` in the four steps that the module documentation describes.
+fn settle_history(
+    entries: &BTreeMap<EnvelopeId, ControlEntry>,
+    past: &CausalIndex,
+    read_with: impl Fn(Assumptions<'_>) -> Reading,
+) -> ControlState {
     let read = |revocations: &Revocations, receipts: &Receipts, closings: &EffectiveClosings| {
-        let void_amendments = no_amendments;
-        let context = FoldContext {
-            workspace,
-            past,
+        read_with(Assumptions {
             revocations,
             receipts,
             closings,
-            void_amendments,
-            verify_claim,
-        };
-        read_operations(entries, &context)
+            void_amendments: &VoidAmendments::new(),
+        })
     };
     let (no_receipts, no_closings) = (Receipts::default(), EffectiveClosings::new());
     // Step 1.
@@ -109,16 +160,7 @@ pub fn fold_history(
     let void_amendments = &closing::find_void_amendments(&control, past);
     if !void_amendments.is_empty() {
         let (revocations, receipts, closings) = (&revocations, &receipts, &closings);
-        let context = FoldContext {
-            workspace,
-            past,
-            revocations,
-            receipts,
-            closings,
-            void_amendments,
-            verify_claim,
-        };
-        control = read_operations(entries, &context).0;
+        control = read_with(Assumptions { revocations, receipts, closings, void_amendments }).0;
     }
     control
 }
@@ -133,13 +175,15 @@ struct FoldContext<'a> {
     /// The closings that take effect in reviews with concurrent operations.
     closings: &'a EffectiveClosings,
     void_amendments: &'a VoidAmendments,
+    /// Recoveries that this reading treats as waiting for a confirmation.
+    suspended: &'a BTreeSet<EnvelopeId>,
     verify_claim: VerifyClaimOf<'a>,
 }
 
 /// Reads the history with `read` until the revocations that have effect are those that were applied.
 fn settle_revocations(
     mut revocations: Revocations,
-    read: impl Fn(&Revocations) -> (ControlState, BTreeMap<EnvelopeId, Revocation>),
+    read: impl Fn(&Revocations) -> Reading,
 ) -> (ControlState, Revocations) {
     loop {
         let (control, effective_revocations) = read(&revocations);
@@ -150,11 +194,11 @@ fn settle_revocations(
     }
 }
 
-/// Reads all operations once. Returns the state, and the revocations that had effect.
+/// Reads all operations once.
 fn read_operations(
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
     context: &FoldContext<'_>,
-) -> (ControlState, BTreeMap<EnvelopeId, Revocation>) {
+) -> Reading {
     let mut control = ControlState::default();
     let mut effective_revocations = BTreeMap::new();
     let mut queue = OperationQueue::new(context.workspace, entries, context.receipts);
@@ -178,6 +222,7 @@ fn read_operations(
     control.unauthorised_keys.retain(|it| !control_keys.contains(it));
     control.update_needs_new_key(context.past);
     control.find_unreadable_answers();
+    control.update_waiting_recoveries(context.past);
     (control, effective_revocations)
 }
 

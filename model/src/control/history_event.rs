@@ -32,6 +32,17 @@ pub enum EventKind {
     Joined(String),
     /// A member of this name added a device.
     JoinedWithDevice(String),
+    /// A device joined for a member, with another member's invitation.
+    AdmittedDevice {
+        /// Name of the inviter.
+        by: String,
+        /// Name of the member.
+        member: String,
+        /// Name of the device.
+        device: String,
+    },
+    /// Approved the device of this name as their own.
+    ApprovedDevice(String),
     /// Records the answers of the guest of this name from then on.
     RecordsFor(String),
     /// Refused a device, by the name it gave.
@@ -93,6 +104,8 @@ pub enum EventKind {
     /// Brought an owner back with the recovery code.
     Recovered(Option<String>),
     ReplacedRecoveryCode,
+    /// Confirmed a recovery with a replaced code.
+    ConfirmedRecovery,
     /// Confirmed having received changes by these members before learning of a concurrent removal, reveal or closing.
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.

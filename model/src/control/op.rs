@@ -232,8 +232,8 @@ pub enum ControlOp {
         /// Name of the owner.
         member: String,
         card: DeviceCard,
-        /// Public signing key of the recovery code.
-        recovery: DeviceId,
+        /// Public keys of the recovery code, which receives keys like a device.
+        recovery: DeviceCard,
         /// Random bytes, so that two workspaces with the same data get different ids.
         nonce: [u8; 16],
     },
@@ -362,11 +362,12 @@ pub enum ControlOp {
     },
     /// Makes an invitation usable again after it was revoked, usually because its creator was removed.
     RenewInvite { invite: InviteId },
-    /// Admits a device that presents the recovery code. Any member may write this operation on the device's behalf.
+    /// Admits a device that presents the recovery code, and makes its member an owner. The device itself writes this
+    /// operation, or any member on its behalf.
     Recover {
-        /// The device. A new one becomes a device of the founder. A known one stays with its member. In both cases the
-        /// member becomes an owner.
         card: DeviceCard,
+        /// Member whom a new device belongs to: one who is or was an owner. A known device stays with its member.
+        owner: MemberId,
         /// Signatures of the recovery key and of the device.
         proof: Vec<u8>,
     },
@@ -409,8 +410,8 @@ pub enum ControlOp {
     RestoreReview { review: ReviewId },
     /// Replaces the recovery code. Devices that know of this operation no longer accept the previous code.
     ReplaceRecovery {
-        /// Public signing key of the new recovery code.
-        recovery: DeviceId,
+        /// Public keys of the new recovery code.
+        recovery: DeviceCard,
     },
     /// Confirms envelopes that the author had received before learning of a removal, demotion, reveal or closing.
     ///
@@ -424,6 +425,13 @@ pub enum ControlOp {
     AcceptLate { review: ReviewId, member: MemberId },
     /// Takes the answers of a removed member out of a review.
     ExcludeAnswers { review: ReviewId, member: MemberId },
+    /// States that a device which the author's member didn't admit is theirs, and so removes its mark.
+    ApproveDevice { device: DeviceId },
+    /// Lets a recovery take effect although its code had been replaced.
+    ConfirmRecovery {
+        /// The [`Self::Recover`] operation.
+        recovery: EnvelopeId,
+    },
     /// An operation that only a newer version knows. It is never written, and has no effect.
     #[serde(skip)]
     Newer,
@@ -431,7 +439,7 @@ pub enum ControlOp {
 
 impl ControlOp {
     /// Number of operations that this version knows.
-    pub const KNOWN: u32 = 32;
+    pub const KNOWN: u32 = 34;
 
     /// Returns the device that the operation brings in, if it takes effect.
     pub fn admitted_card(&self) -> Option<&DeviceCard> {

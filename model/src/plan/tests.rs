@@ -1,7 +1,6 @@
 //! Tests of actions and their ranking.
 
 use super::*;
-use crate::ids::DeviceId;
 
 fn day(text: &str) -> Date {
     text.parse().unwrap()
@@ -12,7 +11,8 @@ fn authored(entry: ActionEntry) -> AuthoredEntry {
 }
 
 fn action(title: &str, entries: impl IntoIterator<Item = ActionEntry>) -> Action {
-    let id = ActionId::generate(DeviceId::from_bytes([1; 32]), Timestamp(7), title, 0);
+    let id =
+        ActionId::from_bytes(*blake3::hash(title.as_bytes()).as_bytes().first_chunk().unwrap());
     let entries = entries.into_iter().chain([ActionEntry::Title(title.to_owned())]);
     let current_values = entries.map(|it| (it.field(), vec![authored(it)])).collect();
     Action::from_entries(id, current_values, Vec::new()).unwrap()

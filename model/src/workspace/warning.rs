@@ -57,6 +57,24 @@ pub enum Warning {
         /// Author of the answers, if it concerns answers.
         whose: Option<String>,
     },
+    /// A device was added for the user, who hasn't approved it.
+    UnapprovedDevice {
+        /// Name of the device.
+        device: String,
+        /// Name of the member who admitted it; `None` if it presented the recovery code.
+        by: Option<String>,
+    },
+    /// A device presented a replaced recovery code.
+    WaitingRecovery {
+        /// Name of the device.
+        device: String,
+        /// Name of the member whom it claims to belong to.
+        member: String,
+    },
+    /// The recovery code was made by a member who is no longer an owner.
+    NoRecoveryCode,
+    /// This restored device lacks keys that the recovery code opens. They arrived after the code was entered.
+    NeedsRecoveryCode,
     /// Number of further warnings, which are left out of the list.
     More(usize),
     /// A record of the log is damaged.
@@ -74,6 +92,17 @@ pub enum Warning {
 }
 
 impl Warning {
+    /// Returns whether the user has to act on a device or on the recovery code.
+    pub fn concerns_access(&self) -> bool {
+        matches!(
+            self,
+            Self::UnapprovedDevice { .. }
+                | Self::WaitingRecovery { .. }
+                | Self::NoRecoveryCode
+                | Self::NeedsRecoveryCode
+        )
+    }
+
     /// Returns whether data is damaged or missing on this device.
     pub fn is_loss(&self) -> bool {
         matches!(

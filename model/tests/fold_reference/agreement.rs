@@ -18,7 +18,7 @@ use crate::{
     summary::Summary,
 };
 
-/// Default number of seeds, each of which gives two histories.
+/// Default number of seeds, each of which gives three histories.
 const SEEDS: u64 = 300;
 
 /// Stands in for the signature check. A valid proof is `ok` for a ticket, and the id of the code for a recovery code.
@@ -66,7 +66,10 @@ fn minimize(mut entries: Vec<HistoryEntry>) -> Vec<HistoryEntry> {
 fn both_implementations_have_the_same_result() {
     let seeds = std::env::var("MUSTER_CASES").ok().and_then(|it| it.parse().ok()).unwrap_or(SEEDS);
     for seed in 0..seeds {
-        for entries in [history::random_history(seed), history::submission_history(seed)] {
+        for entries in
+            [history::random_history, history::submission_history, history::recovery_history]
+                .map(|it| it(seed))
+        {
             if results_match(&entries) {
                 continue;
             }
@@ -134,6 +137,20 @@ impl Coverage {
         self.add("destroyed", control.destroyed.len());
     }
 
+    fn add_recoveries(&mut self, control: &ControlState) {
+        let effective = || control.log.iter().filter(|it| it.reject_reason.is_none());
+        let count = |is_kind: fn(&EventKind) -> bool| {
+            effective().filter(|it| is_kind(&it.what.kind)).count()
+        };
+        self.add("waiting recoveries", control.waiting_recoveries.len());
+        self.add("confirmed recoveries", count(|it| *it == EventKind::ConfirmedRecovery));
+        self.add("approved devices", count(|it| matches!(it, EventKind::ApprovedDevice(_))));
+        self.add("marked devices", control.marks.len());
+        let refused =
+            control.log.iter().filter(|it| it.reject_reason == Some(RejectReason::NotConfirmer));
+        self.add("refused confirmations", refused.count());
+    }
+
     fn add_submissions(&mut self, control: &ControlState) {
         let lanes = || control.reviews.values().flat_map(|it| it.lanes.values());
         let submitted = lanes().filter(|it| !it.submissions.is_empty());
@@ -153,6 +170,7 @@ fn every_situation_occurs_in_the_random_histories() {
         coverage.add_members(&control);
         coverage.add_reviews(&control);
         coverage.add_submissions(&fold(&history::submission_history(seed)));
+        coverage.add_recoveries(&fold(&history::recovery_history(seed)));
     }
     for (situation, count) in coverage.0 {
         assert!(count > 10, "{situation}: only {count}");

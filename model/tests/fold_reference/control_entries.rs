@@ -12,8 +12,8 @@ use muster_model::{
 };
 
 use crate::history::{
-    Device, HeadSet, HistoryEntry, NamedItem, OpIndex, Operation, code, device, due, heads, key,
-    node, person, published_key, revealed_key, team, ticket,
+    CodeNumber, Device, HeadSet, HistoryEntry, NamedItem, OpIndex, Operation, code, device, due,
+    heads, key, node, person, published_key, revealed_key, team, ticket,
 };
 
 /// Milliseconds per day.
@@ -40,6 +40,10 @@ fn card(number: Device) -> DeviceCard {
     }
 }
 
+fn code_card(number: CodeNumber) -> DeviceCard {
+    DeviceCard { device: code(number), ..card(0) }
+}
+
 fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
     let ids = |indexes: &[OpIndex]| indexes.iter().map(|it| entries[*it].id).collect::<Vec<_>>();
     let cutoff = |(number, heads): &(Device, Vec<OpIndex>)| LogCutoff {
@@ -54,7 +58,7 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
             workspace: "w".to_owned(),
             member: entry.by.to_string(),
             card: card(entry.by),
-            recovery: code(0),
+            recovery: code_card(0),
             nonce: [0; 16],
         },
         Operation::Invite { ticket: number, role, member, asked, uses, until, auto_admit } => {
@@ -98,13 +102,17 @@ fn control_op(entries: &[HistoryEntry], entry: &HistoryEntry) -> ControlOp {
         Operation::ConfirmLogs(logs) => {
             ControlOp::ConfirmLogs { logs: logs.iter().map(cutoff).collect() }
         }
-        Operation::Recover(who, number) => {
+        Operation::Recover(who, number, owner) => {
             // A proof names the code, so that it is valid for this one only.
             let proof = number.map_or_else(|| proof(false), |it| code(it).as_bytes().to_vec());
-            ControlOp::Recover { card: card(*who), proof }
+            ControlOp::Recover { card: card(*who), owner: person(*owner), proof }
         }
+        Operation::ConfirmRecovery(index) => {
+            ControlOp::ConfirmRecovery { recovery: entries[*index].id }
+        }
+        Operation::ApproveDevice(who) => ControlOp::ApproveDevice { device: device(*who) },
         Operation::ReplaceRecovery(number) => {
-            ControlOp::ReplaceRecovery { recovery: code(*number) }
+            ControlOp::ReplaceRecovery { recovery: code_card(*number) }
         }
         Operation::CreateAssessment => ControlOp::CreateAssessment {
             framework: FrameworkHash::from_bytes([0; 32]),

@@ -74,8 +74,12 @@ pub(crate) enum Operation {
     Revoke(Device, Vec<OpIndex>),
     /// Confirms that operations of removed devices had arrived.
     ConfirmLogs(Cutoffs),
-    /// Admits a device with a recovery code; `None` if it has none.
-    Recover(Device, Option<CodeNumber>),
+    /// Admits a device with a recovery code, `None` if it has none, for a person.
+    Recover(Device, Option<CodeNumber>, Device),
+    /// Confirms a recovery whose code was replaced.
+    ConfirmRecovery(OpIndex),
+    /// Removes the mark of a device.
+    ApproveDevice(Device),
     /// Replaces the recovery code by another one.
     ReplaceRecovery(CodeNumber),
     CreateAssessment,
@@ -341,6 +345,51 @@ pub(crate) fn submission_history(seed: u64) -> Vec<HistoryEntry> {
     entries
 }
 
+/// Returns a history that is mostly about recovery codes and further devices. Owners replace the code and remove each
+/// other, while new devices present a code or come with a ticket, and others confirm or approve them.
+pub(crate) fn recovery_history(seed: u64) -> Vec<HistoryEntry> {
+    let mut random = RandomNumbers::new(seed.rotate_left(32) ^ 1);
+    let mut entries = begin_history(seed, &mut random);
+    let mut branches = [entries.len() - 1; 3];
+    for _ in 0..8 + random.below(20) {
+        let branch = random.below(branches.len());
+        let mut parents = vec![branches[branch]];
+        if random.once_in(3) {
+            parents.push(branches[random.below(branches.len())]);
+        }
+        let (new, ticket) = (PEOPLE + random.byte(3), 3 + random.byte(2));
+        let (person, mut by) = (random.byte(3), [0, 2, new][random.below(3)]);
+        let is_recovery = |it: &OpIndex| matches!(entries[*it].operation, Operation::Recover(..));
+        let recoveries: Vec<OpIndex> = (0..entries.len()).filter(is_recovery).collect();
+        let operation = match random.below(14) {
+            0..=2 => Operation::Recover(new, Some(u8::from(random.once_in(4))), person),
+            3 | 4 => Operation::ReplaceRecovery(1),
+            5..=7 if !recoveries.is_empty() => {
+                parents.extend(branches);
+                by = random.byte(4);
+                Operation::ConfirmRecovery(recoveries[random.below(recoveries.len())])
+            }
+            8 if random.once_in(2) => Operation::Remove(person, Vec::new()),
+            8 => Operation::SetRole(person, Role::Respondent, Vec::new()),
+            9 | 10 => Operation::Invite {
+                ticket,
+                role: Role::Respondent,
+                member: Some(person),
+                asked: false,
+                uses: 2,
+                until: 9,
+                auto_admit: false,
+            },
+            11 | 12 => Operation::Admit { device: new, ticket, is_proven: true },
+            _ => Operation::ApproveDevice(new),
+        };
+        let id = EnvelopeId::from_bytes(id_bytes(&format!("recovery {seed}"), entries.len()));
+        branches[branch] = entries.len();
+        entries.push(HistoryEntry { id, by, parents, at: 0, operation });
+    }
+    entries
+}
+
 /// Returns a history of random operations.
 pub(crate) fn random_history(seed: u64) -> Vec<HistoryEntry> {
     let mut random = RandomNumbers::new(seed);
@@ -407,6 +456,7 @@ fn random_operation(
         3 => Operation::RenewInvite(ticket),
         4 | 5 => Operation::Request { device, ticket, is_proven },
         6..=9 => Operation::Admit { device, ticket, is_proven },
+        10 if random.once_in(2) => Operation::ApproveDevice(device),
         10 => Operation::Refuse(device),
         11..=13 => {
             let who = if random.once_in(2) { 1 } else { who };
@@ -415,7 +465,10 @@ fn random_operation(
         14..=17 => Operation::Remove(who, random_cutoffs(random, entries)),
         18..=20 => Operation::Revoke(device, random_indexes(random, entries)),
         21 if random.once_in(2) => Operation::ReplaceRecovery(random.byte(3)),
-        21 => Operation::Recover(device, is_proven.then(|| random.byte(3))),
+        21 => {
+            let owner = if random.once_in(4) { who } else { 0 };
+            Operation::Recover(device, is_proven.then(|| random.byte(3)), owner)
+        }
         22 if random.once_in(2) => Operation::ConfirmLogs(random_cutoffs(random, entries)),
         22 => Operation::CreateAssessment,
         23 => Operation::OpenReview(
@@ -524,6 +577,7 @@ pub(crate) fn without_operation(
             Operation::AskToSign(index, wanted, unwanted) => {
                 Operation::AskToSign(new_index(index)?, wanted, unwanted)
             }
+            Operation::ConfirmRecovery(index) => Operation::ConfirmRecovery(new_index(index)?),
             Operation::Sign(index) => Operation::Sign(new_index(index)?),
             Operation::SetDue(index, it) => Operation::SetDue(new_index(index)?, it),
             Operation::RemoveReview(index) => Operation::RemoveReview(new_index(index)?),
@@ -542,6 +596,7 @@ pub(crate) fn without_operation(
             | Operation::Admit { .. }
             | Operation::Refuse(_)
             | Operation::Recover(..)
+            | Operation::ApproveDevice(_)
             | Operation::ReplaceRecovery(_)
             | Operation::CreateAssessment
             | Operation::SetTeam(..)

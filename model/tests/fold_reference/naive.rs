@@ -13,6 +13,7 @@ mod authors;
 mod closing;
 mod corrections;
 mod joining;
+mod recovery;
 mod reviews;
 mod rights;
 
@@ -57,6 +58,8 @@ struct Assumptions {
     closings: BTreeMap<OpIndex, EffectiveClosing>,
     /// Amendments that would change a signed or closed result.
     void_amendments: BTreeSet<OpIndex>,
+    /// Recoveries that wait for a confirmation.
+    suspended: BTreeSet<OpIndex>,
 }
 
 /// Evidence that other members had received an operation before they knew of a revocation. Such an operation counts;
@@ -230,6 +233,14 @@ pub(crate) struct ReferenceFold<'a> {
     pub(crate) control_keys: Vec<KeyNumber>,
     /// Recovery codes, each with the operation that set it.
     codes: Vec<(OpIndex, CodeNumber)>,
+    /// Suspended recoveries, with their devices.
+    waiting_recoveries: BTreeMap<OpIndex, Device>,
+    /// Confirmations of recoveries that wait.
+    recovery_confirmations: Vec<Confirmation>,
+    /// Operations that removed or demoted an owner.
+    ownership_losses: BTreeSet<OpIndex>,
+    /// Marked devices, each with the person who admitted it; `None` if the recovery code did.
+    pub(crate) marks: BTreeMap<Device, Option<Device>>,
     key_change: Option<OpIndex>,
     device_removals: BTreeSet<OpIndex>,
     /// The operations in the order in which they were read, and whether each had an effect.
@@ -248,16 +259,32 @@ pub(crate) fn causal_pasts(entries: &[HistoryEntry]) -> Vec<BTreeSet<OpIndex>> {
     causal_pasts
 }
 
+/// Folds the history. All recoveries that are concurrent with a replacement of the code are suspended at first, and
+/// released one by one.
+pub(crate) fn read<'a>(
+    entries: &'a [HistoryEntry],
+    causal_pasts: &'a [BTreeSet<OpIndex>],
+) -> ReferenceFold<'a> {
+    let mut suspended = recovery::disputed_recoveries(entries, causal_pasts);
+    loop {
+        let assumed = Assumptions { suspended: suspended.clone(), ..Assumptions::default() };
+        let reading = read_in_steps(entries, causal_pasts, assumed);
+        let Some(released) = reading.next_released() else { return reading };
+        suspended.remove(&released);
+    }
+}
+
 /// Folds the history in three steps.
 ///
 /// 1. Settle the revocations without any receipts.
 /// 2. Find the receipts. If they include confirmations, settle the revocations again.
 /// 3. Choose the closings that take effect, and read once more with them. Then do the same for void amendments.
-pub(crate) fn read<'a>(
+fn read_in_steps<'a>(
     entries: &'a [HistoryEntry],
     causal_pasts: &'a [BTreeSet<OpIndex>],
+    assumed: Assumptions,
 ) -> ReferenceFold<'a> {
-    let first = settle_revocations(entries, causal_pasts, Assumptions::default());
+    let first = settle_revocations(entries, causal_pasts, assumed);
     let receipts = first.find_receipts();
     if receipts.confirmed.is_empty() {
         return first.read_again(receipts);
@@ -324,6 +351,10 @@ impl<'a> ReferenceFold<'a> {
             destroyed: BTreeMap::new(),
             control_keys: Vec::new(),
             codes: vec![(0, 0)],
+            waiting_recoveries: BTreeMap::new(),
+            recovery_confirmations: Vec::new(),
+            ownership_losses: BTreeSet::new(),
+            marks: BTreeMap::new(),
             key_change: None,
             device_removals: BTreeSet::new(),
             log: Vec::new(),
@@ -340,8 +371,7 @@ impl<'a> ReferenceFold<'a> {
     /// Reads the history for the last time, with the closings that this reading found.
     fn read_again(&self, receipts: Receipts) -> Self {
         let closings = self.find_effective_closings(&receipts);
-        let revocations = self.assumed.revocations.clone();
-        let mut assumed = Assumptions { revocations, receipts, closings, ..Assumptions::default() };
+        let mut assumed = Assumptions { receipts, closings, ..self.assumed.clone() };
         let closed = Self::read_with(self.entries, self.causal_pasts, assumed.clone());
         assumed.void_amendments = closed.find_void_amendments();
         Self::read_with(self.entries, self.causal_pasts, assumed)
@@ -375,7 +405,9 @@ impl<'a> ReferenceFold<'a> {
                 self.admit_device(index, entry.by);
                 return Some(());
             }
-            Operation::Recover(device, code) => return self.recover(index, device, code?),
+            Operation::Recover(device, code, owner) => {
+                return self.recover(index, device, code?, owner);
+            }
             _ => {}
         }
         let author = self.author(index)?;
@@ -389,8 +421,11 @@ impl<'a> ReferenceFold<'a> {
             Operation::ReplaceRecovery(code) => {
                 author.require(Role::Owner)?;
                 self.codes.push((index, code));
+                self.device_removals.insert(index);
                 Some(())
             }
+            Operation::ConfirmRecovery(recovery) => self.confirm_recovery(index, author, recovery),
+            Operation::ApproveDevice(device) => self.approve_device(index, author, device),
             Operation::ChangeKey(key) => {
                 author.require(Role::Facilitator)?;
                 if !self.control_keys.contains(&key) {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     control::{
         ControlState,
-        fold::{LaneRecord, ReviewRecord},
+        fold::{LaneRecord, MarkReason, ReviewRecord},
         op::{LogCutoff, Role},
     },
     ids::{AssessmentId, DeviceId, EditId, EnvelopeId, KeyId, MemberId, ReviewId},
@@ -33,6 +33,9 @@ pub(crate) struct Summary {
     former_devices: BTreeMap<Device, Vec<Vec<OpIndex>>>,
     /// Devices that wait for a decision, with their tickets.
     waiting: BTreeMap<Device, TicketNumber>,
+    waiting_recoveries: BTreeSet<OpIndex>,
+    /// Marked devices, each with the person who admitted it; `None` if the recovery code did.
+    marks: BTreeMap<Device, Option<Device>>,
     tickets: BTreeMap<TicketNumber, TicketSummary>,
     assessment_names: BTreeMap<OpIndex, String>,
     reviews: BTreeMap<OpIndex, ReviewSummary>,
@@ -119,6 +122,12 @@ impl Summary {
             people: members.into_iter().map(|it| numbers.summarize_member(control, it)).collect(),
             former_devices: numbers.former_devices(control),
             waiting: numbers.waiting_devices(control),
+            waiting_recoveries: control
+                .waiting_recoveries
+                .keys()
+                .map(|it| numbers.indexes[it])
+                .collect(),
+            marks: numbers.marked_devices(control),
             tickets: numbers.summarize_tickets(control),
             assessment_names: assessments.collect(),
             reviews: reviews.collect(),
@@ -174,6 +183,8 @@ impl Summary {
             people: reference.people.iter().map(summarize_person).collect(),
             former_devices: former_devices.map(|(it, cut)| (*it, cut.cutoffs.clone())).collect(),
             waiting: reference.waiting.clone(),
+            waiting_recoveries: reference.still_waiting(),
+            marks: reference.marks.clone(),
             tickets: tickets.collect(),
             assessment_names: assessments
                 .filter_map(|it| Some((*it, name(NamedItem::Assessment(*it))?)))
@@ -273,6 +284,18 @@ impl Numbers {
             (self.devices[device], it.cutoffs.iter().map(|it| self.indexes_of(it)).collect())
         });
         former.collect()
+    }
+
+    fn marked_devices(&self, control: &ControlState) -> BTreeMap<Device, Option<Device>> {
+        let admitted_by = |reason: MarkReason| match reason {
+            MarkReason::AdmittedBy(member) => Some(self.people[&member]),
+            MarkReason::Restored(_) => None,
+        };
+        control
+            .marks
+            .iter()
+            .map(|(it, mark)| (self.devices[it], admitted_by(mark.reason)))
+            .collect()
     }
 
     fn waiting_devices(&self, control: &ControlState) -> BTreeMap<Device, TicketNumber> {

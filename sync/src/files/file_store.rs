@@ -99,6 +99,14 @@ impl FileStore {
         self.folder.join(id.to_string())
     }
 
+    /// Reads the complete files in their stored format, one at a time. They aren't verified.
+    pub fn read_all_files(
+        self,
+    ) -> Result<impl Iterator<Item = Result<Vec<u8>, FileError>>, FileError> {
+        let ids = self.list_files()?.complete.into_keys();
+        Ok(ids.map(move |id| Ok(fs::read(self.file_path(id))?)))
+    }
+
     fn damaged_path(&self, id: FileId) -> PathBuf {
         self.folder.join(format!("{id}{DAMAGED}"))
     }

@@ -1,13 +1,15 @@
-//! The recovery code: a signing key with an owner's rights that is kept on paper and stored on no device. It restores
-//! ownership if the owners' devices are lost.
+//! The recovery code: the seed of an identity that is kept on paper and stored on no device.
+//!
+//! It receives keys like an owner's device, and its signature admits a device as an owner's. So the code and any copy of
+//! the workspace restore it.
 
 use std::fmt;
 
 use data_encoding::{Encoding, Specification};
-use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_model::{control::op::DeviceCard, ids::DeviceId};
 use zeroize::{ZeroizeOnDrop, Zeroizing};
 
-use super::Signer;
+use super::Identity;
 use crate::keys;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -47,8 +49,18 @@ impl RecoverySecret {
         groups.collect::<Vec<_>>().join("-")
     }
 
-    /// Reads a code. Case, spaces and dashes don't matter.
+    /// Returns the text of a file that keeps `code`, with a comment that names its workspace.
+    pub fn file_text(code: &str, workspace_name: &str) -> String {
+        format!(
+            "{code}\n# Recovery code of the Muster workspace “{workspace_name}”. Keep it away from the computer.\n"
+        )
+    }
+
+    /// Reads a code. Case, spaces and dashes don't matter; lines that begin with `#` are comments.
     pub fn parse(text: &str) -> Result<Self, RecoveryError> {
+        let lines = text.trim_start_matches('\u{feff}').lines();
+        let text: Zeroizing<String> =
+            Zeroizing::new(lines.filter(|it| !it.trim_start().starts_with('#')).collect());
         // In base32 the 18 bytes take 29 characters. The last is always 0, so `to_text` leaves it out.
         let whole = Zeroizing::new([text.as_bytes(), b"0"].concat());
         let bytes = code_encoding().decode(&whole).map(Zeroizing::new);
@@ -65,13 +77,19 @@ impl RecoverySecret {
         }
     }
 
-    /// Returns the public recovery key, for the genesis of a workspace.
+    /// Returns the public signing key.
     pub fn device_id(&self) -> DeviceId {
-        self.signer().device_id()
+        self.identity().device_id()
     }
 
-    pub fn signer(&self) -> Signer {
-        Signer::from_secret(&keys::derive_key(&self.0, b"muster recovery v1", "sign"))
+    /// Returns the public keys, for the control history.
+    pub fn card(&self) -> DeviceCard {
+        self.identity().device_card("")
+    }
+
+    /// Returns the keys that sign for the code, and open what is sealed for it.
+    pub fn identity(&self) -> Identity {
+        Identity::from_seed(*keys::derive_key(&self.0, b"muster recovery v1", "seed"))
     }
 
     /// Returns the secret, 12 bits that check it and 4 that are zero.
@@ -81,30 +99,6 @@ impl RecoverySecret {
         let mut out = Zeroizing::new([0; 18]);
         out.iter_mut().zip(self.0.into_iter().chain(tail)).for_each(|(to, from)| *to = from);
         out
-    }
-}
-
-/// Everything that an empty device needs to recover ownership, besides the address of a member's device.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RecoveryNote {
-    pub code: RecoverySecret,
-    pub workspace: Option<WorkspaceId>,
-}
-
-impl RecoveryNote {
-    /// Returns the text to keep: the code, and the id of the workspace on a line of its own.
-    pub fn text_of(code: &str, workspace: WorkspaceId) -> String {
-        format!("{code}\nworkspace {workspace}\n")
-    }
-
-    /// Reads a kept text, or a code alone.
-    pub fn parse(text: &str) -> Result<Self, RecoveryError> {
-        let workspace = text.split_whitespace().find_map(|it| it.parse().ok());
-        let words = text
-            .split_whitespace()
-            .filter(|it| *it != "workspace" && it.parse::<WorkspaceId>().is_err());
-        let code = Zeroizing::new(words.collect::<String>());
-        Ok(Self { code: RecoverySecret::parse(&code)?, workspace })
     }
 }
 

@@ -12,6 +12,7 @@ mod bundles;
 mod commands;
 mod join;
 mod request_files;
+mod restore;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 

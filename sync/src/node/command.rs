@@ -21,7 +21,7 @@ use crate::{
     bundle::{BundleError, NeedFile, Passphrase},
     identity::{RecoverySecret, SignedStatement},
     refusal::EditRefusal,
-    replica::{BundleSummary, VerifyProblem, WriteError},
+    replica::{BundleSummary, RestoreError, VerifyProblem, WriteError},
     request_book::{AskedMember, RequestBook},
     ticket::Ticket,
 };
@@ -134,13 +134,10 @@ pub enum NodeCommand {
     /// Makes a ticket for a replacement device of another member, who lost theirs. Only owners can make one, and the
     /// device isn't admitted automatically: an owner has to approve it.
     InviteBack { workspace: WorkspaceId, member: MemberId, valid_ms: u64 },
-    /// Makes the user an owner, with the recovery code.
-    Recover {
-        workspace: WorkspaceId,
-        code: RecoverySecret,
-        /// Needed if this device isn't in the workspace yet; `None` if it is.
-        recovery_host: Option<RecoveryHost>,
-    },
+    /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
+    Recover { workspace: WorkspaceId, code: RecoverySecret },
+    /// Restores a workspace with the recovery code. Replies with [`CommandReply::Joined`].
+    Restore(RestoreRequest),
     /// Replaces the recovery code with a new one.
     ReplaceRecoveryCode { workspace: WorkspaceId },
     /// Sets and stores the network mode, for all processes on this data directory.
@@ -221,14 +218,42 @@ pub enum NodeCommand {
     Stop,
 }
 
-/// Parameters for recovering on a new device, which has to join through a member's device (the *host*).
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RecoveryHost {
-    /// Address of a member's device.
-    pub host: DeviceAddress,
-    /// Name of the new device.
+/// Request to restore a workspace on a new device.
+#[derive(Debug, Clone)]
+pub struct RestoreRequest {
+    pub source: RestoreSource,
+    pub code: RecoverySecret,
+    /// Name of the owner whose device this becomes; needed only if there are several.
+    pub owner: Option<String>,
+    /// Name of this device.
     pub device: String,
-    pub mode: NetworkMode,
+}
+
+/// A complete copy of a workspace.
+#[derive(Clone)]
+pub enum RestoreSource {
+    Bundle {
+        bytes: Vec<u8>,
+        passphrase: Option<Passphrase>,
+    },
+    /// A copy of any member's data folder, or of one workspace's folder in it. It is only read.
+    DataFolder(PathBuf),
+    /// A member's device that is online.
+    Device {
+        address: DeviceAddress,
+        /// Token for the relay in the address, if it asks for one.
+        relay_token: Option<RelayToken>,
+    },
+}
+
+impl fmt::Debug for RestoreSource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Bundle { bytes, .. } => write!(f, "Bundle({} bytes)", bytes.len()),
+            Self::DataFolder(path) => write!(f, "DataFolder({})", path.display()),
+            Self::Device { address, .. } => write!(f, "Device({address})"),
+        }
+    }
 }
 
 /// Step of joining by file. A bundle is the last one: [`NodeCommand::ImportBundle`].
@@ -298,7 +323,8 @@ pub enum CommandReply {
         workspace: WorkspaceId,
         draft: Vec<u8>,
     },
-    /// A workspace was created, or its recovery code was replaced. Show the code once.
+    /// A workspace was created, or its recovery code was replaced, also by an edit that removed or demoted an
+    /// owner. Show the code once.
     Created {
         workspace: WorkspaceId,
         /// The recovery code, which can restore ownership.
@@ -482,6 +508,9 @@ pub enum CommandError {
     /// `Display` leaves out the reason, as for `Refused`.
     #[error("the bundle can't be used")]
     Bundle(BundleError),
+    /// `Display` leaves out the reason, as for `Refused`.
+    #[error("the workspace can't be restored")]
+    Restore(RestoreError),
     #[error(transparent)]
     File(#[from] crate::files::FileError),
     #[error(transparent)]
@@ -505,6 +534,12 @@ impl From<EditRefusal> for CommandError {
 impl From<BundleError> for CommandError {
     fn from(err: BundleError) -> Self {
         Self::Bundle(err)
+    }
+}
+
+impl From<RestoreError> for CommandError {
+    fn from(err: RestoreError) -> Self {
+        Self::Restore(err)
     }
 }
 

@@ -48,7 +48,7 @@ use crate::{
     files::{FileStore, WorkspaceFiles},
     identity::Identity,
     net::{JoinRateLimiter, NetworkPolicy},
-    replica::{Replica, VerifyProblem, WriteError},
+    replica::{JoinRequest, Replica, VerifyProblem, WriteError},
     store::{SqliteStore, StoreError},
     wire::DisconnectReason,
 };
@@ -61,6 +61,8 @@ const REMOVED_BY: &str = "removed-by";
 const ADDRESSES: &str = "addresses";
 /// The [`LastSeen`] of each device.
 const LAST_SEEN: &str = "seen";
+/// The request with which this device admitted itself, if it was restored from a copy.
+const INTRODUCTION: &str = "introduction";
 /// Last address of this device.
 const OWN_ADDRESS: &str = "address";
 
@@ -125,6 +127,8 @@ pub(super) struct OpenWorkspace {
     snapshot_revision: Option<u64>,
     addresses: BTreeMap<[u8; 32], DeviceAddress>,
     last_seen: BTreeMap<DeviceId, LastSeen>,
+    /// Join request that is sent before the first connection to each device, which may not know of this one yet.
+    introduction: Option<JoinRequest>,
     /// Latest reason for which each peer refused or closed a connection, by endpoint. Routine reasons are left out.
     disconnects: BTreeMap<[u8; 32], DisconnectReason>,
     exchanges: Arc<Vec<ExchangeRecord>>,
@@ -147,6 +151,7 @@ impl OpenWorkspace {
         let addresses: Vec<DeviceAddress> = local_values::read_value(&mut replica, ADDRESSES)?;
         let seen: Vec<(DeviceId, LastSeen)> = local_values::read_value(&mut replica, LAST_SEEN)?;
         let removed_by: Vec<[u8; 32]> = local_values::read_value(&mut replica, REMOVED_BY)?;
+        let introduction = local_values::read_value(&mut replica, INTRODUCTION)?;
         let workspace = Arc::new(replica.snapshot());
         let files = WorkspaceFiles::open(FileStore::new(dir.files_path()))?;
         let synced =
@@ -169,6 +174,7 @@ impl OpenWorkspace {
             snapshot_revision: None,
             addresses: addresses.into_iter().map(|it| (it.endpoint, it)).collect(),
             last_seen: seen.into_iter().collect(),
+            introduction,
             disconnects: removed_by.into_iter().map(|it| (it, DisconnectReason::Removed)).collect(),
             exchanges: Arc::default(),
             synced: Arc::new(synced),
@@ -234,6 +240,12 @@ impl OpenWorkspace {
         self.settings.mode = mode;
         self.settings.chosen = Some(clock::now());
         self.save_settings()
+    }
+
+    /// Stores the request with which this restored device introduces itself to members' devices.
+    pub(super) fn set_introduction(&mut self, request: &JoinRequest) -> Result<(), CommandError> {
+        self.introduction = Some(request.clone());
+        local_values::write_value(&mut self.replica, INTRODUCTION, &self.introduction)
     }
 
     pub(super) fn save_settings(&mut self) -> Result<(), CommandError> {

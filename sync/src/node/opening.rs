@@ -1,4 +1,4 @@
-//! Opening of workspaces from their folders, with repair of damaged logs.
+//! Opening of workspaces from their folders, with repair of damaged logs and merging of conflict copies.
 
 use std::{fs, sync::Arc};
 
@@ -52,8 +52,34 @@ pub(super) fn open_workspace(
     let saved = saved.filter(|_| repair_notice.is_none());
     let read_rows = Arc::new(move |rows: &[u64]| SqliteStore::read_rows(&log, rows));
     let source = LazyLaneSource { read_rows, saved, max_loaded_edits: 5_000 };
-    let replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
+    let mut replica = Replica::open_lazily(dir.workspace(), identity, store, source)?;
+    if read_only.is_none() {
+        let merged = merge_conflict_copies(dir, &mut replica).unwrap_or_else(|err| {
+            Some(format!("a second copy of the log lies beside it, and could not be merged: {err}"))
+        });
+        repair_notice = repair_notice.into_iter().chain(merged).reduce(|a, b| format!("{a}; {b}"));
+    }
     Ok(OpenedReplica { replica, repair_notice, read_only })
+}
+
+/// Merges the conflict copies of the log and puts them aside. Returns a notice for the user if they held anything new.
+fn merge_conflict_copies(
+    dir: &WorkspaceDir,
+    replica: &mut Replica,
+) -> Result<Option<String>, StoreError> {
+    let copies = dir.conflict_copies()?;
+    if copies.is_empty() {
+        return Ok(None);
+    }
+    let new = replica.import_records(&store::read_log_files(&copies)?)?.new;
+    copies.iter().try_for_each(|it| dir.put_aside(it))?;
+    let changes = if new == 1 { "1 change".to_owned() } else { format!("{new} changes") };
+    Ok((new > 0).then(|| {
+        format!(
+            "a conflict copy with {changes} from another computer was merged; two computers should not share one data \
+             folder: add the second as a further device of yours"
+        )
+    }))
 }
 
 /// Replaces a damaged log by one with its readable records, and returns a notice for the user. The damaged file is

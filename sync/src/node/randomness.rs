@@ -1,5 +1,7 @@
 //! Randomness of the operating system. No other module reads it.
 
+use muster_model::ids::ActionId;
+
 pub fn fill_random(bytes: &mut [u8]) -> Result<(), RandomnessError> {
     getrandom::fill(bytes).map_err(RandomnessError)
 }
@@ -8,6 +10,11 @@ pub fn fill_random(bytes: &mut [u8]) -> Result<(), RandomnessError> {
 pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], RandomnessError> {
     let mut bytes = [0; N];
     fill_random(&mut bytes).map(|()| bytes)
+}
+
+/// Returns the id for a new action. It is random, so that a restored backup or a cloned machine can't repeat it.
+pub fn new_action_id() -> Result<ActionId, RandomnessError> {
+    random_bytes().map(ActionId::from_bytes)
 }
 
 /// Returns a random seed for the timing of attempts, not for secrets. It is zero if there is no randomness.

@@ -139,6 +139,7 @@ impl CachedWorkspace {
         // The last row is compared too: after a power cut, a log with new records may have its old length and time.
         if state != LogState::read_state(dir).ok()?
             || last_row != SqliteStore::last_row(&dir.log_path()).ok()?
+            || !dir.conflict_copies().ok()?.is_empty()
         {
             return None;
         }

@@ -7,7 +7,10 @@ use std::{
 
 use muster_model::ids::WorkspaceId;
 
-use crate::store::folder;
+use crate::store::{self, folder};
+
+/// Beginning of the name that a conflict copy gets once it is merged.
+const MERGED: &str = "merged-";
 
 /// The folder of one workspace, named after it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,6 +41,51 @@ impl WorkspaceDir {
         Ok(dirs)
     }
 
+    /// Returns the workspaces in `path`: a data directory, its folder `workspaces`, or the folder of one workspace.
+    pub(super) fn find_all_in(path: &Path) -> io::Result<Vec<Self>> {
+        let inner = folder::list_entries(path)?.into_iter().map(|it| it.path());
+        let mut dirs = Self::list_all(path)?;
+        for folder in inner.chain([path.canonicalize()?]) {
+            let id = folder.file_name().and_then(|it| it.to_str()?.parse().ok());
+            dirs.extend(id.map(|workspace| Self { workspace, folder }).filter(Self::exists));
+        }
+        Ok(dirs)
+    }
+
+    /// Returns the regular files whose names begin like the log's.
+    fn files_of_logs(&self) -> io::Result<Vec<PathBuf>> {
+        let mut entries = folder::list_entries(&self.folder)?;
+        entries.retain(|it| it.file_name().to_string_lossy().starts_with("log"));
+        entries.retain(|it| it.file_type().is_ok_and(|it| it.is_file()));
+        Ok(entries.iter().map(fs::DirEntry::path).collect())
+    }
+
+    /// Returns the records of the log and of all its copies. Only for a folder that this process doesn't have open.
+    pub(super) fn read_all_logs(&self) -> io::Result<Vec<Vec<u8>>> {
+        store::read_log_files(&self.files_of_logs()?)
+    }
+
+    /// Returns the *conflict copies*: files such as `log (conflicted copy).sqlite`, which a cloud service leaves when
+    /// two computers changed the log. Each service names them differently.
+    pub(super) fn conflict_copies(&self) -> io::Result<Vec<PathBuf>> {
+        let is_own = |name: &str| {
+            name.strip_prefix("log.sqlite").is_some_and(|rest| {
+                ["", "-wal", "-shm", "-journal", ".guard"].contains(&rest)
+                    || [".damaged-", ".new-"].iter().any(|it| rest.starts_with(it))
+            })
+        };
+        let mut files = self.files_of_logs()?;
+        files.retain(|it| !it.file_name().and_then(|it| it.to_str()).is_some_and(is_own));
+        Ok(files)
+    }
+
+    /// Renames a conflict copy, so that it isn't merged again.
+    pub(super) fn put_aside(&self, copy: &Path) -> io::Result<()> {
+        let name = copy.file_name().unwrap_or_default().to_string_lossy();
+        fs::rename(copy, self.folder.join(format!("{MERGED}{name}")))
+            .or_else(folder::ignore_missing)
+    }
+
     /// Returns whether the folder holds a workspace, even a damaged one.
     pub(super) fn exists(&self) -> bool {
         self.log_path().exists() || self.key_path().exists()
@@ -66,11 +114,11 @@ impl WorkspaceDir {
         fs::remove_dir_all(&self.folder).or_else(folder::ignore_missing)
     }
 
-    /// Removes files beside the log that may still contain destroyed content: damaged logs that were put aside, files
+    /// Removes files beside the log that may still contain destroyed content: logs that were put aside, files
     /// that an interrupted process was writing, and requests to guests, which quote their earlier answers.
     pub(super) fn remove_copies(&self) -> io::Result<()> {
-        const PREFIXES: [&str; 4] =
-            ["log.sqlite.damaged-", "log.sqlite.new-", "shown.new-", "draft.new-"];
+        const PREFIXES: [&str; 5] =
+            [MERGED, "log.sqlite.damaged-", "log.sqlite.new-", "shown.new-", "draft.new-"];
         for entry in fs::read_dir(&self.folder)? {
             let entry = entry?;
             let name = entry.file_name();

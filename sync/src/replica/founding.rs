@@ -1,7 +1,7 @@
 //! Creation of a workspace: its first envelopes, before there is a replica.
 //!
 //! There are three: the *genesis* operation, whose envelope id becomes the workspace's id; the first control key,
-//! encrypted for the founder's device; and the operation that names this key as the current one.
+//! encrypted for the founder's device and the recovery code; and the operation that names this key as the current one.
 
 use muster_model::{
     control::op::{ControlBody, ControlOp},
@@ -65,13 +65,14 @@ impl WorkspaceFounding {
         let recovery = RecoverySecret::from_bytes(crypto.random_bytes()?);
         let key = ContentKey::from_bytes(crypto.random_bytes()?);
         let card = identity.device_card(names.device);
-        let keys =
-            KeysPayload { wraps: wrap_key_with_id(crypto, &key, [&card]), links: Vec::new() };
+        let recovery_card = recovery.card();
+        let wraps = wrap_key_with_id(crypto, &key, [&card, &recovery_card]);
+        let keys = KeysPayload { wraps, links: Vec::new() };
         let genesis_op = ControlOp::Genesis {
             workspace: name,
             member: me,
             card,
-            recovery: recovery.device_id(),
+            recovery: recovery_card,
             nonce: crypto.random_bytes()?,
         };
         let genesis_op = ControlBody { parents: Vec::new(), at: now, op: genesis_op };

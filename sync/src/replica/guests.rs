@@ -1,8 +1,8 @@
 //! Guests: members without Muster, whose answers a facilitator records.
 //!
 //! Every envelope needs a device as its author, so a guest gets a *stand-in device* for each *recorder*: a real device
-//! that records for them. The recorder derives the stand-in's keys from its own seed and signs with them. To other
-//! members it looks like any other device of a member.
+//! that records for them. The recorder derives the stand-in's keys from its own seed and the invitation that
+//! admits it, and signs with them. To other members it looks like any other device of a member.
 
 use muster_model::{
     answer::{Answer, Recording},
@@ -41,15 +41,19 @@ struct GuestAdmission {
 }
 
 impl Replica {
-    /// Completes the list of this device's stand-ins. The keys of stand-in number n are derived from this device's seed
-    /// and n, so numbers are tried in order until one was never admitted.
+    /// Completes the list of this device's stand-ins, also with those that a copy of this device admitted.
     pub(super) fn find_stand_ins(&mut self) {
-        loop {
-            let next = self.identity.for_guest(self.state.stand_ins.len());
-            if self.control().member_id_of(&next.device_id()).is_none() {
-                return;
+        let (control, me) = (self.state.views.control(), self.identity.device_id());
+        let known = &mut self.state.stand_ins;
+        for invite in &control.guest_invites {
+            for (device, _) in control.invites.get(invite).into_iter().flat_map(|it| &it.joined) {
+                let card =
+                    control.device_card(device).or(control.former.get(device).map(|it| &it.card));
+                if card.is_some_and(|it| it.recorder == Some(me)) && !known.contains_key(device) {
+                    let stand_in = self.identity.for_guest(*invite);
+                    known.insert(stand_in.device_id(), stand_in);
+                }
             }
-            self.state.stand_ins.push(next);
         }
     }
 
@@ -140,7 +144,7 @@ impl Replica {
         };
         ids.push(self.write_op(invite, now)?);
         let (recorder, guest) =
-            (self.identity.device_id(), self.identity.for_guest(self.state.stand_ins.len()));
+            (self.identity.device_id(), self.identity.for_guest(ticket.invite_id()));
         let device_name = self.control().device_card(&recorder).map(|it| it.name.clone());
         let card = DeviceCard {
             recorder: Some(recorder),
@@ -148,6 +152,7 @@ impl Replica {
         };
         let request = JoinRequest::to_join(&ticket, card, &name, guest.signer());
         ids.extend(self.admit_device(&request, now)?);
+        self.state.stand_ins.insert(guest.device_id(), guest.clone());
         Ok(guest)
     }
 
@@ -174,7 +179,7 @@ impl Replica {
             return refuse_edit(EditRefusal::NotAGuest { name });
         }
         let is_theirs = |it: &&Identity| control.devices.get(&it.device_id()) == Some(&member);
-        if let Some(known) = self.state.stand_ins.iter().find(is_theirs) {
+        if let Some(known) = self.state.stand_ins.values().find(is_theirs) {
             return Ok(known.clone());
         }
         let admission = GuestAdmission { member: Some(member), name, dimensions: Vec::new() };
@@ -238,7 +243,7 @@ impl Replica {
         for device in guest_devices {
             let op = ControlOp::Revoke { cutoff: self.log_cutoff(device) };
             // Only owners may revoke others' devices, so a stand-in of this device revokes itself.
-            let own = self.state.stand_ins.iter().find(|it| it.device_id() == device).cloned();
+            let own = self.state.stand_ins.get(&device).cloned();
             ids.push(match own {
                 Some(guest) => self.run_as(&guest, |it| it.write_op(op, now))?,
                 None => self.write_op(op, now)?,
@@ -272,7 +277,7 @@ impl Replica {
     pub(super) fn write_due_for_stand_ins(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         self.find_stand_ins();
         let mut wrote = false;
-        for guest in self.state.stand_ins.clone() {
+        for guest in self.state.stand_ins.clone().into_values() {
             for op in self.run_as(&guest, |it| it.due_announcements()) {
                 self.in_transaction(|it| it.run_as(&guest, |it| it.write_op(op, now)))?;
                 wrote = true;

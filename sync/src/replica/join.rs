@@ -2,25 +2,25 @@
 
 use muster_model::{
     control::{
-        JoinClaim,
-        fold::{RecoveryCodeStatus, RejectReason},
+        Claimant, JoinClaim,
+        fold::RejectReason,
         op::{ControlOp, DeviceCard},
     },
-    ids::{DeviceId, EnvelopeId, InviteId, WorkspaceId},
+    ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
     time::Timestamp,
     workspace::Invite,
 };
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Replica, WriteError,
+    Replica, RestorePreview, WriteError,
     names::checked_name,
     write::{WriteResult, refuse_edit},
 };
 use crate::{
     bundle::RequestFile,
     encoding::decode_exact,
-    identity::{RecoverySecret, Signer},
+    identity::{Identity, RecoverySecret, Signer},
     node::command::InvitePreview,
     refusal::{EditRefusal, NamedItem},
     ticket::{self, ProofPurpose, Ticket},
@@ -38,6 +38,8 @@ pub struct JoinRequest {
     pub invite: InviteId,
     pub card: DeviceCard,
     pub name: String,
+    /// With the recovery code: the owner whose device this is.
+    pub owner: Option<MemberId>,
     /// Proof of possession of the ticket and of the device's key.
     pub proof: Vec<u8>,
     pub is_preview: bool,
@@ -49,27 +51,72 @@ impl JoinRequest {
         let name = if name.trim().is_empty() { NO_NAME } else { name.trim() }.to_owned();
         let proof = ticket.prove_possession(&card, signer, ProofPurpose::Join(&name));
         let (workspace, invite) = (ticket.workspace, ticket.invite_id());
-        Self { workspace, invite, card, name, proof, is_preview: false }
+        Self { workspace, invite, card, name, owner: None, proof, is_preview: false }
     }
 
     /// Requests a preview of `ticket`. The signature can't be used to join.
     pub fn for_preview(ticket: &Ticket, card: DeviceCard, signer: &Signer) -> Self {
         let proof = ticket.prove_possession(&card, signer, ProofPurpose::Preview);
         let (workspace, invite) = (ticket.workspace, ticket.invite_id());
-        Self { workspace, invite, card, name: NO_NAME.to_owned(), proof, is_preview: true }
+        Self {
+            workspace,
+            invite,
+            card,
+            name: NO_NAME.to_owned(),
+            owner: None,
+            proof,
+            is_preview: true,
+        }
     }
 
-    /// Requests admission with the recovery code. It adds no new member, and therefore has no name.
+    /// Requests admission with the recovery code, as a device of `owner`.
     pub fn with_code(
         workspace: WorkspaceId,
         code: &RecoverySecret,
+        owner: MemberId,
         card: DeviceCard,
         signer: &Signer,
     ) -> Self {
-        let purpose = ProofPurpose::Recover;
-        let proof = ticket::prove_with_key(workspace, &code.signer(), &card, signer, purpose);
+        let request =
+            Self::signed_by_code(workspace, code, ProofPurpose::Recover(owner), card, signer);
+        Self { owner: Some(owner), ..request }
+    }
+
+    /// Asks the device with the network key `host` which workspace the recovery code restores.
+    ///
+    /// The id of the workspace isn't known yet, so `host` takes its place. No other device accepts the request.
+    pub fn for_restore_preview(host: [u8; 32], code: &RecoverySecret, identity: &Identity) -> Self {
+        let (workspace, card) = (WorkspaceId::from_bytes(host), identity.device_card(NO_NAME));
+        let request =
+            Self::signed_by_code(workspace, code, ProofPurpose::Preview, card, identity.signer());
+        Self { is_preview: true, ..request }
+    }
+
+    fn signed_by_code(
+        workspace: WorkspaceId,
+        code: &RecoverySecret,
+        purpose: ProofPurpose<'_>,
+        card: DeviceCard,
+        signer: &Signer,
+    ) -> Self {
+        let code = code.identity();
+        let proof = ticket::prove_with_key(workspace, code.signer(), &card, signer, purpose);
         let invite = InviteId::from_bytes(*code.device_id().as_bytes());
-        Self { workspace, invite, card, name: NO_NAME.to_owned(), proof, is_preview: false }
+        Self {
+            workspace,
+            invite,
+            card,
+            name: NO_NAME.to_owned(),
+            owner: None,
+            proof,
+            is_preview: false,
+        }
+    }
+
+    /// Returns the statement that the request's proof signs.
+    pub(super) fn claim(&self) -> JoinClaim<'_> {
+        let claimant = self.owner.map_or(Claimant::Invited(&self.name), Claimant::Owner);
+        JoinClaim { invite: &self.invite, card: &self.card, claimant, proof: &self.proof }
     }
 
     /// Refuses a name that a new member can't have.
@@ -103,6 +150,8 @@ pub enum JoinAnswer {
         genesis: Vec<u8>,
     },
     Refused(String),
+    /// The recovery code restores this workspace.
+    Restorable(RestorePreview),
 }
 
 impl JoinAnswer {
@@ -127,6 +176,11 @@ impl Replica {
     ) -> Result<JoinAnswer, WriteError> {
         // Another process on this data directory may have admitted the device a moment ago.
         self.refresh()?;
+        if request.is_preview
+            && *request.workspace.as_bytes() == self.identity.device_card("").endpoint
+        {
+            return self.answer_restore_preview(request);
+        }
         if request.workspace != self.workspace {
             return refuse_edit("it is for another workspace");
         }
@@ -134,10 +188,9 @@ impl Replica {
         if self.me().is_none() {
             return refuse_edit("the device that was asked is not a member itself yet");
         }
-        match control.recovery_code(request.invite.as_bytes()) {
-            Some(RecoveryCodeStatus::Current) => return self.admit_with_code(request, now),
-            Some(RecoveryCodeStatus::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
-            None => {}
+        if let Some(owner) = request.owner {
+            self.admit_with_code(request, owner, now)?;
+            return Ok(JoinAnswer::Admitted { genesis: self.genesis_record()? });
         }
         let Some(invite) = control.invites.get(&request.invite).cloned() else {
             return refuse_edit("the device that was asked does not know this invitation");
@@ -185,44 +238,18 @@ impl Replica {
 
     /// Refuses a request without a valid proof for its ticket and name.
     fn check_ticket(&self, request: &JoinRequest) -> Result<(), WriteError> {
-        let JoinRequest { invite, card, name, proof, is_preview, .. } = request;
-        let claim = JoinClaim { invite, card, name: Some(name), proof };
-        let verify = if *is_preview { ticket::verify_preview } else { ticket::verify_claim };
-        if verify(&*self.crypto, self.workspace, &claim) {
+        let verify = if request.is_preview { ticket::verify_preview } else { ticket::verify_claim };
+        if verify(&*self.crypto, self.workspace, &request.claim()) {
             Ok(())
         } else {
             refuse_edit("the proof that you hold the ticket does not hold")
         }
     }
 
-    /// Admits a device that has the recovery code. No owner has to confirm it, because the code stands for an owner.
-    fn admit_with_code(
-        &mut self,
-        request: &JoinRequest,
-        now: Timestamp,
-    ) -> Result<JoinAnswer, WriteError> {
-        let JoinRequest { invite, card, proof, .. } = request;
-        let claim = JoinClaim { invite, card, name: None, proof };
-        // Only tickets can be previewed.
-        if request.is_preview || !ticket::verify_claim(&*self.crypto, self.workspace, &claim) {
-            return refuse_edit("the proof that you hold the recovery code does not hold");
-        }
-        let genesis = self.genesis_record()?;
-        if self.control().devices.contains_key(&request.card.device) {
-            return Ok(JoinAnswer::Admitted { genesis });
-        }
-        let (card, proof) = (request.card.clone(), request.proof.clone());
-        self.in_transaction(|it| {
-            it.write_op(ControlOp::Recover { card, proof }, now)?;
-            it.send_keys(&request.card)
-        })?;
-        Ok(JoinAnswer::Admitted { genesis })
-    }
-
-    /// Returns whether a device is admitted without a decision by an owner: the invitation allows it, or the device is
-    /// the user's own.
+    /// Returns whether a device is admitted without a decision by an owner: the invitation allows it, or the user
+    /// made it for a device of their own.
     fn admits_immediately(&self, invite: &Invite) -> bool {
-        invite.auto_admit || (invite.member.is_some() && invite.member == self.me())
+        invite.auto_admit || (invite.member == Some(invite.by) && invite.member == self.me())
     }
 
     fn invite_preview(&self, invite: &Invite, card: &DeviceCard) -> InvitePreview {
@@ -253,6 +280,7 @@ impl Replica {
             invite: pending.invite,
             card: pending.card,
             name: pending.name,
+            owner: None,
             proof: pending.proof,
             is_preview: false,
         };

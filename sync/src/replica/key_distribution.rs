@@ -9,6 +9,8 @@
 //! *announce* it. Before the reveal of a blind or strict review, an announcement holds a copy for each device that may
 //! read the lane. Otherwise it *publishes* the key: the operation holds the key itself, for all members.
 //!
+//! The recovery code gets copies like an owner's device ([`recovery`](super::recovery)).
+//!
 //! An operation is *void* if the fold rejects it, for example because its author had been removed. The history *grants*
 //! a lane key to this device if an operation that isn't void publishes it or has a copy for this device.
 //!
@@ -23,7 +25,6 @@ use muster_model::{
         op::{ControlOp, DeviceCard, Role, Secrecy, WrappedKey},
     },
     ids::{DeviceId, KeyId, MemberId, ReviewId, WorkspaceId},
-    rights::Visibility,
     time::Timestamp,
     workspace::{ReviewState, views::WorkspaceViews},
 };
@@ -42,6 +43,10 @@ const MAX_COMPLAINTS: usize = 8;
 #[derive(Debug, Default)]
 pub(super) struct KeyDistribution {
     pub(super) keyring: KeyRing,
+    /// Keys of the recovery code, if the user entered it. They open further copies.
+    pub(super) recovery: Option<Identity>,
+    /// Keys that are here because the recovery code opened them.
+    pub(super) recovered: BTreeSet<KeyId>,
     /// Senders of a control key, by key and receiver. Only the receiver knows whether the copy opens.
     pub(super) senders: BTreeMap<(KeyId, DeviceId), BTreeSet<DeviceId>>,
     /// Devices that complained that no copy of a key opens.
@@ -145,6 +150,36 @@ impl KeyDistribution {
                     None => drop(self.broken_copies.entry(id).or_default().insert(author)),
                 }
             }
+            self.recover_key(crypto, id, wrap.device, &wrap.sealed);
+        }
+    }
+
+    /// Opens a copy of the key `id` for `receiver`, if that is the recovery code and the key isn't here yet.
+    fn recover_key(
+        &mut self,
+        crypto: &dyn CryptoProvider,
+        id: KeyId,
+        receiver: DeviceId,
+        sealed: &[u8],
+    ) {
+        if let Some(code) = &self.recovery
+            && code.device_id() == receiver
+            && !self.keyring.contains(&id)
+            && let Some(key) = unwrap_checked(crypto, code, id, sealed)
+        {
+            self.recovered.insert(self.keyring.insert(key));
+        }
+    }
+
+    /// Opens the copies of lane keys that were made for the recovery code.
+    fn recover_lane_keys(&mut self, crypto: &dyn CryptoProvider, control: &ControlState) {
+        let Some(code) = self.recovery.as_ref().map(Identity::device_id) else { return };
+        for lane in control.reviews.values().flat_map(|it| it.lanes.values()) {
+            for key in &lane.keys {
+                for sealed in lane.wraps_for(*key, code) {
+                    self.recover_key(crypto, *key, code, sealed);
+                }
+            }
         }
     }
 
@@ -166,6 +201,7 @@ impl KeyDistribution {
             self.granted.extend(granted.iter().map(ContentKey::id));
             let linked = self.new_linked_keys();
             if granted.is_empty() && linked.is_empty() {
+                self.recover_lane_keys(crypto, views.control());
                 self.counts_at_last_search = Some(counts);
             }
             for key in granted.into_iter().chain(linked) {
@@ -272,6 +308,20 @@ impl KeyDistribution {
         next.map(|(key, _)| key)
     }
 
+    /// Returns the devices that announced `key` of `member`'s lane, and therefore have it.
+    pub(super) fn announcers(
+        &self,
+        review: ReviewId,
+        member: MemberId,
+        key: KeyId,
+    ) -> impl Iterator<Item = DeviceId> {
+        let of_lane = self
+            .announcements
+            .iter()
+            .filter(move |((_, id, of), _)| (*id, *of) == (review, member));
+        of_lane.filter(move |(_, keys)| keys.contains(&key)).map(|((device, ..), _)| *device)
+    }
+
     /// Returns whether `device` itself announced a key of `member`'s lane.
     fn has_announced(
         &self,
@@ -288,12 +338,13 @@ impl Replica {
     /// Writes the *due* operations: those that a device writes automatically, because other members need them. Returns
     /// whether anything was written.
     ///
-    /// These are confirmations for the logs of removed devices, revocations of leftover stand-in devices, announcements
-    /// of lane keys, renewed submissions, complaints, request keys and control keys.
+    /// These are confirmations for the logs of removed devices, copies of recovered keys, revocations of leftover
+    /// stand-in devices, announcements of lane keys, renewed submissions, complaints, request keys and control keys.
     pub fn write_due_operations(&mut self, now: Timestamp) -> Result<bool, WriteError> {
         // Confirmations come first: they can make an admission valid, and keys are sent only to validly admitted
         // members.
         let mut wrote = self.confirm_received_history(now)?;
+        wrote |= self.keep_recovered_keys()?;
         wrote |= self.revoke_orphaned_stand_ins(now)?;
         wrote |= self.write_due_for_stand_ins(now)?;
         for op in self.read_fully(|it| it.due_announcements())? {
@@ -414,7 +465,7 @@ impl Replica {
     ) -> Option<ControlOp> {
         let (control, id) = (self.control(), key.id());
         let lane = record.lanes.get(&member)?;
-        let mut lacking = lane_readers(control, member, record.secrecy);
+        let mut lacking = self.lane_readers(member, record.secrecy);
         lacking.retain(|it| {
             let copy = (id, it.device);
             let is_lane_members_device = control.member_id_of(&it.device) == Some(member);
@@ -452,7 +503,7 @@ impl Replica {
     /// secret, and otherwise by publishing it.
     fn announce_key(&self, record: &ReviewRecord, member: MemberId, key: &ContentKey) -> ControlOp {
         let (open, wraps) = if record.is_secret() {
-            let to = lane_readers(self.control(), member, record.secrecy);
+            let to = self.lane_readers(member, record.secrecy);
             (None, wrap_key_for_devices(&*self.crypto, key, to))
         } else {
             (Some(*key.as_bytes()), Vec::new())
@@ -469,7 +520,7 @@ impl Replica {
         key: &ContentKey,
     ) -> Option<ControlOp> {
         let (lane, id) = (record.lanes.get(&me)?, key.id());
-        let mut lacking = lane_readers(self.control(), me, record.secrecy);
+        let mut lacking = self.lane_readers(me, record.secrecy);
         lacking.retain(|it| !lane.wrapped_by_lane_member.contains(&(id, it.device)));
         if lacking.is_empty() {
             return None;
@@ -494,21 +545,11 @@ impl Replica {
         let (review, key, open) = (record.id, key.id(), None);
         (!wraps.is_empty()).then_some(ControlOp::LaneKey { review, member, key, open, wraps })
     }
-}
 
-/// Returns the devices that may read `author`'s lane before the reveal: the author's own and, unless the review is
-/// strict, those of facilitators and owners.
-pub(super) fn lane_readers(
-    control: &ControlState,
-    author: MemberId,
-    secrecy: Secrecy,
-) -> Vec<&DeviceCard> {
-    let may_read_early =
-        |role: Role| Visibility::before_reveal(secrecy, Some(role)) != Visibility::OwnOnly;
-    let all = control
-        .device_cards()
-        .filter(|(member, _)| member.id == author || may_read_early(member.role));
-    all.map(|(_, card)| card).collect()
+    /// Returns the devices to which this one may give a key of `member`'s lane before the reveal.
+    pub(super) fn lane_readers(&self, member: MemberId, secrecy: Secrecy) -> Vec<&DeviceCard> {
+        self.control().lane_readers(member, secrecy, self.identity.device_id())
+    }
 }
 
 /// Encrypts `key` for each device. A device whose public encryption key (`recipient`) is invalid gets no copy.

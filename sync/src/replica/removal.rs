@@ -1,4 +1,4 @@
-//! Removal, revocation and recovery: new keys, and the ends of former members' logs.
+//! Removal and revocation: new keys, and the ends of former members' logs.
 //!
 //! A removal names a *cutoff* for each removed device: the end of its log as the remover had received it. Later
 //! envelopes don't count, unless an owner, a facilitator or another device of the same member had received them before
@@ -14,10 +14,7 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::{
-        fold::RecoveryCodeStatus,
-        op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role},
-    },
+    control::op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role},
     ids::{DeviceId, EnvelopeId, KeyId, MemberId},
     time::Timestamp,
     workspace::views::ReceivedHistory,
@@ -32,10 +29,8 @@ use crate::{
     bundle::open_removal_notice,
     crypto_provider::CryptoProvider,
     envelope::{EnvelopeHeader, EnvelopeKind, SealedEnvelope},
-    identity::RecoverySecret,
     keys::{ContentKey, KEYS_STREAM, KeyRotationLink, KeysPayload, keys_stream_key},
     refusal::EditRefusal,
-    ticket::{self, ProofPurpose},
 };
 
 /// Extent of the control history and the device logs at the last call of `write_due_operations`. When a removal
@@ -83,29 +78,6 @@ impl Replica {
         self.control().device_card(&author).filter(|_| is_proven).map(|it| it.endpoint)
     }
 
-    /// Makes this device's member an owner. Fails if the code doesn't belong to this workspace or was replaced.
-    pub fn recover_ownership(&mut self, code: &RecoverySecret, now: Timestamp) -> WriteResult {
-        let device = self.identity.device_id();
-        let control = self.control();
-        match control.recovery_code(code.device_id().as_bytes()) {
-            Some(RecoveryCodeStatus::Current) => {}
-            Some(RecoveryCodeStatus::Replaced) => return refuse_edit(EditRefusal::CodeReplaced),
-            None => return refuse_edit(EditRefusal::OtherCode),
-        }
-        let card = control.device_card(&device).cloned().ok_or(EditRefusal::OtherDevice)?;
-        let (code_key, signer) = (code.signer(), self.identity.signer());
-        let purpose = ProofPurpose::Recover;
-        let proof = ticket::prove_with_key(self.workspace, &code_key, &card, signer, purpose);
-        self.in_transaction(|it| it.write_one(ControlOp::Recover { card, proof }, now))
-    }
-
-    /// Makes a new recovery code and returns it, to be shown once. The previous one stops working.
-    pub fn replace_recovery_code(&mut self, now: Timestamp) -> Result<String, WriteError> {
-        let code = RecoverySecret::from_bytes(self.crypto.random_bytes()?);
-        self.commit_op(ControlOp::ReplaceRecovery { recovery: code.device_id() }, now)?;
-        Ok(code.to_text())
-    }
-
     /// Returns the id of the control key to encrypt with: the latest that is here.
     pub(super) fn current_key(&self) -> Result<KeyId, WriteError> {
         let control_keys = &self.control().control_keys;
@@ -123,23 +95,27 @@ impl Replica {
         if is_guest && role > Role::Respondent {
             return refuse_edit(EditRefusal::GuestRole);
         }
+        let mut ids =
+            if role < Role::Owner { self.replace_code_of(member, now)? } else { Vec::new() };
         let mut cutoffs = self.log_cutoffs(member);
         let own_devices = devices_of(&cutoffs);
         // A cutoff in a role change marks where the old role ends. The member's revoked devices get one too, so that
         // their envelopes are still judged by the old role.
         let former = self.control().former.iter().filter(|(_, it)| it.member == member);
         cutoffs.extend(former.map(|(device, _)| self.log_cutoff(*device)));
-        let mut ids = vec![self.write_op(ControlOp::SetRole { member, role, cutoffs }, now)?];
+        ids.push(self.write_op(ControlOp::SetRole { member, role, cutoffs }, now)?);
         if role < Role::Facilitator {
             ids.extend(self.revoke_stand_ins_of(&own_devices, now)?);
         }
+        ids.extend(self.renew_key(now)?);
         Ok(ids)
     }
 
     pub(super) fn write_removal(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
         self.check_not_last_owner(|owner, _| owner == member)?;
+        let mut ids = self.replace_code_of(member, now)?;
         let cutoffs = self.log_cutoffs(member);
-        let mut ids = self.revoke_stand_ins_of(&devices_of(&cutoffs), now)?;
+        ids.extend(self.revoke_stand_ins_of(&devices_of(&cutoffs), now)?);
         ids.push(self.write_op(ControlOp::Remove { member, cutoffs }, now)?);
         ids.extend(self.renew_key(now)?);
         Ok(ids)
@@ -222,7 +198,7 @@ impl Replica {
 
     /// Replaces the control key if `must_renew_key` says so. Writes a copy of the new key for each device, links to the
     /// older keys, and the operation that makes it current.
-    fn renew_key(&mut self, now: Timestamp) -> WriteResult {
+    pub(super) fn renew_key(&mut self, now: Timestamp) -> WriteResult {
         if !self.must_renew_key() {
             return Ok(Vec::new());
         }

@@ -4,7 +4,7 @@
 //! **Invariant:** an answer that was submitted in time counts until its own member gives another one to that question.
 //!
 //! The hard case: Ben submits on device *old*, loses it, and answers some questions again on device *new*. In a strict
-//! review, or in a blind one without another facilitator, only *old* has the key of his earlier answers. *New* can't
+//! review only *old* has the key of his earlier answers. *New* can't
 //! read them, so its submission adds to the earlier one instead of replacing it. The table shows which answers count.
 //! It holds for every role, and however *new* was admitted.
 //!
@@ -157,7 +157,7 @@ impl Replica {
                 others.any(|(_, card)| lane.wrapped_by_lane_member.contains(&(key, card.device)))
             };
             let status = |key: &KeyId| {
-                if lane.is_key_lost(*key, &control.devices) {
+                if lane.lost_keys.contains(key) {
                     OwnAnswersAccess::Lost
                 } else if was_sent_to_other_member(*key) {
                     OwnAnswersAccess::ReadByOthers

@@ -24,12 +24,8 @@ use muster_model::{
 };
 
 use super::{
-    Replica,
-    device_logs::LogWriter,
-    framework_packs,
-    guests::with_recording,
-    key_distribution::{lane_readers, wrap_key_for_devices},
-    names::checked_name,
+    Replica, device_logs::LogWriter, framework_packs, guests::with_recording,
+    key_distribution::wrap_key_for_devices, names::checked_name,
 };
 use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},
@@ -80,6 +76,7 @@ fn check_names(edit: &Edit) -> Result<(), EditRefusal> {
 impl Replica {
     /// Writes an edit of the user. Returns its envelopes, which are on disk then. After an error nothing has changed.
     pub fn commit_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
+        self.new_recovery_code = None;
         self.in_transaction(|it| it.write_edit(edit, now))
     }
 
@@ -174,6 +171,7 @@ impl Replica {
             Edit::Remove(member) => self.remove_member(member, now),
             Edit::RemoveWithAnswers(member) => self.remove_with_answers(member, now),
             Edit::RevokeDevice(device) => self.revoke_device(device, now),
+            Edit::ApproveDevice(device) => self.approve_device(device, now),
             Edit::RenewInvite(invite) => self.write_one(Op::RenewInvite { invite }, now),
             Edit::AskToSign { review, add, remove } => {
                 self.write_one(Op::AskToSign { review, add, remove }, now)
@@ -359,18 +357,20 @@ impl Replica {
         let control = self.control();
         let control_key = self.current_key()?;
         let readers: Vec<&DeviceCard> = if is_secret {
-            lane_readers(control, me, secrecy)
+            self.lane_readers(me, secrecy)
         } else {
-            control.device_cards().map(|(_, card)| card).collect()
+            control.device_cards().map(|(_, card)| card).chain(control.recovery_card()).collect()
         };
-        // Reuses the latest key that is here and that only current readers know. A key is unsafe if a device that is no
-        // longer a reader got a copy, or if it was published under an earlier control key, which a removed member
-        // knows.
+        // Reuses the latest key that is here and that only current readers know. A key is unsafe if a device that isn't
+        // a reader announced it or got a copy, or if it was published under an earlier control key, which a removed
+        // member knows.
         if let Some(lane) = control.reviews.get(&review).and_then(|it| it.lanes.get(&me)) {
             let devices: BTreeSet<DeviceId> = readers.iter().map(|it| it.device).collect();
             let is_usable = |key: &&KeyId| {
                 let mut copies = lane.wraps.keys().filter(|(it, _)| it == *key);
+                let mut announcers = self.state.keys.announcers(review, me, **key);
                 self.state.keys.keyring.contains(key)
+                    && announcers.all(|it| devices.contains(&it))
                     && copies.all(|(_, device)| devices.contains(device))
                     && !self.state.keys.was_published_under_other_key(key, control_key)
             };

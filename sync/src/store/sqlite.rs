@@ -25,7 +25,7 @@ mod salvage;
 
 use file::data_version;
 
-pub use salvage::{SalvagedLog, salvage_log};
+pub use salvage::{SalvagedLog, read_log_files, salvage_log};
 
 #[derive(Debug)]
 pub struct SqliteStore {

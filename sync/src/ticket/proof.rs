@@ -7,8 +7,8 @@
 //! functions that sign and verify for devices serve for tickets too.
 
 use muster_model::{
-    control::{JoinClaim, op::DeviceCard},
-    ids::{DeviceId, InviteId, WorkspaceId},
+    control::{Claimant, JoinClaim, op::DeviceCard},
+    ids::{DeviceId, InviteId, MemberId, WorkspaceId},
 };
 
 use crate::{crypto_provider::CryptoProvider, identity::Signer};
@@ -18,8 +18,8 @@ use crate::{crypto_provider::CryptoProvider, identity::Signer};
 pub enum ProofPurpose<'a> {
     /// Joining with a ticket, under this name.
     Join(&'a str),
-    /// Joining with the recovery code. It adds no new member, and therefore signs no name.
-    Recover,
+    /// Joining with the recovery code, as this owner.
+    Recover(MemberId),
     Preview,
 }
 
@@ -36,14 +36,16 @@ pub fn prove_with_key(
     [code_key.sign_digest(&digest), device_key.sign_digest(&digest)].concat()
 }
 
-/// Returns whether the holder of the ticket or recovery code and the device signed the claim. A claim without a name
-/// is one with the recovery code.
+/// Returns whether the holder of the ticket or recovery code and the device signed the claim.
 pub fn verify_claim(
     crypto: &dyn CryptoProvider,
     workspace: WorkspaceId,
     claim: &JoinClaim<'_>,
 ) -> bool {
-    let purpose = claim.name.map_or(ProofPurpose::Recover, ProofPurpose::Join);
+    let purpose = match claim.claimant {
+        Claimant::Invited(name) => ProofPurpose::Join(name),
+        Claimant::Owner(owner) => ProofPurpose::Recover(owner),
+    };
     verify_proof(crypto, workspace, claim, purpose)
 }
 
@@ -77,9 +79,9 @@ fn proof_digest(
     card: &DeviceCard,
     purpose: ProofPurpose<'_>,
 ) -> [u8; 32] {
-    let (context, member_name) = match purpose {
-        ProofPurpose::Join(name) => ("muster join v1", Some(name)),
-        ProofPurpose::Recover => ("muster recover v1", None),
+    let (context, claimant) = match &purpose {
+        ProofPurpose::Join(name) => ("muster join v1", Some(name.as_bytes())),
+        ProofPurpose::Recover(owner) => ("muster recover v1", Some(owner.as_bytes().as_slice())),
         ProofPurpose::Preview => ("muster look v1", None),
     };
     let DeviceCard { device, recipient, endpoint, name, recorder } = card;
@@ -92,8 +94,8 @@ fn proof_digest(
     if let Some(recorder) = recorder {
         hasher.update(recorder.as_bytes());
     }
-    if let Some(name) = member_name {
-        hasher.update(blake3::hash(name.as_bytes()).as_bytes());
+    if let Some(claimant) = claimant {
+        hasher.update(blake3::hash(claimant).as_bytes());
     }
     *hasher.finalize().as_bytes()
 }

@@ -5,7 +5,10 @@ use std::net::SocketAddr;
 use expect_test::{Expect, expect};
 use proptest::prelude::*;
 
-use muster_model::{control::JoinClaim, ids::DeviceId};
+use muster_model::{
+    control::{Claimant, JoinClaim},
+    ids::{DeviceId, MemberId},
+};
 
 use super::*;
 use crate::{crypto_provider::SystemCrypto, identity::Identity, node::command::AddressError};
@@ -141,9 +144,11 @@ fn a_ticket_is_not_printed_by_accident() {
     expect!["Ticket(07070707, 1 hosts)"].assert_eq(&format!("{:?}", ticket()));
 }
 
+const OWNER: MemberId = MemberId::from_bytes([5; 16]);
+
 /// Whether `proof` shows that the device of `card` holds the ticket of `invite` and comes as `name`.
 fn is_valid_proof(invite: InviteId, card: &DeviceCard, name: &str, proof: &[u8]) -> bool {
-    let claim = JoinClaim { invite: &invite, card, name: Some(name), proof };
+    let claim = JoinClaim { invite: &invite, card, claimant: Claimant::Invited(name), proof };
     verify_claim(&SystemCrypto, ticket().workspace, &claim)
 }
 
@@ -155,7 +160,12 @@ fn the_ticket_holder_can_prove_it() {
     let invite = ticket().invite_id();
     assert!(is_valid_proof(invite, &card, "Bob", &proof));
 
-    let elsewhere = JoinClaim { invite: &invite, card: &card, name: Some("Bob"), proof: &proof };
+    let elsewhere = JoinClaim {
+        invite: &invite,
+        card: &card,
+        claimant: Claimant::Invited("Bob"),
+        proof: &proof,
+    };
     assert!(!verify_claim(&SystemCrypto, WorkspaceId::from_bytes([8; 32]), &elsewhere));
     let other = Ticket { secret: [1; 16], ..ticket() };
     assert!(!is_valid_proof(other.invite_id(), &card, "Bob", &proof));
@@ -201,7 +211,8 @@ fn only_the_signed_name_is_valid() {
         assert!(!is_valid_proof(invite, &card, name, &proof), "{name}");
     }
     // Nor can it be passed off as the recovery code's.
-    let code = JoinClaim { invite: &invite, card: &card, name: None, proof: &proof };
+    let code =
+        JoinClaim { invite: &invite, card: &card, claimant: Claimant::Owner(OWNER), proof: &proof };
     assert!(!verify_claim(&SystemCrypto, ticket().workspace, &code));
 }
 
@@ -214,7 +225,8 @@ fn previewing_signs_nothing_that_allows_admission() {
         ticket().prove_possession(&card, bob.signer(), ProofPurpose::Preview),
     );
     let is_valid_preview = |proof: &[u8]| {
-        let claim = JoinClaim { invite: &invite, card: &card, name: None, proof };
+        let claim =
+            JoinClaim { invite: &invite, card: &card, claimant: Claimant::Owner(OWNER), proof };
         verify_preview(&SystemCrypto, ticket().workspace, &claim)
     };
     assert!(is_valid_preview(&proof));
@@ -231,12 +243,12 @@ fn the_join_proof_is_stable() {
     let card = bob.device_card("pad");
     let invite = ticket().invite_id();
     let hex = |bytes: &[u8]| data_encoding::HEXLOWER.encode(bytes);
-    let code = ticket().prove_possession(&card, bob.signer(), ProofPurpose::Recover);
+    let code = ticket().prove_possession(&card, bob.signer(), ProofPurpose::Recover(OWNER));
     let join = ticket().prove_possession(&card, bob.signer(), ProofPurpose::Join("Bob"));
     assert!(
         !is_valid_proof(invite, &card, "Bob", &code) && is_valid_proof(invite, &card, "Bob", &join)
     );
-    expect!["3d33cd4f7b1356c58aeadce0e87d8ed7696ec141d43b0f73b6727063725641ecfc24e492a3bcade7735ae8b1f92587543d8954ffd49b86d6ec83f71377df8002bd35d91aad59dc24e034c00b6170b0af9cd4c2dd86c7b5daf74da6868795a063f1f9a454db79175f9857cb80b3ccaeee2ffe5d45d97cdc2f30feb3eeb8e10909"].assert_eq(&hex(&code));
+    expect!["53426285497cc3c0d34d70840dcde506e66f28add52a881de2286669ed4a36519b3f4aa03bdf6ac90db9de0719554f497fa3ee846878634dfafb1e6c96d6560f00b392a667576b37f1228e6006905e60387a3a038741ee630ab84168c5e8d11f3ae9a55bf4f768b6019651d088a7e18607a3f3fcc128121da23fff68362e6809"].assert_eq(&hex(&code));
     expect!["4c5297214a9560d7eb52fde75b65cc9dee041405a9fed496d0187695c9c808d1bdf8d45358396cda6ede2df8257473a4f20303b2c2dd73c3e8ebc705ae93460c148217ebf5cf11713117d2a0f8fff885a409c7fbffad563e6783661ae78fbe5813c361155c232698ac1b9ee4686354c1a3b5f35f3669bd776637319109f2ad04"].assert_eq(&hex(&join));
 }
 

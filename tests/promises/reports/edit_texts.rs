@@ -73,6 +73,7 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
         | Edit::SetRole { member: _, role: _ }
         | Edit::Remove(_)
         | Edit::RevokeDevice(_)
+        | Edit::ApproveDevice(_)
         | Edit::RenewInvite(_) => Vec::new(),
     }
 }

@@ -12,6 +12,7 @@ use muster::{
     window::{app::App, state::requests::RequestPurpose},
 };
 use muster_model::{
+    control::fold::{DeviceMark, MarkReason},
     control::op::{AuthoredOperation, DeviceCard, Role},
     ids::{DeviceId, EnvelopeId, InviteId, MemberId},
     workspace::{Invite, JoinRequest, Workspace},
@@ -283,7 +284,10 @@ fn a_workspace_with_one_member_says_that_nobody_else_is_there() {
     let me = workspace.me.unwrap();
     workspace.members.retain(|it, _| *it == me);
     let (window, _) = open_page(node_state(workspace, NetworkMode::Off, |_| {}));
-    assert!(shows(&window, "There are no other members yet; everything is on this device only."));
+    assert!(shows(
+        &window,
+        "There are no other members yet; everything is on this device only. Write a bundle as a backup."
+    ));
 }
 
 #[test]
@@ -455,6 +459,21 @@ fn a_valid_recovery_code_makes_the_user_an_owner() {
     assert!(fake_node.requested()[0].starts_with("Recover"), "{:?}", fake_node.requested());
     let (window, _) = open_page(node_state(workspace(), NetworkMode::Lan, |_| {}));
     assert!(!shows(&window, "Use the recovery code"), "an owner needs none");
+}
+
+#[test]
+fn a_device_that_another_member_admitted_for_the_user_is_offered_for_approval() {
+    let mut workspace = workspace();
+    let me = workspace.me.unwrap();
+    let other = *workspace.members.keys().find(|it| **it != me).unwrap();
+    let card = fake_node::identity().device_card("spare");
+    workspace
+        .marks
+        .insert(card.device, DeviceMark::new(me, &card, MarkReason::AdmittedBy(other), NOW));
+    let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
+    assert!(super::shows_text(&window, "admitted the device “spare”"));
+    press(&mut window, "Approve spare");
+    assert!(fake_node.requested()[0].contains("ApproveDevice"), "{:?}", fake_node.requested());
 }
 
 #[test]

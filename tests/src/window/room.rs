@@ -158,6 +158,24 @@ fn an_answer_that_another_phone_replaces_is_listed() {
 }
 
 #[test]
+fn a_phone_does_not_bring_a_removed_guest_back() {
+    let mut test_review = with_guest(Secrecy::Open);
+    let (by, jonas) = (person(&test_review.workspace, MARA), person(&test_review.workspace, JONAS));
+    let removal = muster_model::control::op::AuthoredOperation {
+        op: muster_model::ids::EnvelopeId::from_bytes([1; 32]),
+        by,
+        at: NOW,
+    };
+    test_review.workspace.members.get_mut(&jonas).unwrap().removed = Some(removal);
+    let mut intake = RoomIntake::new(test_review.review.id);
+    intake
+        .receive(page_answers(test_review.review.id, "jonas weber", 2), DeliveryReceipt::default());
+    let state = test_review.node_state();
+    let edits = intake.take_edits(&state.workspaces[&fake_node::workspace_id(1)].workspace, NOW);
+    assert_eq!((edits, intake.refused), (Vec::new(), 1));
+}
+
+#[test]
 fn deliveries_that_can_not_be_recorded_are_counted_and_not_kept() {
     let test_review = with_guest(Secrecy::Open);
     let review = test_review.review.id;

@@ -1,8 +1,18 @@
 //! Tests of the page Welcome: creating the first workspace, and the example.
 
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
-use muster::{text::screen::Screen, window::state::requests::RequestPurpose};
-use muster_sync::node::{command::CommandReply, state::NodeState};
+use muster::{
+    text::screen::Screen,
+    window::state::requests::{RequestPurpose, window_advice},
+};
+use muster_sync::{
+    identity::RecoverySecret,
+    node::{
+        command::{CommandError, CommandReply, DeviceAddress},
+        state::NodeState,
+    },
+    replica::RestoreError,
+};
 
 use super::{
     fake_node::{self, NO_REQUESTS},
@@ -79,6 +89,33 @@ fn the_recovery_code_stays_until_it_is_written_down() {
     assert!(shows(&window, "Copy") && shows(&window, "Save as file"));
     press(&mut window, "I have written it down");
     assert!(!shows(&window, "amber-falcon-seven"));
+}
+
+#[test]
+fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
+    let (mut window, fake_node) = open(NodeState::default());
+    press(&mut window, "Restore a backup");
+    let endpoint = fake_node::identity().device_card("").endpoint;
+    let address =
+        DeviceAddress { endpoint, sockets: vec!["127.0.0.1:4000".parse().unwrap()], relay: None };
+    type_into(&mut window, "Or the address of a colleague's device", &address.to_string());
+    assert!(window.get_by_label("Restore").accesskit_node().is_disabled());
+    let code = RecoverySecret::from_bytes([7; 16]).to_text();
+    type_into(&mut window, "Recovery code", &code);
+    window.get_by_label("Restore").click();
+    window.run_steps(2);
+    assert!(fake_node.requested()[0].starts_with("Restore"), "{:?}", fake_node.requested());
+
+    let error = window_advice(&CommandError::Restore(RestoreError::Unreachable));
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Err(error));
+    assert!(shows(&window, "The device at this address doesn’t answer"));
+    assert_eq!(field_value(&window, "Recovery code"), code);
+
+    fake_node.set_node_state(fake_node::several_workspaces());
+    let workspace = fake_node::workspace_id(2);
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    assert_eq!(window.state().state().workspace, Some(workspace));
+    assert!(shows(&window, "The workspace is restored"));
 }
 
 #[test]

@@ -8,6 +8,7 @@ use muster_model::{
     import::actions::{self, ActionRow},
     plan::{Action, ActionAssignee, ActionEntry, ActionOrigin},
 };
+use muster_sync::node::randomness::new_action_id;
 use serde_json::json;
 
 use super::{CliOutput, Failure, PlanSession, find, words};
@@ -153,7 +154,7 @@ impl PlanSession<'_> {
         out: &mut CliOutput,
     ) -> Result<PlanChanges, Failure> {
         let mut changes = PlanChanges::default();
-        for (row, nth) in rows.iter().zip(0_u64..) {
+        for row in rows {
             let entries = self.row_changes(row, consent, out)?;
             for it in &entries {
                 it.check_entry(&self.planning.framework).map_err(|err| {
@@ -169,8 +170,7 @@ impl PlanSession<'_> {
             } else if !entries.is_empty() {
                 changes.changed = changes.changed.saturating_add(1);
             }
-            let device = self.planning.workspace().device;
-            let id = row.id.unwrap_or_else(|| ActionId::generate(device, self.now, "", nth));
+            let id = row.id.map_or_else(new_action_id, Ok)?;
             changes.entries.extend(entries.into_iter().map(|it| (id, it)));
         }
         Ok(changes)

@@ -1,5 +1,5 @@
 //! The subcommands of `muster members` that change access: `role`, `remove`, `revoke-device`, `renew-invite`,
-//! `reinvite` and `recover`.
+//! `reinvite`, `approve` and `recover`.
 
 use std::path::Path;
 
@@ -9,14 +9,11 @@ use muster_model::{
     ids::{MemberId, WorkspaceId},
     workspace::{Member, Workspace},
 };
-use muster_sync::{
-    identity::RecoveryNote,
-    node::{
-        command::{CommandReply, DeviceAddress, NetworkMode, NodeCommand, RecoveryHost},
-        state::SyncedWorkspace,
-    },
+use muster_sync::node::{
+    command::{CommandReply, NodeCommand},
+    state::SyncedWorkspace,
 };
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::super::{
     UserConsent,
@@ -24,9 +21,10 @@ use super::super::{
     failure::Failure,
     files, find,
     out::CliOutput,
+    restore::CodeOption,
     session::{CliSession, unexpected_reply},
     words,
-    workspace::device_name,
+    workspace::NewCode,
 };
 use crate::{
     review::participation::sealed_answers_warning,
@@ -34,99 +32,63 @@ use crate::{
     text::{advice, i18n::tr, labels, remarks},
 };
 
-/// Maximum length of the text with a recovery code, in bytes.
-const MAX_CODE: u64 = 1 << 10;
 /// Validity of a ticket for a member who lost their devices: a week.
 const WEEK_MS: u64 = 7 * 24 * 3_600_000;
 
-/// Become an owner with the recovery code
-///
-/// The code was shown when the workspace was created, or when an owner replaced it. It is read from standard input, so
-/// that it doesn't stay in the history of the shell.
-///
-/// On a device that is in the workspace, its member becomes an owner. On a new device, name a colleague's device with
-/// --from while `muster serve` runs there: the founder comes back with this device. `muster address` on the colleague's
-/// device shows the whole command.
-#[derive(Debug, clap::Args)]
-pub(in super::super) struct RecoverCommand {
-    /// Address of a colleague's device, for a device that is not in the workspace
-    #[arg(long, value_name = "ADDRESS")]
-    from: Option<String>,
-    /// Id of the workspace [default: the one in the file with the recovery code]
-    #[arg(long, value_name = "ID", requires = "from")]
-    id: Option<WorkspaceId>,
-    /// Name of this device [default: the name of this computer]
-    #[arg(long, value_name = "NAME", requires = "from")]
-    device: Option<String>,
+/// Makes the user an owner with the recovery code, and opens what is sealed for the code.
+pub(super) async fn recover_ownership(
+    session: &CliSession,
+    code: &CodeOption,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let node_state = session.node_state();
+    if node_state.workspaces.is_empty() && node_state.unopened.is_empty() {
+        let remedy =
+            "Restore one from a bundle or a colleague's device: `muster restore PATH|ADDRESS`";
+        return Err(Failure::usage("This device is in no workspace yet", remedy));
+    }
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    session
+        .call_node(NodeCommand::Recover { workspace: workspace.id, code: code.read(out)? })
+        .await?;
+    out.line(format!("You are an owner of “{}” on this device", workspace.name))?;
+    out.json(json!({ "workspace": workspace.id, "member": workspace.me, "role": Role::Owner }))
 }
 
-impl RecoverCommand {
-    /// Returns whether the command connects to another device.
-    pub(in super::super) fn needs_network(&self) -> bool {
-        self.from.is_some()
+/// Approves a device that another member admitted for the user, or that presented a replaced recovery code.
+pub(super) async fn approve_device(
+    session: &CliSession,
+    which: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let device = find::device_to_approve(&synced.workspace, which)?;
+    if consent == UserConsent::Missing {
+        let headline = format!("{}. Its words: {}", device.description, device.words);
+        return Err(Failure::decision(headline, format!("{} To go on, use --yes", device.advice)));
     }
+    session.edit(synced.workspace.id, Edit::ApproveDevice(device.id)).await?;
+    out.line(format!("“{}” is approved", device.name))?;
+    out.json(json!({ "approved": device.id, "name": device.name }))
+}
 
-    pub(super) async fn run(
-        self,
-        session: &CliSession,
-        out: &mut CliOutput,
-    ) -> Result<(), Failure> {
-        let node_state = session.node_state();
-        if self.from.is_none() && node_state.workspaces.is_empty() && node_state.unopened.is_empty()
-        {
-            let remedy = "Name a colleague's device: `muster members recover --from ADDRESS --id ID`. On that device, \
-                          `muster address` shows the whole command, and `muster serve` lets you in";
-            return Err(Failure::usage("This device is in no workspace yet", remedy));
-        }
-        let recovery_host =
-            self.from.as_ref().map(|it| self.recovery_host(session, it)).transpose()?;
-        out.note("Recovery code:")?;
-        let text = files::read_stdin(MAX_CODE)?;
-        let note = RecoveryNote::parse(&String::from_utf8_lossy(&text)).map_err(|err| {
-            let remedy = "Compare it with the paper: 28 letters and digits, in groups of four";
-            Failure::failed(advice::headlines::recovery_headline(err), remedy)
-        })?;
-        let (code, named_workspace) = (note.code, self.id.or(note.workspace));
-        let workspace = match (&recovery_host, named_workspace) {
-            (Some(_), Some(id)) => id,
-            (Some(_), None) => {
-                let remedy = "Add --id ID. On the colleague's device, `muster address` shows the whole command";
-                return Err(Failure::usage("The id of the workspace is missing", remedy));
-            }
-            (None, Some(id)) if node_state.workspaces.contains_key(&id) => id,
-            (None, _) => session.synced_workspace()?.workspace.id,
-        };
-        let reply =
-            session.call_node(NodeCommand::Recover { workspace, code, recovery_host }).await?;
-        if !matches!(reply, CommandReply::Saved { .. } | CommandReply::Joined { .. }) {
-            return Err(unexpected_reply(&reply));
-        }
-        let node_state = session.node_state();
-        let synced = node_state.workspaces.get(&workspace).map(|it| &it.workspace);
-        let name = synced.map_or("", |it| it.name.as_str());
-        out.line(format!("You are an owner of “{name}” on this device"))?;
-        out.note(
-            "If a device of yours is lost, take it out now: `muster members list`, then `muster members \
-             revoke-device NAME`",
-        )?;
-        let me = synced.and_then(|it| it.me);
-        out.json(json!({ "workspace": workspace, "member": me, "role": Role::Owner }))
-    }
+/// Makes an edit that may remove or demote an owner. Returns the recovery code that replaces theirs.
+async fn edit_access(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    edit: Edit,
+) -> Result<Option<String>, Failure> {
+    let reply = session.call_node(NodeCommand::Edit { workspace, edit }).await?;
+    Ok(if let CommandReply::Created { recovery, .. } = reply { Some(recovery) } else { None })
+}
 
-    /// Returns the parameters for recovering through a colleague's device: its address `host`, and this device's name
-    /// and network mode.
-    fn recovery_host(&self, session: &CliSession, host: &str) -> Result<RecoveryHost, Failure> {
-        let host: DeviceAddress =
-            host.parse().map_err(|err| Failure::Usage(advice::on_address(&err)))?;
-        let mode = match session.mode() {
-            Some(NetworkMode::Off) => {
-                return Err(super::super::network::refuse_offline("Coming back"));
-            }
-            Some(mode) => mode,
-            None => NetworkMode::Lan,
-        };
-        Ok(RecoveryHost { host, device: self.device.clone().unwrap_or_else(device_name), mode })
-    }
+/// Prints `json`, and before it the `new_code` from [`edit_access`].
+fn finish_edit(new_code: Option<String>, json: Value, out: &mut CliOutput) -> Result<(), Failure> {
+    let Some(text) = new_code else { return out.json(json) };
+    out.line("An owner may know the recovery code, so it is replaced. Earlier backups still need the old one.")?;
+    NewCode { text, file: None }.print(json, out)
 }
 
 /// Changes the role of a member.
@@ -146,12 +108,12 @@ pub(super) async fn set_role(
         ));
     }
     let edit = Edit::SetRole { member: member.id, role };
-    session.edit(synced.workspace.id, edit).await?;
+    let new_code = edit_access(session, synced.workspace.id, edit).await?;
     out.line(format!("{} is {} from now on", member.name, words::role(role)))?;
     if role < member.role {
         out.note("What they did before stays, as far as it has arrived here. They keep what they could read.")?;
     }
-    out.json(json!({ "member": member.id, "role": role }))
+    finish_edit(new_code, json!({ "member": member.id, "role": role }), out)
 }
 
 /// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or didn't finish.
@@ -202,7 +164,7 @@ pub(super) async fn remove_member(
     if let Some(warning) = warning {
         out.note(format!("{warning}."))?;
     }
-    session.edit(workspace.id, Edit::Remove(member.id)).await?;
+    let new_code = edit_access(session, workspace.id, Edit::Remove(member.id)).await?;
     out.line(if is_me {
         format!("You left “{}”", workspace.name)
     } else if member.guest {
@@ -217,7 +179,7 @@ pub(super) async fn remove_member(
         let command = format!("muster members remove \"{}\" --with-answers", member.name);
         out.note(format!("Their answers still count. `{command}` takes them out."))?;
     }
-    out.json(json!({ "removed": member.id, "name": member.name }))
+    finish_edit(new_code, json!({ "removed": member.id, "name": member.name }), out)
 }
 
 /// Removes a member, unless that has happened, and takes their answers out of the reviews that can still change.
@@ -262,11 +224,15 @@ pub(super) async fn remove_with_answers(
     };
     let edit = Edit::RemoveWithAnswers(member.id);
     check_clock(workspace, &edit, consent, confirmation, out)?;
-    session.edit(workspace.id, edit).await?;
+    let new_code = edit_access(session, workspace.id, edit).await?;
     out.line(format!("{name} is removed. {consequence}"))?;
     let reviews: Vec<_> =
         workspace.reviews_to_exclude_from(member.id).iter().map(|it| it.id).collect();
-    out.json(json!({ "removed": member.id, "name": name, "excluded_from": reviews }))
+    finish_edit(
+        new_code,
+        json!({ "removed": member.id, "name": name, "excluded_from": reviews }),
+        out,
+    )
 }
 
 /// Asks whether to remove a member, and names the consequences. `warning` is from [`sync_before_removal`].
@@ -421,7 +387,8 @@ pub(super) async fn reinvite_member(
     }
     out.note(format!(
         "Whoever has this ticket can ask to be {name} on a new device. Compare the words before you accept, and \
-         revoke the devices that are lost."
+         revoke the devices that are lost. {}",
+        tr!("people-back-marked", name = name)
     ))?;
     out.json(json!({ "ticket": text, "member": id }))
 }

@@ -404,6 +404,7 @@ fn answer_details(answer: &StatedAnswer) -> Vec<String> {
         let text = recording::describe(recording.route, &recording.by, recording.on);
         origin.push(labels::capitalize(&text));
     }
+    origin.extend(answer.marked_device.as_deref().map(labels::capitalize));
     if answer.basis != AnswerBasis::Claimed {
         origin.push(labels::capitalize(&labels::describe_basis(answer.basis, &answer.evidence)));
     }

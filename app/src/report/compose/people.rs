@@ -47,6 +47,7 @@ pub(super) fn compose_devices(facts: &ReportFacts) -> Vec<Block> {
             }
             None => format!("{}: {}", it.name, device_names(it)),
         })
+        .chain(facts.people.iter().flat_map(|it| it.marked_devices.clone()))
         .collect();
     if !devices.is_empty() {
         out.push(Block::Heading(tr!("reports-devices").to_owned()));

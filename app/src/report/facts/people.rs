@@ -14,7 +14,7 @@ use serde::Serialize;
 use crate::{
     report::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms},
     system::local_time,
-    text::{explain::describe_alarm, labels},
+    text::{explain::describe_alarm, labels, marked_devices},
 };
 
 /// A member of the workspace.
@@ -28,6 +28,9 @@ pub(in crate::report) struct PersonFacts {
     /// Teams of the member, with the one that counts first; several after conflicting changes.
     pub(in crate::report) teams: Vec<String>,
     pub(in crate::report) devices: Vec<DeviceFacts>,
+    /// Sentences about their current and former devices that another member admitted or the recovery code restored.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(in crate::report) marked_devices: Vec<String>,
     pub(in crate::report) joined: Option<Date>,
     /// Date of the removal or departure, and the name of the member who did it.
     pub(in crate::report) removed: Option<(Date, String)>,
@@ -102,6 +105,7 @@ fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Memb
     let is_own = source.workspace.me == Some(member.id);
     let readable = lane.filter(|_| shows_details && !sealed && (is_own || !review.is_secret()));
     let removed = member.removed.as_ref().filter(|_| shows_details);
+    let marks = source.workspace.marks.values().filter(|it| shows_names && it.member == member.id);
     PersonFacts {
         name: pseudonyms.name_or_empty(member.id),
         role: member.role,
@@ -113,6 +117,9 @@ fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Memb
             .map(|it| pseudonyms.replace_names(&it.name))
             .collect(),
         devices: member.own_devices().filter(|_| shows_names).map(device_facts).collect(),
+        marked_devices: marks
+            .map(|it| marked_devices::describe_admission(it, &|it| pseudonyms.display_name(it)))
+            .collect(),
         joined: shows_names.then(|| local_time::local_day(member.joined)),
         removed: removed.map(|it| (local_time::local_day(it.at), pseudonyms.display_name(it.by))),
         assigned_titles: assigned.iter().map(title).collect(),

@@ -24,7 +24,7 @@ use crate::{
     text::{
         explain,
         i18n::{in_english, tr},
-        labels,
+        labels, marked_devices,
     },
 };
 
@@ -128,6 +128,9 @@ pub(in crate::report) struct StatedAnswer {
     /// Origin of an answer of a guest.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(in crate::report) recording: Option<RecordingFacts>,
+    /// Remark that another member could have written the answer, such as “from a device that Ana admitted”.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(in crate::report) marked_device: Option<String>,
     /// Time of the answer by its author's clock; only in a report with names.
     pub(in crate::report) at: Option<Timestamp>,
 }
@@ -315,7 +318,7 @@ impl<'a> QuestionReader<'a> {
         let latest = lane.answers.get(id);
         let counted_state = lane.counted.get(id);
         let stated_answer = |it: &AnswerVersion| {
-            it.answer.as_ref().map(|answer| self.stated_answer(id, answer, it.at))
+            it.answer.as_ref().map(|answer| self.stated_answer(id, answer, it))
         };
         let counted = counted_state.and_then(|it| stated_answer(&it.now));
         let late_answer = lane.late.contains(id).then(|| {
@@ -338,7 +341,11 @@ impl<'a> QuestionReader<'a> {
         })
     }
 
-    fn stated_answer(&self, id: &NodeId, answer: &Answer, at: Timestamp) -> StatedAnswer {
+    fn stated_answer(&self, id: &NodeId, answer: &Answer, version: &AnswerVersion) -> StatedAnswer {
+        // In an anonymous report, the remark would tie the answers of one person together.
+        let mark = self.source.workspace.mark_of(version).filter(|it| {
+            it.other_holder().is_some() && self.pseudonyms.naming != PeopleNaming::Anonymous
+        });
         let value = self.without_names(&answer.value);
         StatedAnswer {
             text: describe_value(self.source.framework, id, &value),
@@ -352,7 +359,10 @@ impl<'a> QuestionReader<'a> {
                 .map(|it| self.pseudonyms.replace_names(&it.to_string()))
                 .collect(),
             recording: answer.recording.and_then(|it| self.recording_facts(it)),
-            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(at),
+            marked_device: mark.map(|it| {
+                marked_devices::describe_origin(it, &|it| self.pseudonyms.display_name(it))
+            }),
+            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(version.at),
         }
     }
 
@@ -510,6 +520,7 @@ mod tests {
             basis: AnswerBasis::Claimed,
             evidence: vec![evidence.to_owned()],
             recording: None,
+            marked_device: None,
             at: None,
         });
         RespondentAnswer { by: String::new(), counted, late: None, conflicting_values: Vec::new() }

@@ -95,7 +95,7 @@ pub(super) fn gather_signatures(source: ReportSource<'_>, pseudonyms: &Pseudonym
         headline: sign_off::describe_progress(Some(sign_off)),
         complete: progress == SignOffProgress::Signed,
         changed: progress == SignOffProgress::Changed,
-        people: sign_off::sign_off_rows(framework, sign_off, &review.fingerprint, &name)
+        people: sign_off::sign_off_rows(workspace, framework, review, &name)
             .into_iter()
             .map(approval)
             .collect(),

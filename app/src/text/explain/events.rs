@@ -32,9 +32,13 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         Kind::RecordsFor(name) => tr!("explain-records-for", who = who, name = name),
         Kind::Refused(None) => tr!("explain-refused-device", who = who),
         Kind::Refused(Some(name)) => tr!("explain-refused", who = who, name = name),
-        Kind::Recovered(None) => tr!("explain-recovery-used").to_owned(),
-        Kind::Recovered(Some(name)) => tr!("explain-recovered", name = name),
+        Kind::Recovered(name) => describe_recovery(name.as_deref()),
         Kind::ReplacedRecoveryCode => tr!("explain-replaced-recovery-code", who = who),
+        Kind::AdmittedDevice { by, member, device } => {
+            tr!("explain-admitted-device", by = by, name = member, device = device)
+        }
+        Kind::ApprovedDevice(device) => tr!("explain-approved-device", who = who, device = device),
+        Kind::ConfirmedRecovery => tr!("explain-confirmed-recovery", who = who),
         Kind::ConfirmedChanges(members) => describe_confirmation(who, members),
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
@@ -68,6 +72,13 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         | Kind::MovedDue(..)
         | Kind::RemovedReview(_)
         | Kind::RestoredReview(_)) => describe_review_event(who, kind),
+    }
+}
+
+fn describe_recovery(owner: Option<&str>) -> String {
+    match owner {
+        Some(name) => tr!("explain-recovered", name = name),
+        None => tr!("explain-recovery-used").to_owned(),
     }
 }
 
@@ -132,6 +143,9 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::JoinedTeam(..)
         | Kind::Recovered(_)
         | Kind::ReplacedRecoveryCode
+        | Kind::AdmittedDevice { .. }
+        | Kind::ApprovedDevice(_)
+        | Kind::ConfirmedRecovery
         | Kind::ConfirmedChanges(_)
         | Kind::Newer => String::new(),
     }

@@ -56,6 +56,10 @@ pub(crate) fn describe_reject_reason(it: RejectReason) -> &'static str {
         RejectReason::NotTheirDevice => tr!("explain-rejected-not-their-device"),
         RejectReason::ReviewRemoved => tr!("explain-rejected-review-removed"),
         RejectReason::SignedOff => tr!("explain-rejected-signed-off"),
+        RejectReason::NotApprover => tr!("explain-rejected-not-approver"),
+        RejectReason::NotMarked => tr!("explain-rejected-not-marked"),
+        RejectReason::CodeReplaced => tr!("explain-rejected-code-replaced"),
+        RejectReason::NotConfirmer => tr!("explain-rejected-not-confirmer"),
         RejectReason::Newer => tr!("explain-rejected-newer"),
     }
 }

@@ -315,6 +315,9 @@ fn event_kinds() -> Vec<EventKind> {
         EventKind::Recovered(None),
         EventKind::Recovered(Some(text("Ana"))),
         EventKind::ReplacedRecoveryCode,
+        EventKind::AdmittedDevice { by: text("Cem"), member: text("Ben"), device: text("laptop") },
+        EventKind::ApprovedDevice(text("laptop")),
+        EventKind::ConfirmedRecovery,
         EventKind::ConfirmedChanges(two_names_and(0)),
         EventKind::Newer,
     ];

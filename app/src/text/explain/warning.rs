@@ -130,31 +130,27 @@ pub(crate) fn describe_warning(it: &Warning) -> String {
             tr!("explain-warning-refused", by = by, why = describe_refused_change(why))
         }
         Warning::ReviewAlarm { member, review, alarm } => {
-            let member = name_or_somebody(member.as_ref());
-            tr!(
-                "explain-warning-review-alarm",
-                who = member,
-                review = review,
-                what = describe_alarm(*alarm)
-            )
+            let (who, what) = (name_or_somebody(member.as_ref()), describe_alarm(*alarm));
+            tr!("explain-warning-review-alarm", who = who, review = review, what = what)
         }
         Warning::SignatureBroken { by, review, place, whose } => {
             let (by, what) =
                 (name_or_somebody(by.as_ref()), describe_signed_part(*place, whose.as_ref()));
             tr!("explain-warning-signature-broken", by = by, review = review, what = what)
         }
+        Warning::UnapprovedDevice { device, by } => describe_unapproved(device, by.as_deref()),
+        Warning::WaitingRecovery { device, member } => {
+            tr!("explain-warning-waiting-recovery", device = device, name = member)
+        }
+        Warning::NoRecoveryCode => tr!("explain-warning-no-recovery-code").to_owned(),
+        Warning::NeedsRecoveryCode => tr!("explain-warning-needs-recovery-code").to_owned(),
         Warning::More(n) => tr!("explain-warning-more", n = *n),
         Warning::InvalidRecord { row, why } => {
             tr!("explain-warning-invalid-record", row = *row, why = describe_flaw(why))
         }
         Warning::InvalidEnvelope { envelope, device, why } => {
-            let (it, by) = (envelope.short(), device.short());
-            tr!(
-                "explain-warning-invalid-envelope",
-                envelope = it,
-                device = by,
-                why = describe_flaw(why)
-            )
+            let (it, by, why) = (envelope.short(), device.short(), describe_flaw(why));
+            tr!("explain-warning-invalid-envelope", envelope = it, device = by, why = why)
         }
         Warning::UnusableKey { key, from } => {
             let from: Vec<String> = from.iter().map(DeviceId::short).collect();
@@ -163,6 +159,13 @@ pub(crate) fn describe_warning(it: &Warning) -> String {
         Warning::ForkedLog(device) => tr!("explain-warning-forked-log", device = device.short()),
         Warning::EnvelopesWait(n) => tr!("explain-warning-envelopes-wait", n = *n),
         Warning::MissingContent(n) => tr!("explain-warning-missing-content", n = *n),
+    }
+}
+
+fn describe_unapproved(device: &str, admitted_by: Option<&str>) -> String {
+    match admitted_by {
+        Some(by) => tr!("explain-warning-unapproved-device", by = by, device = device),
+        None => tr!("explain-warning-restored-device", device = device),
     }
 }
 

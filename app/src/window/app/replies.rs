@@ -70,6 +70,18 @@ impl App {
             self.state.open(*workspace);
             return;
         }
+        if let (RequestPurpose::Restore, CommandReply::Joined { workspace }) = (&purpose, &reply) {
+            self.state.requests.clear(&purpose);
+            self.drafts.restore = None;
+            self.state.open(*workspace);
+            self.state.toasts.show(
+                ToastKind::Done,
+                tr!("welcome-restored"),
+                tr!("welcome-restored-next"),
+                now,
+            );
+            return;
+        }
         if purpose == RequestPurpose::Create {
             self.drafts.welcome.clear_workspace();
         }

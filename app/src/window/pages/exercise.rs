@@ -214,8 +214,16 @@ fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseCon
         DialogResult::With(true) => {
             let ExerciseContext { workspace, review, .. } = context;
             let participants = &form.participants;
-            let entries =
-                exercise::begin_exercise(workspace, review, form.scenario, participants, cx.now);
+            let entries = match exercise::begin_exercise(
+                workspace,
+                review,
+                form.scenario,
+                participants,
+                cx.now,
+            ) {
+                Ok(entries) => entries,
+                Err(err) => return cx.show_error(&err.into()),
+            };
             cx.drafts.exercise = ExerciseDraft {
                 open: entries.first().map(|(action, _)| *action),
                 records: std::mem::take(&mut cx.drafts.exercise.records),

@@ -18,6 +18,7 @@ use crate::{
     text::{
         i18n::tr,
         labels,
+        marked_devices::{self, DeviceToApprove},
         network_mode::{self, ModeChoice},
         screen::Screen,
     },
@@ -59,6 +60,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     };
     layout::page(ui, 860.0, &head, actions, |ui| {
         draw_requests(ui, cx, &page.requests);
+        draw_approvals(ui, cx, &marked_devices::devices_to_approve(&synced.workspace));
         draw_people(ui, cx, &page);
         draw_invalid_invitations(ui, cx, &page);
         teams::ui(ui, cx);
@@ -144,6 +146,35 @@ fn draw_request(
             text::small(ui, reason);
         }
     });
+}
+
+/// Draws the devices that the user can approve, each with words to compare.
+fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToApprove]) {
+    if devices.is_empty() {
+        return;
+    }
+    let read_only = cx.read_only();
+    let mut draw_device = |ui: &mut Ui, device: &DeviceToApprove| {
+        text::strong(ui, &device.description);
+        text::code(ui, &device.words);
+        text::small(ui, &device.advice);
+        let name = tr!("people-approve-name", device = &device.name);
+        let button = Button::secondary(tr!("people-approve")).icon(icon::CHECK).name(&name);
+        if button.why_not(read_only).ui(ui).clicked() {
+            cx.edit(Edit::ApproveDevice(device.id));
+        }
+    };
+    section(
+        ui,
+        tr!("people-approvals"),
+        |_| {},
+        |ui| {
+            for device in devices {
+                card(ui, |ui| draw_device(ui, device));
+                ui.add_space(theme::XS);
+            }
+        },
+    );
 }
 
 fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {

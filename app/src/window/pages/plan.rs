@@ -21,7 +21,6 @@ use muster_model::{
     framework::Framework,
     ids::{ActionId, NodeId, WorkspaceId},
     plan::{Action, ActionEntry, ActionOrigin},
-    time::Timestamp,
     workspace::Review,
 };
 
@@ -45,7 +44,7 @@ use crate::{
 
 use super::{PageContext, PageDrafts, keys};
 use data::{ActionFilter, ActionSelection, PlanContext, PlanPage, PlanRights};
-use form::{ActionForm, FormContext};
+use form::ActionForm;
 
 /// Input and choices on Plan.
 #[derive(Debug, Default)]
@@ -242,16 +241,6 @@ fn send_requests(cx: &mut PageContext<'_>, context: &PlanContext<'_>, requests: 
     }
     if !requests.entries.is_empty() {
         cx.edit(Edit::Plan { assessment, entries: requests.entries });
-    }
-}
-
-/// Returns the facts that a new or changed action records: device, review, time and number of actions.
-fn form_context(context: &PlanContext<'_>, now: Timestamp) -> FormContext {
-    FormContext {
-        device: context.workspace.device,
-        review: context.review.id,
-        now,
-        count: context.plan().map_or(0, |it| it.actions.len()),
     }
 }
 

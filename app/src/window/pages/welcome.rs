@@ -1,6 +1,7 @@
-//! Welcome: create a workspace, join one, or open the example.
+//! Welcome: create a workspace, join one, restore one, or open the example.
 
 pub mod data;
+mod restore;
 
 use egui::Ui;
 use muster_sync::node::command::NodeCommand;
@@ -21,6 +22,7 @@ use crate::{
 use super::PageContext;
 
 pub use data::WelcomeDraft;
+pub use restore::RestoreDraft;
 
 /// Draws Welcome.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
@@ -37,12 +39,18 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         ui.add_space(theme::S);
         draw_other_ways(ui, cx);
         draw_example_progress(ui, cx);
-        ui.add_space(theme::L);
+        ui.add_space(theme::S);
+        let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
+        if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
+            cx.drafts.restore = Some(RestoreDraft::default());
+        }
+        ui.add_space(theme::S);
         ui.horizontal(|ui| {
             text::icon(ui, icon::LOCK);
             text::small(ui, tr!("welcome-stays-here"));
         });
     });
+    restore::ui(ui, cx);
 }
 
 fn draw_start_form(ui: &mut Ui, cx: &mut PageContext<'_>) {

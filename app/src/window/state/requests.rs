@@ -52,6 +52,8 @@ pub enum RequestPurpose {
     PreviewTicket,
     /// Joins a workspace.
     Join,
+    /// Restores a workspace with the recovery code.
+    Restore,
     /// Writes a request file, or accepts one.
     JoinFile,
     /// Sets the network mode, a relay or the address of a peer.
@@ -177,6 +179,7 @@ pub fn window_advice(err: &CommandError) -> Advice {
         | CommandError::NetworkBusy
         | CommandError::DataDir { .. }
         | CommandError::Bundle(_)
+        | CommandError::Restore(_)
         | CommandError::Store(_)
         | CommandError::File(_)
         | CommandError::Identity(_)
@@ -214,6 +217,8 @@ pub struct RequestResults {
     pub ticket_preview: RequestState<InvitePreview>,
     /// Progress of joining.
     pub join: RequestState<JoinProgress>,
+    /// Progress of restoring. It is idle again once the workspace is shown.
+    pub restore: RequestState<()>,
     /// A request file, or the bundle that answers one.
     pub join_file: RequestState<JoinFile>,
     /// Result of the last exchange.
@@ -316,6 +321,7 @@ impl RequestResults {
             RequestPurpose::Ticket => self.ticket = state.to_request_state(),
             RequestPurpose::PreviewTicket => self.ticket_preview = state.to_request_state(),
             RequestPurpose::Join => self.join = state.to_request_state(),
+            RequestPurpose::Restore => self.restore = state.to_request_state(),
             RequestPurpose::JoinFile => self.join_file = state.to_request_state(),
             RequestPurpose::Sync => self.sync = state.to_request_state(),
             RequestPurpose::History => self.question_history = state.to_request_state(),

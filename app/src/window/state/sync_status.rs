@@ -163,6 +163,8 @@ mod tests {
             reviews: BTreeMap::new(),
             removed_reviews: BTreeMap::new(),
             own_sealed_answers: BTreeMap::new(),
+            marks: BTreeMap::new(),
+            waiting_recoveries: Vec::new(),
             answers_only_on_old_device: BTreeMap::new(),
             sign_offs: BTreeMap::new(),
             events: Vec::new(),

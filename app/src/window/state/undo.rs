@@ -207,6 +207,7 @@ impl UndoHistory {
             | Edit::Destroy(_)
             | Edit::Remove(_)
             | Edit::RevokeDevice(_)
+            | Edit::ApproveDevice(_)
             | Edit::SignOff { .. } => return None,
         };
         Some(UndoStep { workspace: workspace.id, edit, subject })

@@ -78,7 +78,9 @@ impl EventDescriber<'_> {
             Op::SetTeam { member, team } => {
                 EventKind::JoinedTeam(self.member_name(*member), single_line(team))
             }
-            Op::Recover { card, .. } => self.describe_recovery(card.device),
+            Op::Recover { card, owner, .. } => self.describe_recovery(card.device, *owner),
+            Op::ConfirmRecovery { .. } => EventKind::ConfirmedRecovery,
+            Op::ApproveDevice { device } => EventKind::ApprovedDevice(self.device_name(*device)),
             Op::ReplaceRecovery { .. } => EventKind::ReplacedRecoveryCode,
             Op::ConfirmLogs { logs } => self.describe_confirmation(logs),
             Op::Destroy { assessment } => EventKind::Destroyed(self.assessment_title(*assessment)),
@@ -151,23 +153,25 @@ impl EventDescriber<'_> {
         EventKind::ExcludedAnswers(self.member_name(member), self.review_title(review))
     }
 
-    fn describe_revocation(&self, device: DeviceId) -> EventKind {
+    fn device_name(&self, device: DeviceId) -> String {
         let former = self.control.former.get(&device).map(|it| &it.card);
-        let name = self.control.device_card(&device).or(former).map_or("(unknown)", |it| &it.name);
+        single_line(self.control.device_card(&device).or(former).map_or("(unknown)", |it| &it.name))
+    }
+
+    fn describe_revocation(&self, device: DeviceId) -> EventKind {
+        let name = self.device_name(device);
         match self.control.member_id_of(&device) {
             Some(member) if Some(member) != self.author => {
-                EventKind::Revoked(single_line(name), Some(self.member_name(member)))
+                EventKind::Revoked(name, Some(self.member_name(member)))
             }
-            Some(_) => EventKind::Revoked(single_line(name), None),
+            Some(_) => EventKind::Revoked(name, None),
             None => EventKind::RevokedUnknown,
         }
     }
 
-    fn describe_recovery(&self, device: DeviceId) -> EventKind {
-        let existing_member = self.control.devices.get(&device);
-        // A new device with the recovery code belongs to the founder.
-        let member = existing_member.or(self.control.founder.as_ref());
-        EventKind::Recovered(member.map(|it| self.member_name(*it)))
+    fn describe_recovery(&self, device: DeviceId, owner: MemberId) -> EventKind {
+        let member = self.control.devices.get(&device).unwrap_or(&owner);
+        EventKind::Recovered(self.control.members.get(member).map(|it| it.name.clone()))
     }
 
     fn describe_confirmation(&self, logs: &[LogCutoff]) -> EventKind {
@@ -196,7 +200,17 @@ impl EventDescriber<'_> {
                 EventKind::RecordsFor(self.member_name(member))
             }
             None if card.recorder.is_some() => EventKind::RecordsFor(single_line(name)),
-            Some(member) => EventKind::JoinedWithDevice(self.member_name(member)),
+            Some(member) => {
+                let inviter = self.control.invited_by.get(&invite).map(|(_, device)| device);
+                match inviter.and_then(|it| self.control.user_of(it)) {
+                    Some(by) if by != member => EventKind::AdmittedDevice {
+                        by: self.member_name(by),
+                        member: self.member_name(member),
+                        device: single_line(&card.name),
+                    },
+                    Some(_) | None => EventKind::JoinedWithDevice(self.member_name(member)),
+                }
+            }
             None => EventKind::Joined(single_line(name)),
         }
     }

@@ -11,6 +11,7 @@ mod amendments;
 mod corrections;
 mod fixed_names;
 mod joining;
+mod recovery;
 mod reviews;
 mod rights;
 mod sign_off;
@@ -80,6 +81,10 @@ pub enum RejectReason {
     NotTheirDevice,
     ReviewRemoved,
     SignedOff,
+    NotApprover,
+    NotMarked,
+    CodeReplaced,
+    NotConfirmer,
     Newer,
 }
 
@@ -105,6 +110,8 @@ impl RejectReason {
                 | Self::AlreadyRevoked
                 | Self::ReviewRemoved
                 | Self::SignedOff
+                | Self::NotMarked
+                | Self::CodeReplaced
         )
     }
 }
@@ -142,7 +149,7 @@ impl PendingOperation<'_> {
         let author = self.author();
         match &self.entry.body.op {
             ControlOp::Genesis { .. } => self.apply_genesis(),
-            ControlOp::Recover { card, proof } => self.apply_recovery(card, proof),
+            ControlOp::Recover { card, owner, proof } => self.apply_recovery(card, *owner, proof),
             ControlOp::Invite { .. } => self.apply_invite(author?),
             ControlOp::RevokeInvite { invite } => self.revoke_invite(author?, *invite),
             ControlOp::Request { .. } => author.and_then(|_| self.apply_request()),
@@ -164,15 +171,7 @@ impl PendingOperation<'_> {
             ControlOp::CloseReview { review, counted } => {
                 self.close_review(author?, *review, counted)
             }
-            ControlOp::ChangeKey { key } => {
-                author?.require_facilitator()?;
-                // An old key never comes back: those who were removed may hold it.
-                if !self.control.control_keys.contains(key) {
-                    self.control.control_keys.push(*key);
-                    self.control.key_change = Some(self.id);
-                }
-                Ok(())
-            }
+            ControlOp::ChangeKey { key } => self.change_key(author?, *key),
             ControlOp::SetRole { member, role, cutoffs } => {
                 self.set_role(author?, *member, *role, cutoffs)
             }
@@ -189,7 +188,11 @@ impl PendingOperation<'_> {
             ControlOp::SetDue { review, due } => self.set_due(author?, *review, *due),
             ControlOp::RemoveReview { review } => self.remove_review(author?, *review),
             ControlOp::RestoreReview { review } => self.restore_review(author?, *review),
-            ControlOp::ReplaceRecovery { recovery } => self.replace_recovery(author?, *recovery),
+            ControlOp::ReplaceRecovery { recovery } => self.replace_recovery(author?, recovery),
+            ControlOp::ConfirmRecovery { recovery } => self.confirm_recovery(author?, *recovery),
+            ControlOp::ApproveDevice { device } => {
+                author.and_then(|_| self.approve_device(*device))
+            }
             ControlOp::ConfirmLogs { logs } => self.confirm_logs(author?, logs),
             ControlOp::Newer => author.and(Err(RejectReason::Newer)),
         }

@@ -14,7 +14,9 @@ use crate::{
         fold::{
             causal_index::CausalIndex,
             closing::{ReviewClosing, ReviewOps},
+            marks::DeviceMark,
             receipts::LogConfirmation,
+            recoveries::{RecoveryCode, RecoveryConfirmation, WaitingRecovery},
             rules::RejectReason,
         },
         op::{
@@ -38,14 +40,20 @@ use crate::{
 pub struct ControlState {
     /// Name of the workspace; empty until its first operation is here.
     pub name: String,
-    pub founder: Option<MemberId>,
-    /// Public signing keys of the recovery codes with the operations that named them, the current one last.
-    pub recovery_codes: Vec<(EnvelopeId, DeviceId)>,
+    /// Recovery codes, the current one last.
+    pub recovery_codes: Vec<RecoveryCode>,
+    /// Recoveries with a replaced code, by operation (see `recoveries`).
+    pub waiting_recoveries: BTreeMap<EnvelopeId, WaitingRecovery>,
+    pub(super) recovery_confirmations: Vec<RecoveryConfirmation>,
+    /// Operations that removed or demoted an owner.
+    pub(super) ownership_losses: BTreeSet<EnvelopeId>,
     pub members: BTreeMap<MemberId, Member>,
     /// Current devices, with their members.
     pub devices: BTreeMap<DeviceId, MemberId>,
     /// Former devices: revoked, or removed with their member. They can never be admitted again.
     pub former: BTreeMap<DeviceId, FormerDevice>,
+    /// Marks of current and former devices (see `marks`).
+    pub marks: BTreeMap<DeviceId, DeviceMark>,
     /// Roles of each member over time.
     pub role_histories: BTreeMap<MemberId, RoleHistory>,
     pub invites: BTreeMap<InviteId, Invite>,
@@ -61,7 +69,8 @@ pub struct ControlState {
     pub unauthorised_keys: BTreeSet<KeyId>,
     /// For each control key, the operations that introduced it, including rejected ones.
     pub(super) key_naming_ops: BTreeMap<KeyId, BTreeSet<EnvelopeId>>,
-    /// Whether a removed device knows the current control key, so that a facilitator has to make a new one.
+    /// Whether a removed device or a replaced recovery code opens the current control key, so that a facilitator has to
+    /// make a new one.
     pub needs_new_key: bool,
     /// Every operation read, in the order of the history.
     pub log: Vec<HistoryLine>,
@@ -74,7 +83,7 @@ pub struct ControlState {
     /// For each invitation: the operation that created it, and the device that created or last renewed it.
     pub(super) invited_by: BTreeMap<InviteId, (EnvelopeId, DeviceId)>,
     pub(super) admissions: BTreeMap<DeviceId, DeviceAdmission>,
-    /// Operations that removed or revoked devices.
+    /// Operations that removed or revoked devices, or replaced the recovery code.
     pub(super) device_removals: BTreeSet<EnvelopeId>,
     /// The operation that named the current control key.
     pub(super) key_change: Option<EnvelopeId>,
@@ -97,14 +106,6 @@ pub(super) struct NameHistory {
     pub(super) first: String,
     /// Every later name with the operation that gave it, in the order of the history.
     pub(super) later: Vec<(EnvelopeId, String)>,
-}
-
-/// Whether a recovery code still works.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RecoveryCodeStatus {
-    Current,
-    /// An owner made a new one since.
-    Replaced,
 }
 
 /// A device that was revoked, or removed with its member.
@@ -246,6 +247,8 @@ pub struct LaneRecord {
     /// The heads that count since the reveal or the closing, sorted; `None` before it, or if the lane takes no part in
     /// the review.
     pub pinned: Option<Vec<EditId>>,
+    /// Keys that no current device has, and that the recovery code doesn't open either.
+    pub lost_keys: BTreeSet<KeyId>,
     /// Submitted edits that can't be read any more: only devices that were removed had their keys.
     pub unreadable: BTreeSet<EditId>,
     /// Mismatch between the edits that were submitted and those that the reveal names.
@@ -278,15 +281,6 @@ impl LaneSubmission {
 impl ControlState {
     /// Maximum number of parents of a new operation: far more than honest histories need, and fits into an envelope.
     pub const MAX_PARENTS: usize = 256;
-
-    /// Returns whether `key` is that of the current recovery code or of a replaced one; `None` if it is neither.
-    pub fn recovery_code(&self, key: &[u8; 32]) -> Option<RecoveryCodeStatus> {
-        let has_key = |it: &&(EnvelopeId, DeviceId)| it.1.as_bytes() == key;
-        if self.recovery_codes.last().as_ref().is_some_and(has_key) {
-            return Some(RecoveryCodeStatus::Current);
-        }
-        self.recovery_codes.iter().find(has_key).map(|_| RecoveryCodeStatus::Replaced)
-    }
 
     /// Returns whether operations have no effect because their authors or devices were removed.
     pub(super) fn has_removed_authors(&self) -> bool {
@@ -324,17 +318,19 @@ impl ControlState {
         self.current_member_of(device).map(|it| it.role)
     }
 
-    /// Returns the devices that receive new keys. A guest's stand-in device is included only while its recorder is a
-    /// facilitator or an owner, because a removed or demoted recorder still has its secret keys.
+    /// Returns the devices that receive new control keys, and the recovery code. A guest's stand-in device is included
+    /// only while its recorder is a facilitator or an owner, because a removed or demoted recorder still has its secret
+    /// keys.
     pub fn cards_for_keys(&self) -> impl Iterator<Item = &DeviceCard> {
         let is_recorded = |recorder: DeviceId| self.role_of(&recorder) >= Some(Role::Facilitator);
         let cards = self.device_cards().map(|(_, card)| card);
-        cards.filter(move |it| it.recorder.is_none_or(is_recorded))
+        cards.filter(move |it| it.recorder.is_none_or(is_recorded)).chain(self.recovery_card())
     }
 
-    /// Returns the devices of facilitators and owners.
+    /// Returns the devices of facilitators and owners, and the recovery code.
     pub fn facilitator_cards(&self) -> impl Iterator<Item = &DeviceCard> {
-        self.device_cards().filter(|(it, _)| it.role >= Role::Facilitator).map(|(_, card)| card)
+        let cards = self.device_cards().filter(|(member, _)| member.role >= Role::Facilitator);
+        cards.map(|(_, card)| card).filter(|it| it.recorder.is_none()).chain(self.recovery_card())
     }
 
     /// Returns every admitted device with its member.
@@ -419,9 +415,17 @@ impl ControlState {
 
     /// Finds submitted answers that no current device can decrypt.
     pub(super) fn find_unreadable_answers(&mut self) {
-        let reviews = self.reviews.values_mut().map(Arc::make_mut);
-        for lane in reviews.flat_map(|it| it.lanes.values_mut()).map(Arc::make_mut) {
-            lane.unreadable = lane.unreadable_edits(&self.devices);
+        let code = self.recovery_card().map(|it| it.device);
+        for review in self.reviews.values_mut().map(Arc::make_mut) {
+            let code = code.filter(|_| review.secrecy != Secrecy::Strict);
+            for lane in review.lanes.values_mut().map(Arc::make_mut) {
+                let is_recoverable =
+                    |key: KeyId| code.is_some_and(|it| lane.wraps.contains_key(&(key, it)));
+                let is_lost =
+                    |it: &KeyId| lane.is_key_gone(*it, &self.devices) && !is_recoverable(*it);
+                lane.lost_keys = lane.keys.iter().copied().filter(is_lost).collect();
+                lane.unreadable = lane.unreadable_edits();
+            }
         }
     }
 
@@ -509,11 +513,10 @@ impl LaneRecord {
         unite_submissions(latest).map(|(_, heads)| heads)
     }
 
-    /// Returns whether `key` is lost: it isn't published, and all devices that received it are missing from the current
-    /// `devices`.
+    /// Returns whether `key` isn't published, and all devices that received it are missing from the current `devices`.
     ///
-    /// Only wraps by the lane's own member are considered. A key without any such wrap doesn't count as lost.
-    pub fn is_key_lost(&self, key: KeyId, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
+    /// Only wraps by the lane's own member are considered. A key without any such wrap isn't gone.
+    fn is_key_gone(&self, key: KeyId, devices: &BTreeMap<DeviceId, MemberId>) -> bool {
         let mut copies = self.wrapped_by_lane_member.iter().filter(|it| it.0 == key).peekable();
         copies.peek().is_some()
             && !copies.any(|(_, device)| devices.contains_key(device))
@@ -539,10 +542,9 @@ impl LaneRecord {
         self.latest.iter().any(is_from_old_device)
     }
 
-    /// Returns the edits that were submitted, count, and can't be read on any of `devices`.
-    fn unreadable_edits(&self, devices: &BTreeMap<DeviceId, MemberId>) -> BTreeSet<EditId> {
-        let keys = self.keys.iter().copied();
-        let lost: BTreeSet<KeyId> = keys.filter(|it| self.is_key_lost(*it, devices)).collect();
+    /// Returns the edits that were submitted, count, and need a lost key.
+    fn unreadable_edits(&self) -> BTreeSet<EditId> {
+        let lost = &self.lost_keys;
         if lost.is_empty() {
             return BTreeSet::new();
         }

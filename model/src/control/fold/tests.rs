@@ -4,6 +4,7 @@ mod amendments;
 mod closing;
 mod corrections;
 mod laws;
+mod recovery;
 mod rights;
 mod stories;
 mod submit;
@@ -45,7 +46,8 @@ const DAY: u64 = 86_400_000;
 /// - `founds NAME`, `makes MEMBER ROLE`, `removes MEMBER`, `revokes DEVICE [LAST_OPERATION…]`, `teams MEMBER TEAM`
 /// - `invites INVITATION ROLE [for MEMBER] [to QUESTIONS] [uses N] [until DAY] [auto] [note WORD]`; `auto` lets any member admit
 /// - `uninvites INVITATION`, `renews INVITATION`, `asks-for DEVICE INVITATION`, `admits DEVICE INVITATION`, `refuses DEVICE`
-/// - `recovers DEVICE [with CODE]`, `replaces-code CODE`, `rekeys KEY`
+/// - `recovers DEVICE [with CODE] [as MEMBER]`, by default as Ana; `replaces-code CODE`, `rekeys KEY`
+/// - `vouches RECOVERY` confirms a recovery with a replaced code; `approves DEVICE` removes a mark
 /// - `confirms DEVICE LAST_OPERATION…`: the author had received these operations before they knew of a revocation
 ///
 /// Assessments and reviews, each called by the label of the operation that began it:
@@ -143,7 +145,7 @@ fn parse_founding(author: &str, words: &[&str]) -> ControlOp {
         workspace: words.join(" "),
         member: author.to_owned(),
         card: card(author),
-        recovery: device("recovery"),
+        recovery: card("recovery"),
         nonce: [0; 16],
     }
 }
@@ -247,10 +249,11 @@ fn parse_counted_heads(words: &[&str]) -> CountedHeads {
 fn parse_recovery(words: &[&str]) -> ControlOp {
     let proof = match words[1..] {
         ["forged"] => b"no".to_vec(),
-        ["with", code] => device(code).as_bytes().to_vec(),
+        ["with", code, ..] => device(code).as_bytes().to_vec(),
         _ => b"ok".to_vec(),
     };
-    ControlOp::Recover { card: card(words[0]), proof }
+    let owner = words.iter().skip_while(|it| **it != "as").nth(1).unwrap_or(&"ana");
+    ControlOp::Recover { card: card(words[0]), owner: member(owner), proof }
 }
 
 fn parse_signature(words: &[&str]) -> ControlOp {
@@ -308,7 +311,9 @@ fn parse_operation(author: &str, verb: &str, words: &[&str]) -> ControlOp {
         }
         "renews" => ControlOp::RenewInvite { invite: invite(words[0]) },
         "recovers" => parse_recovery(words),
-        "replaces-code" => ControlOp::ReplaceRecovery { recovery: device(words[0]) },
+        "replaces-code" => ControlOp::ReplaceRecovery { recovery: card(words[0]) },
+        "vouches" => ControlOp::ConfirmRecovery { recovery: op(words[0]) },
+        "approves" => ControlOp::ApproveDevice { device: device(words[0]) },
         "teams" => ControlOp::SetTeam { member: member(words[0]), team: words[1..].join(" ") },
         "approvers" => ControlOp::AskToSign {
             review: review(),
@@ -388,6 +393,9 @@ pub(crate) fn control_text(control: &ControlState) -> String {
     for request in control.requests.values() {
         writeln!(out, "{} waits", request.name).unwrap();
     }
+    for waiting in control.waiting_recoveries.values() {
+        writeln!(out, "{} waits for a confirmation", waiting.card.name).unwrap();
+    }
     let mut reviews: Vec<_> = control.reviews.values().collect();
     reviews.sort_by_key(|it| it.ordinal);
     for review in reviews {
@@ -427,7 +435,10 @@ fn event_text(event: &HistoryEvent) -> String {
     let kind = format!("{:?}", event.kind);
     let joined = matches!(
         event.kind,
-        EventKind::Joined(_) | EventKind::JoinedWithDevice(_) | EventKind::Recovered(_)
+        EventKind::Joined(_)
+            | EventKind::JoinedWithDevice(_)
+            | EventKind::AdmittedDevice { .. }
+            | EventKind::Recovered(_)
     );
     if joined { kind } else { format!("{}: {kind}", event.who.as_deref().unwrap_or("?")) }
 }

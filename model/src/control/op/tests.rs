@@ -17,6 +17,10 @@ fn card() -> DeviceCard {
     }
 }
 
+fn recovery_card() -> DeviceCard {
+    DeviceCard { device: DeviceId::from_bytes([0xd2; 32]), name: String::new(), ..card() }
+}
+
 fn people_ops() -> Vec<ControlOp> {
     let invite = InviteId::from_bytes([0x11; 32]);
     let (name, proof) = ("Ben".to_owned(), vec![1, 2]);
@@ -25,7 +29,7 @@ fn people_ops() -> Vec<ControlOp> {
             workspace: "Acme".to_owned(),
             member: "Ana".to_owned(),
             card: card(),
-            recovery: DeviceId::from_bytes([0xd2; 32]),
+            recovery: recovery_card(),
             nonce: [9; 16],
         },
         ControlOp::Invite {
@@ -93,10 +97,12 @@ fn rights_ops() -> Vec<ControlOp> {
         ControlOp::Remove { member, cutoffs: vec![cutoff.clone()] },
         ControlOp::Revoke { cutoff: cutoff.clone() },
         ControlOp::RenewInvite { invite: InviteId::from_bytes([0x11; 32]) },
-        ControlOp::Recover { card: card(), proof: vec![1, 2] },
+        ControlOp::Recover { card: card(), owner: member, proof: vec![1, 2] },
         ControlOp::SetTeam { member, team: "IT".to_owned() },
-        ControlOp::ReplaceRecovery { recovery: DeviceId::from_bytes([0xd2; 32]) },
+        ControlOp::ReplaceRecovery { recovery: recovery_card() },
         ControlOp::ConfirmLogs { logs: vec![cutoff] },
+        ControlOp::ApproveDevice { device: card().device },
+        ControlOp::ConfirmRecovery { recovery: EnvelopeId::from_bytes([0x4d; 32]) },
     ]
 }
 
@@ -225,8 +231,8 @@ fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
 #[test]
 fn the_bytes_of_other_operations_stay_the_same() {
     let text = encode_all(bodies());
-    expect![[r"
-        0120[0e*32]01000441636d6503416e6120[d1*32]056167653178[e1*32]037061640020[d2*32][09*16]
+    expect![[r#"
+        0120[0e*32]01000441636d6503416e6120[d1*32]056167653178[e1*32]037061640020[d2*32]056167653178[e1*32][00*2][09*16]
         0120[0e*32][01*2]20[11*32][01*2]10[3e*16]01026974ac02c0b0e0e79f34[01*2]6e
         0120[0e*32]010220[11*32]
         0120[0e*32]010320[11*32]20[d1*32]056167653178[e1*32]03706164000342656e020102
@@ -245,11 +251,13 @@ fn the_bytes_of_other_operations_stay_the_same() {
         0120[0e*32]01[10*2][3e*16]0120[d1*32]0120[4d*32]
         0120[0e*32]011120[d1*32]0120[4d*32]
         0120[0e*32]011220[11*32]
-        0120[0e*32]011320[d1*32]056167653178[e1*32]0370616400020102
+        0120[0e*32]011320[d1*32]056167653178[e1*32]037061640010[3e*16]020102
         0120[0e*32]011410[3e*16]024954
-        0120[0e*32]011c20[d2*32]
+        0120[0e*32]011c20[d2*32]056167653178[e1*32][00*2]
         0120[0e*32]011d0120[d1*32]0120[4d*32]
-    "]]
+        0120[0e*32]01[20*2][d1*32]
+        0120[0e*32]012120[4d*32]
+    "#]]
     .assert_eq(&text);
 }
 

@@ -6,7 +6,11 @@ use super::{
     CompleteLanes, ReadLane, WorkspaceViews, expired, review, review::ReviewCache, sign_off,
 };
 use crate::{
-    control::{fold::ControlState, history_event::EventKind, op::AuthoredOperation},
+    control::{
+        fold::{ControlState, MarkReason},
+        history_event::EventKind,
+        op::AuthoredOperation,
+    },
     ids::{AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     plan::ActionPlan,
     workspace::{HistoryLine, Invite, RemovedReview, Review, Workspace, warning::Warning},
@@ -87,6 +91,8 @@ impl WorkspaceViews {
             members: control.members.clone(),
             invites: invitations_with_ticket(control),
             requests: control.requests.clone(),
+            marks: control.marks.clone(),
+            waiting_recoveries: control.waiting_recoveries.values().cloned().collect(),
             frameworks: self.frameworks.clone(),
             assessments: control.assessments.clone(),
             destroyed: control.destroyed.clone(),
@@ -119,7 +125,7 @@ impl WorkspaceViews {
     fn collect_warnings(&self, reviews: &BTreeMap<ReviewId, Arc<Review>>) -> Vec<Warning> {
         let control = self.control();
         let name = |it: MemberId| control.members.get(&it).map(|it| it.name.clone());
-        let mut out = Vec::new();
+        let mut out = device_warnings(control, self.device);
         for line in &control.log {
             if let Some(why) = line.reject_reason.filter(|it| !it.is_harmless()) {
                 out.push(Warning::NoEffect { what: line.what.clone(), why });
@@ -143,6 +149,30 @@ impl WorkspaceViews {
         }
         out
     }
+}
+
+/// Returns the warnings about devices and the recovery code that concern the user of `device`.
+fn device_warnings(control: &ControlState, device: DeviceId) -> Vec<Warning> {
+    let name = |it: MemberId| control.name_of(it).to_owned();
+    let mut out = Vec::new();
+    for mark in control.marks.values() {
+        if control.may_approve_for(&device, mark.member) {
+            let by = match mark.reason {
+                MarkReason::AdmittedBy(by) => Some(name(by)),
+                MarkReason::Restored(_) => None,
+            };
+            out.push(Warning::UnapprovedDevice { device: mark.device_name.clone(), by });
+        }
+    }
+    out.extend(control.waiting_recoveries.values().map(|it| Warning::WaitingRecovery {
+        device: it.card.name.clone(),
+        member: name(it.member),
+    }));
+    let is_owner = control.current_member_of(&device).is_some_and(|it| control.is_owner(it.id));
+    if is_owner && control.needs_new_recovery_code() {
+        out.push(Warning::NoRecoveryCode);
+    }
+    out
 }
 
 /// Returns the control history for display. Of several submissions in a row by the same member, only the last is kept.

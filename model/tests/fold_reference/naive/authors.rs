@@ -32,7 +32,8 @@ impl ReferenceFold<'_> {
     fn former_person_of(&self, device: Device) -> Option<PersonIndex> {
         let admission = self.admissions.get(&device)?;
         match &self.entries[admission.by].operation {
-            Operation::Genesis | Operation::Recover(..) => Some(0),
+            Operation::Genesis => Some(0),
+            Operation::Recover(_, _, owner) => self.person_index(*owner),
             Operation::Admit { ticket, .. } => {
                 let first_device = self.tickets[ticket].member.unwrap_or(device);
                 self.person_index(first_device)

@@ -7,7 +7,7 @@
 use muster_model::control::op::Role;
 
 use super::{Admission, Author, Person, ReferenceFold, Ticket};
-use crate::history::{CodeNumber, Device, OpIndex, Operation, TicketNumber};
+use crate::history::{Device, OpIndex, Operation, TicketNumber};
 
 impl ReferenceFold<'_> {
     pub(super) fn apply_to_joining(
@@ -114,6 +114,12 @@ impl ReferenceFold<'_> {
             self.people[person].devices.push(device);
             self.people[person].removed = None;
             self.ask_again(index, member);
+            let inviter = self.person_of(invitation.made_on)?;
+            if inviter != person {
+                self.marks.insert(device, Some(self.people[inviter].first_device));
+            } else if let Some(inherited) = self.marks.get(&invitation.made_on).copied() {
+                self.marks.insert(device, inherited);
+            }
         } else {
             if self.person_index(device).is_some() {
                 return None;
@@ -207,36 +213,5 @@ impl ReferenceFold<'_> {
                 && self.are_concurrent(*it, index)
         });
         (!is_unknown).then_some(())
-    }
-
-    /// Admits a device that presents a recovery code, and makes its person an owner. A new device becomes one of the
-    /// founder's; a known one stays with its person.
-    pub(super) fn recover(
-        &mut self,
-        index: OpIndex,
-        device: Device,
-        code: CodeNumber,
-    ) -> Option<()> {
-        // The last code that the author knew is valid.
-        let (_, valid_code) =
-            self.codes.iter().rev().find(|(set_by, _)| self.knew(index, *set_by))?;
-        let has_recovered = self.admissions.get(&device).is_some_and(|it| it.recovery.is_some());
-        if *valid_code != code || self.former.contains_key(&device) || has_recovered {
-            return None;
-        }
-        if !self.is_present(device) {
-            self.people[0].devices.push(device);
-            self.people[0].removed = None;
-            self.ask_again(index, self.people[0].first_device);
-            self.admit_device(index, device);
-            self.waiting.remove(&device);
-        }
-        self.admissions.get_mut(&device)?.recovery = Some(index);
-        let person = self.person_of(device)?;
-        if self.people[person].role < Role::Owner {
-            self.people[person].role = Role::Owner;
-            self.people[person].later_roles.push((Role::Owner, Vec::new()));
-        }
-        Some(())
     }
 }

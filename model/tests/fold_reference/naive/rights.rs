@@ -28,6 +28,9 @@ impl ReferenceFold<'_> {
                 self.record_revocation(index)?;
                 let confirmed = self.confirmed_cutoffs(index, person);
                 let cutoffs = cutoffs.into_iter().chain(confirmed).collect();
+                if self.people[person].role == Role::Owner && role < Role::Owner {
+                    self.ownership_losses.insert(index);
+                }
                 self.people[person].role = role;
                 self.people[person].later_roles.push((role, cutoffs));
                 Some(())
@@ -119,6 +122,9 @@ impl ReferenceFold<'_> {
             return None;
         }
         self.record_revocation(index)?;
+        if self.people[person].role == Role::Owner && self.people[person].removed.is_none() {
+            self.ownership_losses.insert(index);
+        }
         let removed_before: BTreeSet<Device> = self.former.keys().copied().collect();
         for device in self.people[person].devices.clone() {
             if self.is_removed_with(device, index) {

@@ -9,7 +9,7 @@ use muster_model::{
     names::is_same_name,
 };
 
-use super::{NodeActor, join};
+use super::NodeActor;
 use crate::{
     answer_opener::AnswerOpener,
     bundle::Passphrase,
@@ -19,7 +19,7 @@ use crate::{
         clock,
         command::{
             CommandError, CommandReply, CommandResult, NetworkMode, NodeCommand as Command,
-            RecoveryHost, TicketOptions,
+            TicketOptions,
         },
         draft,
         open_workspace::OpenWorkspace,
@@ -34,7 +34,7 @@ use crate::{
 };
 
 impl NodeActor {
-    /// Executes a command and sends its reply. Joining and syncing reply later, when other devices have responded. All
+    /// Executes a command and sends its reply. Joining, restoring and syncing reply later, when other devices have responded. All
     /// other commands reply as soon as the new state is published.
     #[expect(clippy::wildcard_enum_match_arm, reason = "all other commands are executed at once")]
     pub(super) async fn execute_command(&mut self, command: Command, reply_sender: ReplySender) {
@@ -53,13 +53,7 @@ impl NodeActor {
                     JoinRequest::to_join(ticket, me.device_card(&device), &name, me.signer())
                 });
             }
-            Command::Recover { workspace, code, recovery_host: Some(recovery_host) } => {
-                let RecoveryHost { host, device, mode } = recovery_host;
-                let ticket = join::recovery_ticket(workspace, &code, host);
-                self.begin_join(ticket, mode, reply_sender, |_, me| {
-                    JoinRequest::with_code(workspace, &code, me.device_card(&device), me.signer())
-                });
-            }
+            Command::Restore(request) => self.restore(request, reply_sender),
             Command::SyncUntilIdle { workspace, timeout_ms } => {
                 match self.open_workspace(workspace) {
                     Ok(open) => {
@@ -101,8 +95,7 @@ impl NodeActor {
                 };
                 return self.make_ticket(workspace, Some(member), ticket);
             }
-            // Without a host: this device is already in the workspace. `execute_command` handles the other case.
-            Command::Recover { workspace, code, .. } => {
+            Command::Recover { workspace, code } => {
                 let open = self.open_workspace(workspace)?;
                 let envelopes = open.write(|it| it.recover_ownership(&code, clock::now()))?;
                 CommandReply::Saved { envelopes }
@@ -235,6 +228,7 @@ impl NodeActor {
             // Not reached: `execute_command` and `run` handle these.
             Command::PreviewTicket { .. }
             | Command::Join { .. }
+            | Command::Restore(_)
             | Command::SyncUntilIdle { .. }
             | Command::Stop => CommandReply::Done,
         };
@@ -272,7 +266,10 @@ impl NodeActor {
         }
         let open = self.open_workspace(id)?;
         let envelopes = open.write(|it| it.commit_edit(edit, clock::now()))?;
-        Ok(CommandReply::Saved { envelopes })
+        Ok(match open.replica.take_new_recovery_code() {
+            Some(recovery) => CommandReply::Created { workspace: id, recovery },
+            None => CommandReply::Saved { envelopes },
+        })
     }
 
     /// Refuses `name` if another workspace on this device has it. `renamed` is the workspace that gets the name; `None`

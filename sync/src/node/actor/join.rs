@@ -19,11 +19,11 @@ use super::{NodeActor, request_files::TICKET_EXTENSION};
 use crate::{
     engine::peers::PeerInput,
     envelope::{SealedEnvelope, VerifiedEnvelope},
-    identity::{Identity, IdentityError, RecoverySecret},
+    identity::{Identity, IdentityError},
     net::{self, NetError, NetworkEndpoint, NetworkPolicy},
     node::{
         clock,
-        command::{CommandError, CommandReply, DeviceAddress, NetworkMode},
+        command::{CommandError, CommandReply, DeviceAddress, NetworkMode, RestoreRequest},
         context::NodeMessage,
         open_workspace::OpenWorkspace,
         opening,
@@ -32,7 +32,7 @@ use crate::{
         workspace_dir::WorkspaceDir,
     },
     refusal::EditRefusal,
-    replica::{JoinAnswer, JoinRequest},
+    replica::{JoinAnswer, JoinRequest, RestoreError},
     store::{FileLock, folder},
     ticket::Ticket,
     wire::DisconnectReason,
@@ -43,11 +43,13 @@ const JOIN_TIMEOUT: Duration = Duration::from_mins(1);
 const REPLY_TIMEOUT: Duration = Duration::from_secs(9);
 
 #[derive(Debug)]
-struct JoinAttempt {
-    ticket: Ticket,
-    mode: NetworkMode,
-    identity: Identity,
-    request: JoinRequest,
+pub(super) struct JoinAttempt {
+    pub(super) ticket: Ticket,
+    pub(super) mode: NetworkMode,
+    pub(super) identity: Identity,
+    pub(super) request: JoinRequest,
+    /// Set if the request is made with the recovery code. The ticket then only names the host.
+    pub(super) restore: Option<RestoreRequest>,
 }
 
 #[derive(Debug)]
@@ -55,19 +57,6 @@ pub(in crate::node) struct JoinOutcome {
     attempt: JoinAttempt,
     reply_sender: ReplySender,
     outcome: Result<(NetworkEndpoint, JoinAnswer), CommandError>,
-}
-
-/// Returns a ticket that leads to `host`, for joining with the recovery code.
-pub(super) fn recovery_ticket(
-    workspace: WorkspaceId,
-    code: &RecoverySecret,
-    host: DeviceAddress,
-) -> Ticket {
-    // This is no real invitation, and the secret proves nothing. It only determines the name of the key file in the
-    // joining folder. Deriving it from the code makes a second attempt reuse the same keys.
-    let mut secret = [0; 16];
-    secret.iter_mut().zip(code.device_id().as_bytes()).for_each(|(to, from)| *to = *from);
-    Ticket { workspace, secret, hosts: vec![host], relay: None, expires: None }
 }
 
 impl NodeActor {
@@ -79,17 +68,23 @@ impl NodeActor {
         reply_sender: ReplySender,
         new_request: impl FnOnce(&Ticket, &Identity) -> JoinRequest,
     ) {
-        let identity = if mode == NetworkMode::Off {
-            Err(CommandError::NetworkOff)
-        } else {
-            self.check_ticket(&ticket).and_then(|()| self.joining_identity(&ticket))
-        };
-        let identity = match identity {
-            Ok(identity) => identity,
-            Err(err) => return send_reply(reply_sender, Err(err)),
-        };
-        let request = new_request(&ticket, &identity);
-        let attempt = JoinAttempt { ticket, mode, identity, request };
+        if mode == NetworkMode::Off {
+            return send_reply(reply_sender, Err(CommandError::NetworkOff));
+        }
+        match self.check_ticket(&ticket).and_then(|()| self.joining_identity(&ticket)) {
+            Ok(identity) => {
+                let request = new_request(&ticket, &identity);
+                self.send_attempt(
+                    JoinAttempt { ticket, mode, identity, request, restore: None },
+                    reply_sender,
+                );
+            }
+            Err(err) => send_reply(reply_sender, Err(err)),
+        }
+    }
+
+    /// Sends the request of `attempt` in a background task. [`Self::finish_join`] handles the answer.
+    pub(super) fn send_attempt(&mut self, attempt: JoinAttempt, reply_sender: ReplySender) {
         let messages = self.context.messages.clone();
         self.tasks.spawn(async move {
             let outcome = send_join_request(&attempt).await;
@@ -157,15 +152,32 @@ impl NodeActor {
     pub(super) fn finish_join(&mut self, outcome: JoinOutcome) {
         let JoinOutcome { attempt, reply_sender, outcome } = outcome;
         let workspace = attempt.ticket.workspace;
+        let outcome = match (outcome, &attempt.restore) {
+            (Ok((net, JoinAnswer::Restorable(preview))), Some(_)) if attempt.request.is_preview => {
+                self.close_network(net);
+                return self.ask_for_admission(attempt, &preview, reply_sender);
+            }
+            (Err(CommandError::Unreachable), Some(_)) => Err(RestoreError::Unreachable.into()),
+            (outcome, _) => outcome,
+        };
         let reply = outcome.and_then(|(net, answer)| {
             let reply = match answer {
                 JoinAnswer::Preview(preview) => Ok(CommandReply::Preview(preview)),
                 JoinAnswer::Waiting { words, .. } => {
                     Ok(CommandReply::AwaitingApproval { workspace, words })
                 }
+                JoinAnswer::Refused(reason) if attempt.restore.is_some() => {
+                    Err(RestoreError::Refused(reason).into())
+                }
                 JoinAnswer::Refused(reason) => Err(CommandError::Ticket(reason)),
+                JoinAnswer::Restorable(_) => Err(unreadable_answer()),
                 JoinAnswer::Admitted { genesis } => {
                     self.verify_and_create(&attempt, &genesis)?;
+                    if let Some(restore) = &attempt.restore {
+                        self.open_workspace(workspace)?
+                            .replica
+                            .enter_recovery_code(&restore.code)?;
+                    }
                     self.connect_joined(&attempt, net)?;
                     return Ok(CommandReply::Joined { workspace });
                 }
@@ -257,20 +269,23 @@ impl NodeActor {
     }
 }
 
+fn unreadable_answer() -> CommandError {
+    CommandError::Ticket("its answer can't be read".to_owned())
+}
+
 /// Opens a network endpoint and sends the join request through it, see [`request_from_all`].
 async fn send_join_request(
     attempt: &JoinAttempt,
 ) -> Result<(NetworkEndpoint, JoinAnswer), CommandError> {
-    let JoinAttempt { ticket, mode, identity, request } = attempt;
+    let JoinAttempt { ticket, mode, identity, request, .. } = attempt;
     let policy = NetworkPolicy { mode: *mode, relay: ticket.relay.clone() };
     // The addresses in the ticket may be outdated, so hosts are also searched by mDNS. While an invitation is open,
     // they announce themselves under a name derived from the workspace's id.
     let service = net::service_name(ticket.workspace.as_bytes());
     let bound = NetworkEndpoint::bind(identity.endpoint_secret(), policy, Some(service)).await;
     let net = bound.map_err(|err| CommandError::Network(err.to_string()))?;
-    let unreadable = || CommandError::Ticket("its answer can't be read".to_owned());
     let answer = request_from_all(&net, ticket, request).await;
-    match answer.and_then(|it| JoinAnswer::parse(&it).ok_or_else(unreadable)) {
+    match answer.and_then(|it| JoinAnswer::parse(&it).ok_or_else(unreadable_answer)) {
         Ok(answer) => Ok((net, answer)),
         Err(err) => {
             net.close(net::MAX_ROUND_TRIP).await;

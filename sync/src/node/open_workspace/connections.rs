@@ -25,6 +25,7 @@ use crate::{
         local_values, randomness,
         state::NodeEvent,
     },
+    replica::JoinRequest,
     wire::{DisconnectReason, SyncMessage},
 };
 
@@ -280,10 +281,22 @@ impl OpenWorkspace {
         let empty_address = || DeviceAddress { endpoint, sockets: Vec::new(), relay: None };
         let address = self.addresses.get(&endpoint).cloned().unwrap_or_else(empty_address);
         let (id, context) = (self.id(), self.context.clone());
+        let has_met =
+            self.member_device(&endpoint).is_some_and(|it| self.last_seen.contains_key(&it));
+        let introduction =
+            self.introduction.as_ref().filter(|_| !has_met).map(JoinRequest::to_bytes);
         let Some(network) = &mut self.network else { return };
         let net = Arc::clone(&network.net);
         let dial = network.tasks.spawn(async move {
-            let dialled = net.connect(&address).await;
+            let introduced = match introduction {
+                Some(request) => net.ask_to_join(&address, request).await.map(drop),
+                None => Ok(()),
+            };
+            // After any refusal, the connection tells whether the other device knows this one all the same.
+            let dialled = match introduced {
+                Ok(()) | Err(NetError::Refused(_)) => net.connect(&address).await,
+                Err(err) => Err(err),
+            };
             context.send_network_event(id, NetworkEvent::Dialled(endpoint, dialled)).await;
         });
         if let Some(previous) = network.dials.insert(endpoint, dial) {

@@ -449,7 +449,7 @@ fn an_owner_can_recover_through_any_member() {
     let identity = Identity::from_seed([9; 32]);
     let ask = |code: &RecoverySecret| {
         let card = identity.device_card("new laptop");
-        JoinRequest::with_code(founding.workspace, code, card, identity.signer())
+        JoinRequest::with_code(founding.workspace, code, ana_id, card, identity.signer())
     };
     let other = RecoverySecret::from_bytes([7; 16]);
     assert!(matches!(ben.answer_join_request(&ask(&other), NOW), Err(WriteError::Refused(_))));
@@ -484,6 +484,7 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
     store.append_envelopes(&founding.envelopes).unwrap();
     let mut ana = Replica::open(founding.workspace, identity, Box::new(store)).unwrap();
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
+    let ana_id = member_id(&mut ana);
     assert_eq!(refusal(ben.replace_recovery_code(NOW)), RejectReason::NotOwner.into());
     let new = RecoverySecret::parse(&ana.replace_recovery_code(NOW).unwrap()).unwrap();
     sync(&mut ana, &mut ben);
@@ -491,7 +492,7 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
     let identity = Identity::from_seed([9; 32]);
     let mut ask_to_join = |code: &RecoverySecret| {
         let card = identity.device_card("new laptop");
-        let ask = JoinRequest::with_code(founding.workspace, code, card, identity.signer());
+        let ask = JoinRequest::with_code(founding.workspace, code, ana_id, card, identity.signer());
         ben.answer_join_request(&ask, NOW)
     };
     assert_eq!(refusal(ask_to_join(&old)), EditRefusal::CodeReplaced);

@@ -144,11 +144,16 @@ fn admit_new_device(ana: &mut Replica, ben: MemberId) -> Replica {
 
 /// An owner comes back on another device, with the recovery code.
 fn recover_on_new_device(host: &mut Replica, code: &str) -> Replica {
+    let owner = host.snapshot().members.values().find(|it| it.role == Role::Owner).unwrap().id;
     let (identity, code) = (Identity::from_seed([9; 32]), RecoverySecret::parse(code).unwrap());
     let card = identity.device_card("new laptop");
-    let request = JoinRequest::with_code(host.workspace(), &code, card, identity.signer());
+    let request = JoinRequest::with_code(host.workspace(), &code, owner, card, identity.signer());
     assert!(matches!(host.answer_join_request(&request, NOW), Ok(JoinAnswer::Admitted { .. })));
     open_and_sync(host, identity)
+}
+
+fn approve(old: &mut Replica, new: &Replica) {
+    old.commit_edit(Edit::ApproveDevice(new.identity().device_id()), NOW).unwrap();
 }
 
 fn open_and_sync(host: &mut Replica, identity: Identity) -> Replica {
@@ -180,13 +185,13 @@ impl DeviceReplacement {
         Self { old, new, other: ana, member: ben, review }.answer_again()
     }
 
-    /// Ana, the owner, comes back with the recovery code. In her blind review there is no other facilitator.
+    /// Ana, the owner, comes back with the recovery code. It has no copy of her key in a strict review.
     fn of_owner() -> Self {
         let mut old = new_workspace();
         let code = old.replace_recovery_code(NOW).unwrap();
         let mut ben = join(&mut old, "Ben", 2, JoinAs::NewMember);
         let ana = old.snapshot().me.unwrap();
-        let review = open_review(&mut old, Secrecy::Blind, &[ana]);
+        let review = open_review(&mut old, Secrecy::Strict, &[ana]);
         submit_three_answers(&mut old, &mut ben, review);
         let new = recover_on_new_device(&mut ben, &code);
         Self { old, new, other: ben, member: ana, review }.answer_again()
@@ -265,6 +270,12 @@ fn answers_submitted_on_an_old_device_count_once_it_returns() {
                 assert!(only_review(&devices.other.snapshot()).sealed, "{state:?}");
             }
             devices.sync_old_device();
+            if state == ReviewState::Open {
+                // Before the reveal, the old device gives its key only to one that it approved.
+                assert_eq!(devices.other.snapshot().answers_only_on_old_device, absent);
+                approve(&mut devices.old, &devices.new);
+                devices.sync_old_device();
+            }
             assert_eq!(devices.other.snapshot().answers_only_on_old_device, BTreeMap::new());
             if state == ReviewState::Open {
                 devices.owner_edits(Edit::Reveal(devices.review));
@@ -292,9 +303,12 @@ fn concurrent_answers_on_an_old_and_a_new_device_are_in_conflict() {
         if old_syncs_first {
             sync(&mut old, &mut ana);
         }
+        sync(&mut new, &mut ana);
+        sync(&mut old, &mut ana);
+        approve(&mut old, &new);
         for _ in 0..2 {
-            sync(&mut new, &mut ana);
             sync(&mut old, &mut ana);
+            sync(&mut new, &mut ana);
         }
         for device in [&mut old, &mut new] {
             let conflicts = device.snapshot().conflicts();

@@ -18,6 +18,11 @@ const FRAME_HEADER: usize = 24;
 /// Content bytes of an overflow page, which continues a long row. The number of the next page precedes them.
 const OVERFLOW_CONTENT: usize = PAGE - 4;
 
+/// Returns whether `bytes` begin with the magic number of a write-ahead log. Its lowest bit is the byte order.
+pub(super) fn is_write_ahead_log(bytes: &[u8]) -> bool {
+    read_number(bytes).is_some_and(|it| it & !1 == 0x377f_0682)
+}
+
 /// Calls `on_record` with each record in the bytes of a log and of its write-ahead log.
 pub(super) fn find_records(file: &[u8], wal: &[u8], on_record: &mut dyn FnMut(&[u8])) {
     let frames = wal.get(WAL_HEADER..).unwrap_or_default();

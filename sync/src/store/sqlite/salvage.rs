@@ -51,6 +51,21 @@ pub fn salvage_log(path: &Path) -> Result<SalvagedLog, StoreError> {
     Ok(found.finish(last_row))
 }
 
+/// Returns the distinct records in `files`, which are copies of logs or of their write-ahead logs. Other files have none.
+///
+/// Only the bytes are searched, so the files stay unchanged, and may be incomplete or belong to different states.
+pub fn read_log_files(files: &[PathBuf]) -> io::Result<Vec<Vec<u8>>> {
+    let mut found = SalvageProgress::default();
+    for file in files {
+        let bytes =
+            fs::read(file).or_else(|err| folder::ignore_missing(err).map(|()| Vec::new()))?;
+        let (log, wal): (&[u8], &[u8]) =
+            if raw_records::is_write_ahead_log(&bytes) { (&[], &bytes) } else { (&bytes, &[]) };
+        raw_records::find_records(log, wal, &mut |record| found.add_record(record));
+    }
+    Ok(found.records)
+}
+
 /// Puts the repaired log `new` in the place of the damaged one at `path`. That one is kept under the name returned.
 pub(super) fn replace_damaged_log(path: &Path, new: &Path) -> Result<PathBuf, StoreError> {
     let is_free = |it: &PathBuf| {

@@ -10,7 +10,6 @@ use muster_model::{
     ids::ActionId,
     plan::{ActionEntry, ActionState},
     signing::SignatureStatus,
-    time::Timestamp,
     workspace::Workspace,
 };
 
@@ -24,8 +23,7 @@ impl Simulation {
         let snapshot = self.world.snapshot(&name);
         let Some(assessment) = snapshot.assessments.keys().next().copied() else { return Ok(()) };
         let mut rng = SeededRng::new(seed);
-        let founder = self.world.device("ana").replica.identity().device_id();
-        let action = ActionId::generate(founder, Timestamp(seed % 4), "an action", 0);
+        let action = ActionId::from_bytes(u128::from(seed % 4).to_le_bytes());
         let mut entries = Vec::new();
         if rng.once_in(2) {
             entries.push((action, ActionEntry::Title(format!("do it, in {} ways", rng.below(3)))));

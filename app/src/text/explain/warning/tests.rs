@@ -26,6 +26,11 @@ fn member_warnings() -> Vec<Warning> {
         Warning::NoEffect { what: what(), why: RejectReason::Closed },
         Warning::HistoryWaits(3),
         Warning::More(7),
+        Warning::UnapprovedDevice { device: text("laptop"), by: Some(text("Ana")) },
+        Warning::UnapprovedDevice { device: text("laptop"), by: None },
+        Warning::WaitingRecovery { device: text("laptop"), member: text("Ana") },
+        Warning::NoRecoveryCode,
+        Warning::NeedsRecoveryCode,
     ];
     for changes in [1, 3] {
         for (by, title) in [(Some(text("Ana")), Some(text("H2"))), (None, None)] {

@@ -3,7 +3,7 @@
 
 use egui::{ScrollArea, Ui};
 use muster_model::ids::WorkspaceId;
-use muster_sync::identity::RecoveryNote;
+use muster_sync::identity::RecoverySecret;
 
 use super::{guide, network, search};
 use crate::{
@@ -61,12 +61,14 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: Workspac
             if Button::secondary(tr!("shell-recovery-save")).icon(icon::SAVE).ui(ui).clicked() {
                 // Not translated: the name of a file.
                 let name = "muster-recovery-code.txt";
-                let text = RecoveryNote::text_of(code, workspace).into_bytes();
+                let synced = cx.node_state.workspaces.get(&workspace);
+                let text =
+                    RecoverySecret::file_text(code, synced.map_or("", |it| &it.workspace.name))
+                        .into_bytes();
                 cx.drafts.recovery_file = Some(files::save_bytes(ui.ctx(), name, text));
             }
             if Button::secondary(tr!("shell-copy")).icon(icon::COPY).ui(ui).clicked() {
-                let text = RecoveryNote::text_of(code, workspace);
-                cx.intents.push(Intent::Copy(text, tr!("shell-recovery-dialog")));
+                cx.intents.push(Intent::Copy(code.to_owned(), tr!("shell-recovery-dialog")));
             }
             done.then_some(())
         })

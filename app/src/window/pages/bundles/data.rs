@@ -98,6 +98,15 @@ pub fn check_start(first_bytes: &[u8]) -> Result<(), String> {
     BundleCover::check_start(first_bytes).map_err(|err| describe_advice(&advice::on_bundle(&err)))
 }
 
+/// Reads the bundle at `path`. A file of another kind is refused after its first bytes.
+pub fn read_bundle_file(path: &std::path::Path) -> Result<LockedBundle, String> {
+    read_bundle(crate::window::pages::files::read_checked(
+        path,
+        muster_sync::bundle::MAX_BUNDLE,
+        check_start,
+    )?)
+}
+
 /// Reads the header of a bundle.
 pub fn read_bundle(file: FileContent) -> Result<LockedBundle, String> {
     let (cover, _locked) = BundleCover::parse_cover(&file.bytes)

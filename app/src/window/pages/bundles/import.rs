@@ -33,9 +33,6 @@ use crate::{
     },
 };
 
-/// Largest bundle that is read, in bytes: the largest content, and the overhead of encryption.
-const MAX_BUNDLE: u64 = (1 << 30) + (64 << 20);
-
 /// A bundle to import, with the typed passphrase.
 #[derive(Debug)]
 pub(super) struct IncomingBundle {
@@ -52,9 +49,7 @@ impl IncomingBundle {
 
 /// Lets the user choose a bundle, and previews it.
 pub fn choose_bundle(ctx: &Context, cx: &mut PageContext<'_>) {
-    let opening = files::open_with(ctx, tr!("bundles-take-title"), |path| {
-        data::read_bundle(files::read_checked(path, MAX_BUNDLE, data::check_start)?)
-    });
+    let opening = files::open_with(ctx, tr!("bundles-take-title"), data::read_bundle_file);
     cx.drafts.bundles.stage = BundleStage::Opening(opening);
 }
 
@@ -66,9 +61,7 @@ pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     ) {
         return;
     }
-    let work = move || {
-        Some(files::read_checked(&path, MAX_BUNDLE, data::check_start).and_then(data::read_bundle))
-    };
+    let work = move || Some(data::read_bundle_file(&path));
     cx.drafts.bundles.stage = BundleStage::Opening(files::run_in_background(ctx.clone(), work));
 }
 

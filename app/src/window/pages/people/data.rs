@@ -27,11 +27,12 @@ use crate::{
         explain,
         i18n::tr,
         labels::{self, PersonLabel},
+        marked_devices, remarks,
     },
     window::{pages::rights, state::sync_status},
 };
 
-use super::member_actions::data::MemberAction;
+use super::member_actions::data::{MemberAction, needs_code};
 
 /// Input on People & sync.
 #[derive(Debug, Default)]
@@ -206,10 +207,10 @@ impl PeoplePage {
             requests: join_requests(workspace),
             invalid_invitations: invalid_invitations(workspace, now),
             recovery_code: workspace.me.map(|_| {
-                let is_owner = workspace.my_role() == Some(Role::Owner);
+                let replaces = workspace.my_role() == Some(Role::Owner) && !needs_code(workspace);
                 OfferedAction::new(
                     workspace,
-                    if is_owner { MemberAction::ReplaceCode } else { MemberAction::BecomeOwner },
+                    if replaces { MemberAction::ReplaceCode } else { MemberAction::BecomeOwner },
                 )
             }),
             notes: explain::describe_notes(workspace).into_iter().rev().take(MAX_NOTES).collect(),
@@ -432,6 +433,14 @@ fn device_row(
             tr!("people-seen", ago = sync_status::format_ago(*at, now))
         }
         Some(_) | None => tr!("people-never").to_owned(),
+    };
+    let presence = match workspace.marks.get(&card.device).filter(|it| it.other_holder().is_some())
+    {
+        Some(mark) => format!(
+            "{presence} · {}",
+            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it))
+        ),
+        None => presence,
     };
     let has_everything = peer.is_some_and(|it| it.has_everything);
     DeviceRow {

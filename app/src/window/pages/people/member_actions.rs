@@ -4,10 +4,7 @@ pub mod data;
 
 use egui::Ui;
 use muster_model::control::op::Role;
-use muster_sync::{
-    identity::{RecoveryNote, RecoverySecret},
-    node::command::NodeCommand,
-};
+use muster_sync::{identity::RecoverySecret, node::command::NodeCommand};
 
 use crate::{
     text::{advice, i18n::tr, labels, screen::Screen},
@@ -109,8 +106,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             cx.push_intent(Intent::CallNode(command, RequestPurpose::Quiet));
         }
         dialog::DialogResult::With(MemberDialogButton::UseCode(code)) => {
-            let command =
-                NodeCommand::Recover { workspace: workspace.id, code, recovery_host: None };
+            let command = NodeCommand::Recover { workspace: workspace.id, code };
             cx.push_intent(Intent::CallNode(command, RequestPurpose::Quiet));
         }
     }
@@ -149,8 +145,8 @@ fn draw_code(ui: &mut Ui, draft: &mut MemberActionDraft) -> Option<RecoverySecre
     if draft.code.trim().is_empty() {
         return None;
     }
-    match RecoveryNote::parse(&draft.code) {
-        Ok(note) => Some(note.code),
+    match RecoverySecret::parse(&draft.code) {
+        Ok(code) => Some(code),
         Err(err) => {
             text::small(ui, advice::headlines::recovery_headline(err));
             None

@@ -10,6 +10,7 @@ use muster_model::{
     ids::NodeId,
     plan::{self, Action, ActionEntry, ActionOrigin, Grade},
 };
+use muster_sync::node::randomness::new_action_id;
 
 use crate::{
     text::{advice::headlines::plan_headline, i18n::tr, labels, screen::Screen},
@@ -115,7 +116,16 @@ fn draw_form_dialog(
             requests.entries.extend(form.removal_entry());
         }
         DialogResult::With(ActionFormButton::Save) => {
-            request_save(&form, action, super::form_context(context, cx.now), requests);
+            let id = match form.id.map_or_else(new_action_id, Ok) {
+                Ok(id) => id,
+                Err(err) => return cx.show_error(&err.into()),
+            };
+            request_save(
+                &form,
+                action,
+                FormContext { id, review: context.review.id, now: cx.now },
+                requests,
+            );
             // The owner of an action may set its status without the right to plan.
             requests.entries.retain(|(_, it)| can_edit || matches!(it, ActionEntry::Status(_)));
         }

@@ -5,7 +5,7 @@
 
 use muster_model::{
     framework::{Framework, Node},
-    ids::{ActionId, DeviceId, MemberId, NodeId, ReviewId},
+    ids::{ActionId, MemberId, NodeId, ReviewId},
     plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState, Grade},
     time::{Date, Timestamp},
 };
@@ -102,14 +102,12 @@ impl FormStatus {
 /// Facts about the moment at which an action is saved.
 #[derive(Debug, Clone, Copy)]
 pub struct FormContext {
-    /// This device.
-    pub device: DeviceId,
+    /// Id of the action.
+    pub id: ActionId,
     /// The review shown.
     pub review: ReviewId,
     /// Current time.
     pub now: Timestamp,
-    /// Number of actions in the plan. It makes the id of a new action unique.
-    pub count: usize,
 }
 
 impl ActionForm {
@@ -220,11 +218,8 @@ impl ActionForm {
         saved: Option<&Action>,
         context: FormContext,
     ) -> Vec<(ActionId, ActionEntry)> {
-        let FormContext { device, review, now, count } = context;
+        let FormContext { id, review, now } = context;
         let today = local_time::local_day(now);
-        let count = u64::try_from(count).unwrap_or(u64::MAX);
-        let new_id = || ActionId::generate(device, now, self.title.trim(), count);
-        let id = self.id.unwrap_or_else(new_id);
         let mut entries: Vec<ActionEntry> = self.entries(today);
         if let Some(action) = saved {
             // Fields that the user hasn't changed are skipped: another member may have changed them meanwhile.

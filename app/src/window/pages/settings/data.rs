@@ -221,7 +221,7 @@ mod tests {
         assert_eq!(titles_found("dark"), ["Appearance"]);
         assert_eq!(titles_found("TEXT size"), ["Text size"]);
         assert_eq!(titles_found("opengl"), ["Graphics"]);
-        assert_eq!(titles_found("copy folder"), ["Backup"]);
+        assert_eq!(titles_found("bundle disk"), ["Backup"]);
         assert_eq!(titles_found("nothing like it"), [""; 0]);
         assert!(titles_found("").len() > 10);
     }

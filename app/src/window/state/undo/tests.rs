@@ -89,6 +89,8 @@ fn workspace(option: Option<&str>) -> Workspace {
         reviews: BTreeMap::from([(REVIEW, Arc::new(review))]),
         removed_reviews: BTreeMap::new(),
         own_sealed_answers: BTreeMap::new(),
+        marks: BTreeMap::new(),
+        waiting_recoveries: Vec::new(),
         answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
         events: Vec::new(),

@@ -11,7 +11,7 @@
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
     control::{
-        fold::JoinClaim,
+        fold::{Claimant, JoinClaim, RecoveryCode},
         op::{ControlOp, DeviceCard, Role},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, NodeId},
@@ -35,9 +35,14 @@ impl PendingOperation<'_> {
         if card.device != self.entry.author {
             return Err(RejectReason::FoundedByOther);
         }
-        self.control.founder = Some(self.add_member(card, member, Role::Owner)?);
+        let founder = self.add_member(card, member, Role::Owner)?;
         self.control.name = single_line(workspace);
-        self.control.recovery_codes.push((self.id, *recovery));
+        self.control.recovery_codes.push(RecoveryCode {
+            op: self.id,
+            card: recovery.clone(),
+            by: founder,
+            holder: founder,
+        });
         Ok(())
     }
 
@@ -132,7 +137,7 @@ impl PendingOperation<'_> {
         if self.control.refused.contains(&(*invite, card.device)) {
             return Err(RejectReason::Refused);
         }
-        self.check_claim(&JoinClaim { invite, card, name: Some(name), proof })?;
+        self.check_claim(&JoinClaim { invite, card, claimant: Claimant::Invited(name), proof })?;
         let request = JoinRequest {
             invite: *invite,
             card: card.clone(),
@@ -169,17 +174,14 @@ impl PendingOperation<'_> {
         if card.recorder.is_some_and(|it| it != self.entry.author) {
             return Err(RejectReason::ForeignRecorder);
         }
-        self.check_claim(&JoinClaim { invite: id, card, name: Some(name), proof })?;
+        self.check_claim(&JoinClaim {
+            invite: id,
+            card,
+            claimant: Claimant::Invited(name),
+            proof,
+        })?;
         if let Some(member) = invite.member {
-            self.check_knows_of_removal(member)?;
-            let record = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
-            record.devices.push(card.clone());
-            // A guest who gets a real device of their own is no longer a guest.
-            record.guest &= card.recorder.is_some();
-            // A new device brings a removed member back.
-            record.removed = None;
-            self.admit_device(card, member);
-            self.restore_assignments(member, self.open_reviews());
+            self.add_further_device(card, member, *id)?;
         } else {
             let member = self.add_member(card, name, invite.role)?;
             if invite.role >= Role::Respondent {
@@ -201,6 +203,29 @@ impl PendingOperation<'_> {
             }
         }
         self.control.requests.remove(&card.device);
+        Ok(())
+    }
+
+    /// Adds a further device to `member`, which came with `invite`.
+    fn add_further_device(
+        &mut self,
+        card: &DeviceCard,
+        member: MemberId,
+        invite: InviteId,
+    ) -> Result<(), RejectReason> {
+        self.check_knows_of_removal(member)?;
+        let (_, inviter) =
+            *self.control.invited_by.get(&invite).ok_or(RejectReason::NoSuchInvite)?;
+        let mark = self.control.mark_for(member, card, inviter, self.timestamp());
+        let record = self.control.members.get_mut(&member).ok_or(RejectReason::NoSuchMember)?;
+        record.devices.push(card.clone());
+        // A guest who gets a real device of their own is no longer a guest.
+        record.guest &= card.recorder.is_some();
+        // A new device brings a removed member back.
+        record.removed = None;
+        self.admit_device(card, member);
+        self.control.marks.extend(mark.map(|it| (card.device, it)));
+        self.restore_assignments(member, self.open_reviews());
         Ok(())
     }
 

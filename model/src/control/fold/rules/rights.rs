@@ -1,4 +1,4 @@
-//! Roles, removals, revoked devices and the recovery code.
+//! Roles, removals, revoked devices and the control key.
 //!
 //! A removal, a revoked device or a change of role is a *revocation*. It also voids concurrent operations of its
 //! target, so it must be known before the history is read. The history is therefore read repeatedly, and each reading
@@ -13,14 +13,13 @@ use super::{OperationAuthor, PendingOperation, RejectReason};
 use crate::{
     control::{
         fold::{
-            JoinClaim,
             receipts::LogConfirmation,
             revocations::{Revocation, RevocationKind},
             state::{DeviceAdmission, FormerDevice, RoleChange, RoleHistory},
         },
         op::{DeviceCard, LogCutoff, Role},
     },
-    ids::{DeviceId, EnvelopeId, InviteId, MemberId, ReviewId},
+    ids::{EnvelopeId, InviteId, KeyId, MemberId, ReviewId},
     workspace::Invite,
 };
 
@@ -78,8 +77,11 @@ impl PendingOperation<'_> {
         logs.filter(|it| self.control.member_id_of(&it.device) == Some(member)).cloned().collect()
     }
 
-    fn change_role(&mut self, member: MemberId, role: Role, cutoffs: Vec<LogCutoff>) {
+    pub(super) fn change_role(&mut self, member: MemberId, role: Role, cutoffs: Vec<LogCutoff>) {
         let at = self.timestamp();
+        if role < Role::Owner {
+            self.note_ownership_loss(member);
+        }
         if let Some(target) = self.control.members.get_mut(&member) {
             if target.role >= Role::Facilitator && role < Role::Facilitator {
                 target.demoted = Some(at);
@@ -88,6 +90,13 @@ impl PendingOperation<'_> {
         }
         if let Some(role_history) = self.control.role_histories.get_mut(&member) {
             role_history.later.push(RoleChange { op: self.id, role, cutoffs });
+        }
+    }
+
+    /// Records that this operation takes ownership away, if `member` is an owner.
+    fn note_ownership_loss(&mut self, member: MemberId) {
+        if self.control.is_owner(member) {
+            self.control.ownership_losses.insert(self.id);
         }
     }
 
@@ -111,6 +120,7 @@ impl PendingOperation<'_> {
         // author.
         let recorder = self.control.recorder_of(&self.entry.author);
         self.record_revocation(RevocationKind::Remove(member))?;
+        self.note_ownership_loss(member);
         for card in devices {
             if self.is_removed_with(card.device, self.id) {
                 self.remove_device(&card, member, LogCutoff::heads_of(cutoffs, card.device));
@@ -200,58 +210,16 @@ impl PendingOperation<'_> {
         Ok(())
     }
 
-    /// Replaces the recovery code. Of two concurrent replacements, the last in the order of the history takes effect.
-    pub(super) fn replace_recovery(
+    pub(super) fn change_key(
         &mut self,
         author: OperationAuthor,
-        key: DeviceId,
+        key: KeyId,
     ) -> Result<(), RejectReason> {
-        author.require_owner()?;
-        self.control.recovery_codes.push((self.id, key));
-        Ok(())
-    }
-
-    /// Admits a device that presents the recovery code, and makes its member an owner. A new device becomes one of the
-    /// founder's. Each device can do this only once.
-    ///
-    /// The author needs no role: any member may pass the request on.
-    ///
-    /// The valid code is the latest one that the author of this operation had seen. So a thief who replaces the code on
-    /// an owner's stolen device can't shut out an owner who concurrently uses the previous code.
-    pub(super) fn apply_recovery(
-        &mut self,
-        card: &DeviceCard,
-        proof: &[u8],
-    ) -> Result<(), RejectReason> {
-        self.check_follows_genesis()?;
-        let mut codes = self.control.recovery_codes.iter().rev();
-        let (_, key) =
-            codes.find(|it| self.follows_from(self.id, it.0)).ok_or(RejectReason::NoProof)?;
-        // The claim is verified like that of a ticket, with the code's key in place of the invitation's.
-        let code = InviteId::from_bytes(*key.as_bytes());
-        if self.control.former.contains_key(&card.device) {
-            return Err(RejectReason::DeviceRevoked);
-        }
-        if self.control.admissions.get(&card.device).is_some_and(|it| it.recovery_op.is_some()) {
-            return Err(RejectReason::AlreadyAdmitted);
-        }
-        self.check_claim(&JoinClaim { invite: &code, card, name: None, proof })?;
-        let founder = self.control.founder.ok_or(RejectReason::OtherWorkspace)?;
-        let member = self.control.devices.get(&card.device).copied().unwrap_or(founder);
-        if !self.control.devices.contains_key(&card.device) {
-            if let Some(record) = self.control.members.get_mut(&member) {
-                record.devices.push(card.clone());
-                record.removed = None;
-            }
-            self.admit_device(card, member);
-            self.restore_assignments(member, self.open_reviews());
-            self.control.requests.remove(&card.device);
-        }
-        if let Some(admission) = self.control.admissions.get_mut(&card.device) {
-            admission.recovery_op = Some(self.id);
-        }
-        if self.control.members.get(&member).is_some_and(|it| it.role < Role::Owner) {
-            self.change_role(member, Role::Owner, Vec::new());
+        author.require_facilitator()?;
+        // An old key never comes back: those who were removed may hold it.
+        if !self.control.control_keys.contains(&key) {
+            self.control.control_keys.push(key);
+            self.control.key_change = Some(self.id);
         }
         Ok(())
     }

@@ -118,6 +118,7 @@ fn fold_slowly(entries: &BTreeMap<EnvelopeId, ControlEntry>) -> ControlState {
             receipts: &receipts,
             closings: &closings,
             void_amendments: &BTreeMap::new(),
+            suspended: &BTreeSet::new(),
             verify_claim: &verify_claim,
         };
         let (control, effective_revocations) = read_slowly(entries, &context);

@@ -11,7 +11,7 @@ use expect_test::{Expect, expect};
 use super::*;
 
 /// Ana, Bo and Cy are owners, in order of seniority. Fay is a facilitator; Ben and Dot are respondents.
-const TEAM: &str = "
+pub(super) const TEAM: &str = "
     g ana founds Acme
     to ana invites o owner uses 9
     tf ana invites f facilitator
@@ -35,7 +35,7 @@ const ORIGINAL_TEAM: [&str; 6] = [
 
 /// Checks the differences from the original team, and the operations without effect.
 #[expect(clippy::needless_pass_by_value, reason = "an expectation is written in the call")]
-fn check(text: &str, expected: Expect) {
+pub(super) fn check(text: &str, expected: Expect) {
     let shown = control_text(&Story::from_script(&format!("{TEAM}{text}")).fold());
     let differences: Vec<&str> = shown.lines().filter(|it| !ORIGINAL_TEAM.contains(it)).collect();
     expected.assert_eq(&(differences.join("\n") + "\n"));
@@ -329,7 +329,7 @@ fn a_lost_device_is_revoked_by_its_owner_or_an_owner_and_never_comes_back() {
             void: ben: PreparedDevice(None): DeviceRevoked
             void: dot: Revoked("phone", Some("ben")): NotOwner
             void: ben: BeganAssessment("Nonsense"): DeviceRevoked
-            void: JoinedWithDevice("ben"): DeviceRevoked
+            void: AdmittedDevice { by: "ana", member: "ben", device: "phone" }: DeviceRevoked
             a new key is due
         "#]],
     );
@@ -351,7 +351,7 @@ fn a_removed_member_returns_only_with_an_invitation_that_follows_the_removal() {
             ben Respondent on ben3
             void: cy: PreparedDevice(Some("ben")): MemberRemoved
             void: Joined("ben4"): NoSuchInvite
-            void: JoinedWithDevice("ben"): InviteRevoked
+            void: AdmittedDevice { by: "ana", member: "ben", device: "ben2" }: InviteRevoked
             a new key is due
         "#]],
     );
@@ -423,36 +423,6 @@ fn the_recovery_code_brings_a_removed_founder_back() {
         dot Owner on dot
         void: Recovered(Some("dot")): AlreadyAdmitted
     "#]],
-    );
-}
-
-#[test]
-fn a_replaced_recovery_code_works_only_concurrently_with_its_replacement() {
-    check(
-        "
-        n fay replaces-code paper
-        p bo replaces-code paper
-        old dot recovers one with recovery
-        new dot recovers two with paper
-        ",
-        expect![[r#"
-            ana Owner on ana two
-            void: fay: ReplacedRecoveryCode: NotOwner
-            void: Recovered(Some("ana")): NoProof
-        "#]],
-    );
-    // A thief with the founder's device makes a new code while the founder comes back with the old one.
-    check(
-        "
-        thief ana <k replaces-code paper
-        back dot <k recovers rescue with recovery
-        out rescue <back revokes ana
-        ",
-        expect![[r"
-            ana Owner on rescue
-            void: ana: ReplacedRecoveryCode: DeviceRevoked
-            a new key is due
-        "]],
     );
 }
 

@@ -17,9 +17,8 @@ use crate::{
 /// Describes the findings in the review called `label`.
 fn findings_text(world: &World, label: &str) -> String {
     let shown = world.views("ana").snapshot(&has_every_key);
-    let plan = shown.plans.get(&assessment_id()).map(AsRef::as_ref);
     let findings =
-        xray::run_checks(&pack(), &shown.reviews[&review_id(label)], plan, Timestamp(0).date());
+        xray::run_checks(&shown, &pack(), &shown.reviews[&review_id(label)], Timestamp(0).date());
     let mut out = String::new();
     for it in findings {
         let questions: Vec<&str> = it.questions.iter().map(NodeId::as_str).collect();

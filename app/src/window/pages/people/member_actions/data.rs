@@ -7,7 +7,7 @@ use muster_model::{
     edit::Edit,
     ids::{DeviceId, InviteId, MemberId, WorkspaceId},
     time::Timestamp,
-    workspace::{Member, Workspace},
+    workspace::{Member, Workspace, warning::Warning},
 };
 use muster_sync::node::{command::NodeCommand, state::SyncState};
 
@@ -35,7 +35,7 @@ pub enum MemberAction {
     InviteBack(MemberId),
     /// Makes a revoked invitation valid again.
     RenewInvitation(InviteId),
-    /// Makes the user an owner with the recovery code.
+    /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
     BecomeOwner,
     /// Replaces the recovery code by a new one.
     ReplaceCode,
@@ -120,7 +120,9 @@ impl MemberAction {
             | Self::RemoveWithAnswers(_)
             | Self::RenewInvitation(_)
             | Self::ReplaceCode => not_owner,
-            Self::BecomeOwner => is_owner.then_some(tr!("people-owner-already")),
+            Self::BecomeOwner => {
+                (is_owner && !needs_code(workspace)).then_some(tr!("people-owner-already"))
+            }
         }
     }
 
@@ -138,6 +140,7 @@ impl MemberAction {
             }
             Self::InviteBack(member) => Some(reinvite_texts(workspace.members.get(&member)?)),
             Self::RenewInvitation(invite) => renewal_texts(workspace, invite, now),
+            Self::BecomeOwner if needs_code(workspace) => Some(reopening_texts()),
             Self::BecomeOwner => (workspace.my_role() < Some(Role::Owner)).then(recovery_texts),
             Self::ReplaceCode => Some(replace_code_texts()),
         }
@@ -218,7 +221,10 @@ fn role_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogText
         } else {
             tr!("people-role-title", name = &member.name)
         },
-        consequences: vec![tr!("people-role-follows").to_owned()],
+        consequences: [tr!("people-role-follows").to_owned()]
+            .into_iter()
+            .chain(new_code_notice(workspace, member))
+            .collect(),
         warning: if is_me {
             tr!("people-role-warning-me").to_owned()
         } else {
@@ -270,6 +276,7 @@ fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogT
         }
     };
     texts.consequences.extend(sealed_answers_warning(workspace, member));
+    texts.consequences.extend(new_code_notice(workspace, member));
     Some(texts)
 }
 
@@ -335,6 +342,7 @@ fn reinvite_texts(member: &Member) -> MemberDialogTexts {
         title: tr!("people-back-title", name = name),
         consequences: vec![
             tr!("people-back-means", name = name),
+            tr!("people-back-marked", name = name),
             tr!("people-back-words", name = name),
             tr!("people-back-once").to_owned(),
         ],
@@ -382,6 +390,27 @@ fn recovery_texts() -> MemberDialogTexts {
         undo: tr!("people-recover-undo"),
         button: tr!("people-recover-button"),
     }
+}
+
+/// Returns whether this device holds changes that only the recovery code opens.
+pub fn needs_code(workspace: &Workspace) -> bool {
+    workspace.warnings.contains(&Warning::NeedsRecoveryCode)
+}
+
+fn reopening_texts() -> MemberDialogTexts {
+    MemberDialogTexts {
+        title: tr!("people-reopen-title").to_owned(),
+        consequences: vec![format!("{}.", tr!("explain-warning-needs-recovery-code"))],
+        warning: String::new(),
+        undo: tr!("people-reopen-undo"),
+        button: tr!("people-reopen-button"),
+    }
+}
+
+/// Says that the recovery code is replaced, if `member` is another owner.
+fn new_code_notice(workspace: &Workspace, member: &Member) -> Option<String> {
+    let is_other_owner = member.role == Role::Owner && Some(member.id) != workspace.me;
+    is_other_owner.then(|| tr!("people-new-code-follows").to_owned())
 }
 
 fn replace_code_texts() -> MemberDialogTexts {

@@ -76,9 +76,7 @@ impl SignOffPanel {
         let can_ask = workspace.my_role() >= Some(Role::Facilitator);
         let sign_off = workspace.sign_offs.get(&review.id);
         let name = |it: MemberId| labels::member_label(workspace, it).name;
-        let rows = sign_off
-            .map(|it| sign_off::sign_off_rows(framework, it, &review.fingerprint, &name))
-            .unwrap_or_default();
+        let rows = sign_off::sign_off_rows(workspace, framework, review, &name);
         let is_asked = |it: &MemberId| sign_off.is_some_and(|all| all.asked.contains_key(it));
         let to_row = |it: SignOffRow| SignatoryRow {
             person: labels::member_label(workspace, it.member),

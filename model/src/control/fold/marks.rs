@@ -1,0 +1,117 @@
+//! Marks on devices that their member didn't admit, and the devices that may read a lane before the reveal.
+//!
+//! A signature proves a device, not a person. An owner can admit a device for any member, which is the way back after a
+//! lost laptop, and could keep that device. So such a device is *marked* until an unmarked device of the same member
+//! approves it. A device that the recovery code admitted is marked too.
+//!
+//! A mark takes no rights away. It is shown beside what the device wrote, and it keeps the keys of a strict review from
+//! the device. It stays when the device is revoked.
+
+use serde::{Deserialize, Serialize};
+
+use super::state::ControlState;
+use crate::{
+    control::op::{DeviceCard, Role, Secrecy},
+    ids::{DeviceId, MemberId},
+    rights::Visibility,
+    time::Timestamp,
+};
+
+/// Mark on a device that no device of its member has admitted or approved.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeviceMark {
+    pub member: MemberId,
+    /// Name of the device at its admission.
+    pub device_name: String,
+    pub reason: MarkReason,
+    /// Time of the admission, as claimed.
+    pub at: Timestamp,
+    /// The device that was marked first. Devices that it invited inherit its mark, and are in the same hands.
+    pub(super) origin: DeviceId,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum MarkReason {
+    /// This other member invited the device.
+    AdmittedBy(MemberId),
+    /// The device presented the recovery code, which was shown to this member.
+    Restored(MemberId),
+}
+
+impl DeviceMark {
+    pub fn new(member: MemberId, card: &DeviceCard, reason: MarkReason, at: Timestamp) -> Self {
+        let device_name = super::rules::single_line(&card.name);
+        Self { member, device_name, reason, at, origin: card.device }
+    }
+
+    /// Returns the other member who could be using the device. `None` if the member restored it with their own code.
+    pub fn other_holder(&self) -> Option<MemberId> {
+        let (MarkReason::AdmittedBy(holder) | MarkReason::Restored(holder)) = self.reason;
+        Some(holder).filter(|it| *it != self.member)
+    }
+}
+
+impl ControlState {
+    /// Returns the mark for a further device of `member` that the device `inviter` invited; `None` if it needs none.
+    ///
+    /// The invitation decides and not the admission, because only the inviter knows who was given the ticket.
+    pub(super) fn mark_for(
+        &self,
+        member: MemberId,
+        card: &DeviceCard,
+        inviter: DeviceId,
+        at: Timestamp,
+    ) -> Option<DeviceMark> {
+        // A guest's answers name their recorder anyway.
+        if card.recorder.is_some() && self.members.get(&member)?.guest {
+            return None;
+        }
+        let mark = |reason| DeviceMark::new(member, card, reason, at);
+        let inviting_member = self.user_of(&inviter)?;
+        if inviting_member != member {
+            return Some(mark(MarkReason::AdmittedBy(inviting_member)));
+        }
+        let inherited = self.marks.get(&inviter)?;
+        Some(DeviceMark { origin: inherited.origin, ..mark(inherited.reason) })
+    }
+
+    /// Returns the member who holds the keys of a current or former `device`: for a stand-in device, its recorder.
+    pub(super) fn user_of(&self, device: &DeviceId) -> Option<MemberId> {
+        let former = || self.former.get(device).map(|it| &it.card);
+        let card = self.device_card(device).or_else(former)?;
+        self.member_id_of(&card.recorder.unwrap_or(card.device))
+    }
+
+    /// Returns whether `device` may approve the marked devices of `member`: it is their own, and has no mark.
+    pub fn may_approve_for(&self, device: &DeviceId, member: MemberId) -> bool {
+        self.member_id_of(device) == Some(member)
+            && self.user_of(device) == Some(member)
+            && !self.marks.contains_key(device)
+    }
+
+    /// Returns the devices to which `sender` may give a key of `member`'s lane before the reveal.
+    ///
+    /// In a blind review these are the member's own, those of facilitators and owners, and the recovery code. In a
+    /// strict review they are only devices that the member is known to hold: unmarked ones, and those that share the
+    /// origin of their mark with `sender`.
+    pub fn lane_readers(
+        &self,
+        member: MemberId,
+        secrecy: Secrecy,
+        sender: DeviceId,
+    ) -> Vec<&DeviceCard> {
+        let cards = self.device_cards();
+        if secrecy != Secrecy::Strict {
+            let reads_early =
+                |role: Role| Visibility::before_reveal(secrecy, Some(role)) != Visibility::OwnOnly;
+            let readers = cards.filter(|(it, _)| it.id == member || reads_early(it.role));
+            return readers.map(|(_, card)| card).chain(self.recovery_card()).collect();
+        }
+        let origin = |device: &DeviceId| self.marks.get(device).map(|it| it.origin);
+        let is_trusted = |card: &&DeviceCard| {
+            let is_held = origin(&card.device).is_none_or(|it| Some(it) == origin(&sender));
+            card.device == sender || card.recorder.is_none() && is_held
+        };
+        cards.filter(|(it, _)| it.id == member).map(|(_, card)| card).filter(is_trusted).collect()
+    }
+}

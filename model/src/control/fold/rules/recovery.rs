@@ -1,0 +1,128 @@
+//! Rules for the recovery code, and for devices that their member didn't admit.
+
+use super::{OperationAuthor, PendingOperation, RejectReason, single_line};
+use crate::{
+    control::{
+        fold::{
+            Claimant, DeviceMark, JoinClaim, MarkReason, RecoveryCode, WaitingRecovery,
+            recoveries::RecoveryConfirmation,
+        },
+        op::{DeviceCard, Role},
+    },
+    ids::{DeviceId, EnvelopeId, InviteId, MemberId},
+};
+
+impl PendingOperation<'_> {
+    /// Replaces the recovery code. Of two concurrent replacements, the last in the order of the history takes effect.
+    pub(super) fn replace_recovery(
+        &mut self,
+        author: OperationAuthor,
+        card: &DeviceCard,
+    ) -> Result<(), RejectReason> {
+        author.require_owner()?;
+        let other_holder =
+            self.control.marks.get(&self.entry.author).and_then(DeviceMark::other_holder);
+        let holder = other_holder.unwrap_or(author.member);
+        let code = RecoveryCode { op: self.id, card: card.clone(), by: author.member, holder };
+        self.control.recovery_codes.push(code);
+        // The previous code opens the current control key.
+        self.control.device_removals.insert(self.id);
+        Ok(())
+    }
+
+    /// Admits a device that presents the recovery code, and makes its member an owner. A new device becomes one of
+    /// `owner`, and is marked. Each device can do this only once.
+    ///
+    /// The author needs no role, and needn't be a member. The valid code is the latest one that the author had seen. If
+    /// it was replaced concurrently, the recovery waits for a confirmation (see `recoveries`).
+    pub(super) fn apply_recovery(
+        &mut self,
+        card: &DeviceCard,
+        owner: MemberId,
+        proof: &[u8],
+    ) -> Result<(), RejectReason> {
+        self.check_follows_genesis()?;
+        let mut codes = self.control.recovery_codes.iter().rev();
+        let code =
+            codes.find(|it| self.follows_from(self.id, it.op)).ok_or(RejectReason::NoProof)?;
+        let reason = MarkReason::Restored(code.holder);
+        // The claim is verified like that of a ticket, with the code's key in place of the invitation's.
+        let code = InviteId::from_bytes(*code.card.device.as_bytes());
+        if self.control.former.contains_key(&card.device) {
+            return Err(RejectReason::DeviceRevoked);
+        }
+        if self.control.admissions.get(&card.device).is_some_and(|it| it.recovery_op.is_some()) {
+            return Err(RejectReason::AlreadyAdmitted);
+        }
+        self.check_claim(&JoinClaim {
+            invite: &code,
+            card,
+            claimant: Claimant::Owner(owner),
+            proof,
+        })?;
+        let known = self.control.devices.get(&card.device).copied();
+        if known.is_none() && !self.control.was_ever_owner(owner) {
+            return Err(RejectReason::NoSuchMember);
+        }
+        let member = known.unwrap_or(owner);
+        if self.context.suspended.contains(&self.id) {
+            let card = DeviceCard { name: single_line(&card.name), ..card.clone() };
+            let waiting = WaitingRecovery { card, member, needs_owner: false };
+            self.control.waiting_recoveries.insert(self.id, waiting);
+            return Err(RejectReason::CodeReplaced);
+        }
+        if known.is_none() {
+            self.add_restored_device(card, member, reason);
+        }
+        if let Some(admission) = self.control.admissions.get_mut(&card.device) {
+            admission.recovery_op = Some(self.id);
+        }
+        if !self.control.is_owner(member) {
+            self.change_role(member, Role::Owner, Vec::new());
+        }
+        Ok(())
+    }
+
+    fn add_restored_device(&mut self, card: &DeviceCard, member: MemberId, reason: MarkReason) {
+        if let Some(record) = self.control.members.get_mut(&member) {
+            record.devices.push(card.clone());
+            record.removed = None;
+        }
+        self.admit_device(card, member);
+        let mark = DeviceMark::new(member, card, reason, self.timestamp());
+        self.control.marks.insert(card.device, mark);
+        self.restore_assignments(member, self.open_reviews());
+        self.control.requests.remove(&card.device);
+    }
+
+    /// Confirms a recovery that waits. The author uses a device of their own, and not the recovering one.
+    ///
+    /// Once the recovery is released it no longer waits, and its confirmations are accepted without a check.
+    pub(super) fn confirm_recovery(
+        &mut self,
+        author: OperationAuthor,
+        recovery: EnvelopeId,
+    ) -> Result<(), RejectReason> {
+        let Some(waiting) = self.control.waiting_recoveries.get(&recovery) else { return Ok(()) };
+        let confirmation = RecoveryConfirmation { op: self.id, recovery, role: author.role };
+        let device = self.entry.author;
+        if device == waiting.card.device
+            || self.control.user_of(&device) != Some(author.member)
+            || !self.control.is_confirmation_valid(self.context.past, &confirmation)
+        {
+            return Err(RejectReason::NotConfirmer);
+        }
+        self.control.recovery_confirmations.push(confirmation);
+        Ok(())
+    }
+
+    /// Removes the mark of a current or former device.
+    pub(super) fn approve_device(&mut self, device: DeviceId) -> Result<(), RejectReason> {
+        let mark = self.control.marks.get(&device).ok_or(RejectReason::NotMarked)?;
+        if !self.control.may_approve_for(&self.entry.author, mark.member) {
+            return Err(RejectReason::NotApprover);
+        }
+        self.control.marks.remove(&device);
+        Ok(())
+    }
+}

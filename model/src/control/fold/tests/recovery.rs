@@ -1,0 +1,176 @@
+//! Tests of replaced recovery codes and marked devices. [`Story`] explains the scripts, and `rights` the team.
+
+use expect_test::expect;
+
+use super::{
+    rights::{TEAM, check},
+    *,
+};
+use crate::control::fold::MarkReason;
+
+fn fold(text: &str) -> ControlState {
+    Story::from_script(&format!("{TEAM}{text}")).fold()
+}
+
+#[test]
+fn a_code_that_is_known_to_be_replaced_admits_no_device() {
+    check(
+        "
+        n fay replaces-code paper
+        p bo replaces-code paper
+        old dot recovers one with recovery
+        new dot recovers two with paper as bo
+        ",
+        expect![[r#"
+            bo Owner on bo two
+            void: fay: ReplacedRecoveryCode: NotOwner
+            void: Recovered(Some("ana")): NoProof
+            a new key is due
+        "#]],
+    );
+}
+
+#[test]
+fn the_code_restores_no_member_who_never_was_an_owner() {
+    check(
+        "back x recovers x with recovery as ben",
+        expect![[r#"
+            void: Recovered(Some("ben")): NoSuchMember
+        "#]],
+    );
+}
+
+/// Bo removes Ana. She restores a copy from before, as herself or as Bo, and tries to shut him out.
+const FORMER_OWNER: &str = "
+    p bo <k replaces-code paper
+    rm bo <p removes ana
+    back x <k recovers x with recovery as NAME
+    own x <back replaces-code mine
+    out x <own removes cy
+    more x <out revokes bo
+";
+
+#[test]
+fn a_former_owner_gets_nothing_with_an_old_code_and_an_old_copy() {
+    for name in ["ana", "bo"] {
+        let story = FORMER_OWNER.replace("NAME", name);
+        // Neither an accomplice nor her former device can confirm it.
+        let control = fold(&format!("{story}c fay vouches back\nd ana vouches back"));
+        assert!(!control.devices.contains_key(&device("x")), "{name}");
+        assert_eq!(["ana", "bo", "cy"].map(|it| control.is_owner(member(it))), [false, true, true]);
+        assert!(control.devices.contains_key(&device("bo")));
+        assert_eq!(control.recovery_card(), Some(&card("paper")));
+        assert!(control.waiting_recoveries[&op("back")].needs_owner);
+
+        let confirmed = fold(&format!("{story}c cy vouches back"));
+        assert!(confirmed.waiting_recoveries.is_empty(), "an owner can confirm it");
+    }
+}
+
+/// A thief with Ana's laptop makes a new code, while she comes back with the old one.
+const THEFT: &str = "
+    thief ana <k replaces-code paper
+    back rescue <k recovers rescue with recovery
+    out rescue <back revokes ana
+";
+
+#[test]
+fn any_member_can_confirm_an_owner_against_a_thief() {
+    check(
+        THEFT,
+        expect![[r#"
+            rescue waits for a confirmation
+            void: Recovered(Some("ana")): CodeReplaced
+            void: ?: Revoked("ana", Some("ana")): NotMember
+            a new key is due
+        "#]],
+    );
+    check(
+        &format!("{THEFT}c dot vouches back"),
+        expect![[r"
+            ana Owner on rescue
+            void: ana: ReplacedRecoveryCode: DeviceRevoked
+            a new key is due
+        "]],
+    );
+}
+
+#[test]
+fn a_confirmation_counts_only_if_its_author_knew_of_the_replacement() {
+    let control = fold(&format!("{THEFT}c dot <out vouches back"));
+    assert!(control.waiting_recoveries.contains_key(&op("back")));
+}
+
+#[test]
+fn of_two_holders_of_one_code_the_one_whom_the_team_knew_first_prevails() {
+    for (first, second) in [("one", "two"), ("two", "one")] {
+        let control = fold(&format!(
+            "
+            one one <k recovers one with recovery
+            p-one one <one replaces-code code-one
+            two two <k recovers two with recovery as bo
+            p-two two <two replaces-code code-two
+            work fay <p-{first} begins Security
+            "
+        ));
+        assert!(control.devices.contains_key(&device(first)));
+        assert_eq!(Vec::from_iter(control.waiting_recoveries.keys()), [&op(second)]);
+    }
+}
+
+#[test]
+fn a_new_code_is_needed_once_its_maker_is_no_owner() {
+    assert!(!fold("rm ana removes bo").needs_new_recovery_code());
+    assert!(fold("rm ana removes ana").needs_new_recovery_code());
+    assert!(fold("down bo makes ana respondent").needs_new_recovery_code());
+    assert!(!fold("p bo replaces-code paper\nrm bo removes ana").needs_new_recovery_code());
+}
+
+/// Ana admits `x` for Ben, and `x` invites `y`. Cy admits `z` for him, and he adds a phone himself.
+const FURTHER_DEVICES: &str = "
+    ix ana invites ix respondent for ben
+    x ben admits x ix
+    iy x invites iy respondent for ben
+    y x admits y iy
+    iz cy invites iz respondent for ben
+    z cy admits z iz
+    ip ben invites ip respondent for ben
+    phone ana admits phone ip
+";
+
+#[test]
+fn the_inviter_decides_whether_a_device_is_marked() {
+    let control = fold(&format!("{FURTHER_DEVICES}r rescue recovers rescue\nout ana revokes x"));
+    let reason = |name: &str| control.marks.get(&device(name)).map(|it| it.reason);
+    let by = |name: &str| Some(MarkReason::AdmittedBy(member(name)));
+    assert_eq!(
+        ["ben", "phone", "x", "y", "z", "rescue"].map(reason),
+        [None, None, by("ana"), by("ana"), by("cy"), Some(MarkReason::Restored(member("ana")))]
+    );
+}
+
+#[test]
+fn only_an_unmarked_device_of_the_same_member_approves() {
+    let is_marked = |approver: &str| {
+        fold(&format!("{FURTHER_DEVICES}a {approver} approves x")).marks.contains_key(&device("x"))
+    };
+    assert_eq!(
+        ["ana", "x", "y", "z", "ben", "phone"].map(is_marked),
+        [true, true, true, true, false, false]
+    );
+}
+
+#[test]
+fn the_keys_of_a_strict_review_reach_only_devices_that_the_member_holds() {
+    let control = fold(FURTHER_DEVICES);
+    let readers = |secrecy: Secrecy, sender: &str| {
+        let cards = control.lane_readers(member("ben"), secrecy, device(sender));
+        let mut names: Vec<&str> = cards.iter().map(|it| it.name.as_str()).collect();
+        names.sort_unstable();
+        names.join(" ")
+    };
+    assert_eq!(readers(Secrecy::Strict, "ben"), "ben phone");
+    assert_eq!(readers(Secrecy::Strict, "x"), "ben phone x y");
+    assert_eq!(readers(Secrecy::Strict, "z"), "ben phone z");
+    assert_eq!(readers(Secrecy::Blind, "ben"), "ana ben bo cy fay phone recovery x y z");
+}

@@ -1,0 +1,155 @@
+//! Second implementation of the rules: the recovery code, and the marks of devices.
+//!
+//! `index` is the operation being applied, and a rule returns `None` if it has no effect. A `Device` also identifies
+//! the person whose first device it is.
+
+use std::collections::BTreeSet;
+
+use muster_model::control::op::Role;
+
+use super::{Author, Confirmation, ReferenceFold};
+use crate::history::{CodeNumber, Device, HistoryEntry, OpIndex, Operation};
+
+/// Returns the recoveries that are concurrent with any replacement of the code.
+pub(super) fn disputed_recoveries(
+    entries: &[HistoryEntry],
+    pasts: &[BTreeSet<OpIndex>],
+) -> BTreeSet<OpIndex> {
+    let mut disputed = BTreeSet::new();
+    for (index, entry) in entries.iter().enumerate() {
+        for (other_index, other) in entries.iter().enumerate() {
+            if matches!(entry.operation, Operation::Recover(..))
+                && matches!(other.operation, Operation::ReplaceRecovery(_))
+                && !pasts[index].contains(&other_index)
+                && !pasts[other_index].contains(&index)
+            {
+                disputed.insert(index);
+            }
+        }
+    }
+    disputed
+}
+
+impl ReferenceFold<'_> {
+    /// Admits a device that presents a recovery code, and makes its person an owner. A new device becomes one of
+    /// `owner`, who must be or have been an owner; a known one stays with its person.
+    pub(super) fn recover(
+        &mut self,
+        index: OpIndex,
+        device: Device,
+        code: CodeNumber,
+        owner: Device,
+    ) -> Option<()> {
+        // The last code that the author knew is valid.
+        let (_, valid_code) =
+            self.codes.iter().rev().find(|(set_by, _)| self.knew(index, *set_by))?;
+        if *valid_code != code || self.former.contains_key(&device) || self.has_recovered(device) {
+            return None;
+        }
+        let is_new = !self.is_present(device);
+        let person = if is_new { self.person_index(owner)? } else { self.person_of(device)? };
+        let mut roles = self.people[person].later_roles.iter().map(|(role, _)| *role);
+        if is_new
+            && self.people[person].first_role != Role::Owner
+            && !roles.any(|it| it == Role::Owner)
+        {
+            return None;
+        }
+        if self.assumed.suspended.contains(&index) {
+            self.waiting_recoveries.insert(index, device);
+            return None;
+        }
+        if is_new {
+            self.people[person].devices.push(device);
+            self.people[person].removed = None;
+            self.ask_again(index, owner);
+            self.admit_device(index, device);
+            self.waiting.remove(&device);
+            self.marks.insert(device, None);
+        }
+        self.admissions.get_mut(&device)?.recovery = Some(index);
+        if self.people[person].role < Role::Owner {
+            self.people[person].role = Role::Owner;
+            self.people[person].later_roles.push((Role::Owner, Vec::new()));
+        }
+        Some(())
+    }
+
+    fn has_recovered(&self, device: Device) -> bool {
+        self.admissions.get(&device).is_some_and(|it| it.recovery.is_some())
+    }
+
+    /// Records a confirmation. One of a recovery that doesn't wait changes nothing, and isn't rejected.
+    pub(super) fn confirm_recovery(
+        &mut self,
+        index: OpIndex,
+        by: Author,
+        recovery: OpIndex,
+    ) -> Option<()> {
+        if let Some(device) = self.waiting_recoveries.get(&recovery) {
+            let confirmation = Confirmation { index, by };
+            if *device == self.entries[index].by || !self.confirms(confirmation, recovery) {
+                return None;
+            }
+            self.recovery_confirmations.push(confirmation);
+        }
+        Some(())
+    }
+
+    /// Returns whether the confirmation is about `recovery`, and its author knew a replacement that is concurrent with
+    /// that. After an owner's loss of the role that the recovery didn't know, the author must be an owner.
+    fn confirms(&self, confirmation: Confirmation, recovery: OpIndex) -> bool {
+        let index = confirmation.index;
+        let needs_owner = self
+            .ownership_losses
+            .iter()
+            .any(|it| !self.knew(recovery, *it) && !self.knew(*it, index));
+        matches!(self.entries[index].operation, Operation::ConfirmRecovery(it) if it == recovery)
+            && self
+                .codes
+                .iter()
+                .any(|(it, _)| self.are_concurrent(*it, recovery) && self.knew(index, *it))
+            && (confirmation.by.role == Role::Owner || !needs_owner)
+    }
+
+    /// Removes the mark of a device, if an unmarked device of the same person says so.
+    pub(super) fn approve_device(
+        &mut self,
+        index: OpIndex,
+        by: Author,
+        device: Device,
+    ) -> Option<()> {
+        if self.person_of(device)? != by.person || self.marks.contains_key(&self.entries[index].by)
+        {
+            return None;
+        }
+        self.marks.remove(&device).map(drop)
+    }
+
+    /// Returns the recoveries that still wait at the end of this reading.
+    pub(crate) fn still_waiting(&self) -> BTreeSet<OpIndex> {
+        let waiting =
+            self.waiting_recoveries.iter().filter(|(_, device)| !self.has_recovered(**device));
+        waiting.map(|(index, _)| *index).collect()
+    }
+
+    /// Returns the recovery to release next. Of several, it is the one that most people knew before any other.
+    pub(super) fn next_released(&self) -> Option<OpIndex> {
+        let waiting = self.still_waiting();
+        let witnesses = |recovery: OpIndex| {
+            let knows_only_this =
+                |index: OpIndex| waiting.intersection(&self.causal_pasts[index]).eq([&recovery]);
+            let lines = self
+                .log
+                .iter()
+                .filter(|(index, had_effect)| *had_effect && knows_only_this(*index));
+            let people = lines.filter_map(|(index, _)| self.person_of(self.entries[*index].by));
+            people.collect::<BTreeSet<_>>().len()
+        };
+        let released = waiting.iter().copied().filter(|recovery| {
+            !self.codes.iter().any(|(it, _)| self.are_concurrent(*it, *recovery))
+                || self.recovery_confirmations.iter().any(|it| self.confirms(*it, *recovery))
+        });
+        released.max_by_key(|it| (witnesses(*it), self.entries[*it].id))
+    }
+}

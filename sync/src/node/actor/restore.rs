@@ -1,0 +1,228 @@
+//! Restoring a workspace with the recovery code: from a bundle, a copy of a data folder, or a member's device.
+//!
+//! A copy is checked before anything is written. If a restore is interrupted later, repeating it completes it. On an
+//! owner's device that has the workspace, a restore merges the copy.
+
+use std::path::Path;
+
+use muster_model::{control::op::Role, ids::WorkspaceId};
+
+use super::{NodeActor, join::JoinAttempt};
+use crate::{
+    bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
+    envelope::{SealedEnvelope, VerifiedEnvelope},
+    files::{FileError, FileStore},
+    identity::{Identity, RecoverySecret},
+    net,
+    node::{
+        clock,
+        command::{
+            CommandError, CommandReply, CommandResult, DeviceAddress, NetworkMode, Relay,
+            RelayToken, RestoreRequest, RestoreSource,
+        },
+        pending_replies::{ReplySender, send_reply},
+        randomness,
+        workspace_dir::WorkspaceDir,
+    },
+    refusal::EditRefusal,
+    replica::{BundleSummary, JoinRequest, Replica, RestoreError, RestorePreview},
+    ticket::Ticket,
+};
+
+/// A copy of a workspace that the recovery code opens.
+struct WorkspaceCopy {
+    preview: RestorePreview,
+    genesis: VerifiedEnvelope,
+    /// All records, those of the control history first.
+    records: Vec<Vec<u8>>,
+    /// Attached files in their stored format. Those of a folder are read one at a time.
+    files: Box<dyn Iterator<Item = Result<Vec<u8>, FileError>>>,
+}
+
+impl WorkspaceCopy {
+    fn new(
+        workspace: WorkspaceId,
+        code: &RecoverySecret,
+        records: Vec<Vec<u8>>,
+    ) -> Result<Self, CommandError> {
+        let is_control =
+            |it: &Vec<u8>| SealedEnvelope::parse(it).is_ok_and(|it| it.header().kind.is_control());
+        let (mut records, content): (Vec<_>, Vec<_>) = records.into_iter().partition(is_control);
+        let verify =
+            |it: &Vec<u8>| SealedEnvelope::parse(it).and_then(|it| it.verify(workspace)).ok();
+        let control: Vec<VerifiedEnvelope> = records.iter().filter_map(verify).collect();
+        let genesis =
+            control.iter().find(|it| it.is_genesis()).ok_or(RestoreError::Incomplete)?.clone();
+        let preview = Replica::preview_restore(workspace, code, &control)?;
+        records.extend(content);
+        Ok(Self { preview, genesis, records, files: Box::new(std::iter::empty()) })
+    }
+
+    fn of_bundle(
+        bytes: &[u8],
+        passphrase: Option<&Passphrase>,
+        code: &RecoverySecret,
+    ) -> Result<Self, CommandError> {
+        let (BundleCover { workspace, .. }, _locked) = BundleCover::parse_cover(bytes)?;
+        let keys = BundleKeys { identity: &code.identity(), passphrase };
+        let opened = match bundle::open_bundle(bytes, workspace, keys) {
+            Err(BundleError::NotForUs) => return Err(RestoreError::WrongCode.into()),
+            opened => opened?,
+        };
+        let files = Box::new(opened.files.into_iter().map(Ok));
+        Ok(Self { files, ..Self::new(workspace, code, opened.records)? })
+    }
+
+    /// Reads the workspace in the folder `path` that `code` belongs to.
+    fn of_folder(path: &Path, code: &RecoverySecret) -> Result<Self, CommandError> {
+        let unreadable = |source| CommandError::DataDir { path: path.to_owned(), source };
+        let mut reason = RestoreError::NoCopy.into();
+        for dir in WorkspaceDir::find_all_in(path).map_err(unreadable)? {
+            match Self::new(dir.workspace(), code, dir.read_all_logs().map_err(unreadable)?) {
+                Ok(copy) => {
+                    let stored = FileStore::new(dir.files_path()).read_all_files()?;
+                    return Ok(Self { files: Box::new(stored), ..copy });
+                }
+                // This reason says more than those of other workspaces.
+                Err(err @ CommandError::Refused(EditRefusal::CodeReplaced)) => return Err(err),
+                Err(err) => reason = err,
+            }
+        }
+        Err(reason)
+    }
+}
+
+impl NodeActor {
+    pub(super) fn restore(&mut self, request: RestoreRequest, reply_sender: ReplySender) {
+        let copy = match &request.source {
+            RestoreSource::Bundle { bytes, passphrase } => {
+                WorkspaceCopy::of_bundle(bytes, passphrase.as_ref(), &request.code)
+            }
+            RestoreSource::DataFolder(path) => WorkspaceCopy::of_folder(path, &request.code),
+            RestoreSource::Device { address, relay_token } => {
+                let ticket = ticket_to(address, relay_token.as_ref(), &request.code);
+                return match self.first_attempt(ticket, request) {
+                    Ok(attempt) => self.send_attempt(attempt, reply_sender),
+                    Err(err) => send_reply(reply_sender, Err(err)),
+                };
+            }
+        };
+        let reply = copy.and_then(|it| self.restore_copy(it, &request));
+        self.publish_state();
+        send_reply(reply_sender, reply);
+    }
+
+    /// Returns whether this device is in `workspace` already. Fails if it was removed from it.
+    fn is_member_of(&self, workspace: WorkspaceId) -> Result<bool, CommandError> {
+        match self.open_workspaces.get(&workspace) {
+            Some(open) if open.is_removed() => Err(EditRefusal::DeviceWasRemoved.into()),
+            open => Ok(open.is_some_and(|it| it.workspace.me.is_some())),
+        }
+    }
+
+    fn already_here(&self, workspace: WorkspaceId) -> CommandError {
+        let name = self.open_workspaces.get(&workspace).map(|it| it.workspace.name.clone());
+        RestoreError::AlreadyHere(name.unwrap_or_default()).into()
+    }
+
+    fn restore_copy(&mut self, copy: WorkspaceCopy, request: &RestoreRequest) -> CommandResult {
+        let WorkspaceCopy { preview, genesis, records, files } = copy;
+        let workspace = preview.workspace;
+        let owner = if !self.is_member_of(workspace)? {
+            Some(preview.choose_owner(request.owner.as_deref())?)
+        } else if self.open_workspace(workspace)?.workspace.my_role() == Some(Role::Owner) {
+            None
+        } else {
+            return Err(self.already_here(workspace));
+        };
+        self.create_workspace_if_new(
+            workspace,
+            Identity::from_seed(randomness::random_bytes()?),
+            genesis,
+        )?;
+        let open = self.open_workspace(workspace)?;
+        open.write(|it| {
+            it.enter_recovery_code(&request.code)?;
+            Ok(it.import_records(&records)?)
+        })?;
+        if let Some(owner) = owner {
+            let me = open.replica.identity();
+            let card = me.device_card(&request.device);
+            let admission =
+                JoinRequest::with_code(workspace, &request.code, owner, card, me.signer());
+            open.set_introduction(&admission)?;
+            open.write(|it| it.admit_with_code(&admission, owner, clock::now()))?;
+        }
+        // The answers are processed first: whether one refers to a file decides which quota applies to it.
+        open.process_changes();
+        for file in files {
+            open.files.import_files(&[file?], &mut BundleSummary::default())?;
+        }
+        Ok(CommandReply::Joined { workspace })
+    }
+
+    /// Prepares the request that asks the host which workspace the code restores. It is made with keys of its own, so
+    /// that it doesn't count towards the host's limit of requests by this device.
+    fn first_attempt(
+        &self,
+        ticket: Ticket,
+        restore: RestoreRequest,
+    ) -> Result<JoinAttempt, CommandError> {
+        let mode = self.context.options.mode.unwrap_or_else(|| ticket.required_mode());
+        if mode == NetworkMode::Off {
+            return Err(CommandError::NetworkOff);
+        }
+        let identity = Identity::from_seed(randomness::random_bytes()?);
+        let request = JoinRequest::for_restore_preview(
+            *ticket.workspace.as_bytes(),
+            &restore.code,
+            &identity,
+        );
+        Ok(JoinAttempt { ticket, mode, identity, request, restore: Some(restore) })
+    }
+
+    /// Asks the host for admission, after it has answered the first attempt with `preview`.
+    pub(super) fn ask_for_admission(
+        &mut self,
+        first: JoinAttempt,
+        preview: &RestorePreview,
+        reply_sender: ReplySender,
+    ) {
+        match self.second_attempt(first, preview) {
+            Ok(attempt) => self.send_attempt(attempt, reply_sender),
+            Err(err) => send_reply(reply_sender, Err(err)),
+        }
+    }
+
+    fn second_attempt(
+        &self,
+        first: JoinAttempt,
+        preview: &RestorePreview,
+    ) -> Result<JoinAttempt, CommandError> {
+        let (workspace, mode) = (preview.workspace, first.mode);
+        let restore = first.restore.ok_or(CommandError::NoWorkspace)?;
+        if self.is_member_of(workspace)? {
+            return Err(self.already_here(workspace));
+        }
+        let owner = preview.choose_owner(restore.owner.as_deref())?;
+        let ticket = Ticket { workspace, ..first.ticket };
+        let identity = self.joining_identity(&ticket)?;
+        let card = identity.device_card(&restore.device);
+        let request =
+            JoinRequest::with_code(workspace, &restore.code, owner, card, identity.signer());
+        Ok(JoinAttempt { ticket, mode, identity, request, restore: Some(restore) })
+    }
+}
+
+/// Returns a ticket that leads to `host`, through its relay if it has one. The host's network key stands in for the
+/// workspace, which isn't known yet.
+fn ticket_to(host: &DeviceAddress, token: Option<&RelayToken>, code: &RecoverySecret) -> Ticket {
+    // This is no real invitation, and the secret proves nothing. It only determines the name of the key file in the
+    // joining folder. Deriving it from the code makes a repeated restore reuse the same keys.
+    let mut secret = [0; 16];
+    secret.iter_mut().zip(code.device_id().as_bytes()).for_each(|(to, from)| *to = *from);
+    let own_relay = host.relay.clone().filter(|it| !net::public_relays().contains(it));
+    let relay = own_relay.map(|url| Relay { url, token: token.cloned() });
+    let workspace = WorkspaceId::from_bytes(host.endpoint);
+    Ticket { workspace, secret, hosts: vec![host.clone()], relay, expires: None }
+}

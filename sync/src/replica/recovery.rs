@@ -1,0 +1,257 @@
+//! The recovery code: restoring a workspace with it, and replacing it.
+//!
+//! The code has a copy of every control key, and of the lane keys of all but strict reviews. A device on which it is
+//! entered opens these copies, and writes copies for itself, so that the code needn't be stored. Its admission is an
+//! operation that the code signed. The device writes that itself, or asks a member's device to.
+//!
+//! **Invariant:** a former owner's code opens nothing that is written after their removal or demotion. The code is
+//! replaced first, and that makes a new control key due.
+
+use muster_model::{
+    control::{
+        fold::{MarkReason, RecoveryCodeStatus},
+        op::ControlOp,
+    },
+    ids::{DeviceId, EnvelopeId, KeyId, MemberId, WorkspaceId},
+    names::is_same_name,
+    time::Timestamp,
+    workspace::Member,
+};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    JoinAnswer, JoinRequest, Replica, WriteError,
+    key_distribution::wrap_key_with_id,
+    write::{WriteResult, refuse_edit},
+};
+use crate::{
+    envelope::VerifiedEnvelope,
+    identity::RecoverySecret,
+    keys::KeysPayload,
+    node::command::CommandError,
+    refusal::EditRefusal,
+    store::{EnvelopeStore as _, SqliteStore, StoreError},
+    ticket,
+};
+
+/// Most copies of keys in one envelope. Each takes up to 550 bytes.
+const KEYS_PER_ENVELOPE: usize = 200;
+
+const NO_PROOF: &str = "the proof that you hold the recovery code does not hold";
+
+/// Reason why nothing was restored.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RestoreError {
+    /// The folder holds no workspace.
+    NoCopy,
+    /// The bundle holds only the changes that one device lacked.
+    Incomplete,
+    /// The code belongs to another workspace, or is older or newer than the copy.
+    WrongCode,
+    /// There are several owners, and none of them was named. Holds their names.
+    WhichOwner(Vec<String>),
+    /// This device is in the workspace of this name already.
+    AlreadyHere(String),
+    /// The colleague's device doesn't answer.
+    Unreachable,
+    /// The colleague's device refused, with this reason in English.
+    Refused(String),
+}
+
+/// The workspace that a recovery code restores.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestorePreview {
+    pub workspace: WorkspaceId,
+    /// Its owners with their names, the most senior first. If none is left, the former ones.
+    pub owners: Vec<(MemberId, String)>,
+}
+
+impl RestorePreview {
+    /// Returns the owner called `name`. Without a name, returns the only owner.
+    pub fn choose_owner(&self, name: Option<&str>) -> Result<MemberId, RestoreError> {
+        let found = match (name, self.owners.as_slice()) {
+            (Some(name), owners) => owners.iter().find(|(_, it)| is_same_name(it, name)),
+            (None, [only]) => Some(only),
+            (None, _) => None,
+        };
+        let names = || self.owners.iter().map(|(_, name)| name.clone()).collect();
+        found.map(|(id, _)| *id).ok_or_else(|| RestoreError::WhichOwner(names()))
+    }
+}
+
+impl Replica {
+    /// Checks that `code` restores the workspace whose control history and keys `control` holds.
+    pub fn preview_restore(
+        workspace: WorkspaceId,
+        code: &RecoverySecret,
+        control: &[VerifiedEnvelope],
+    ) -> Result<RestorePreview, CommandError> {
+        let identity = code.identity();
+        let mut store = SqliteStore::in_memory()?.with_local_key(identity.local_key());
+        store.append_envelopes(control)?;
+        let copy = Self::open(workspace, identity, Box::new(store))?;
+        match copy.control().recovery_code(code.device_id().as_bytes()) {
+            Some(RecoveryCodeStatus::Current) => Ok(copy.restore_preview()),
+            Some(RecoveryCodeStatus::Replaced) => Err(EditRefusal::CodeReplaced.into()),
+            None => Err(RestoreError::WrongCode.into()),
+        }
+    }
+
+    fn restore_preview(&self) -> RestorePreview {
+        let control = self.control();
+        let mut owners: Vec<&Member> =
+            control.members.values().filter(|it| control.was_ever_owner(it.id)).collect();
+        if owners.iter().any(|it| control.is_owner(it.id)) {
+            owners.retain(|it| control.is_owner(it.id));
+        }
+        owners.sort_by_key(|it| it.seniority);
+        let owners = owners.into_iter().map(|it| (it.id, it.name.clone())).collect();
+        RestorePreview { workspace: self.workspace, owners }
+    }
+
+    /// Tells the holder of the recovery code which workspace this is, and who its owners are.
+    pub(super) fn answer_restore_preview(
+        &self,
+        request: &JoinRequest,
+    ) -> Result<JoinAnswer, WriteError> {
+        self.check_code(request.invite.as_bytes())?;
+        if !ticket::verify_preview(&*self.crypto, request.workspace, &request.claim()) {
+            return refuse_edit(NO_PROOF);
+        }
+        Ok(JoinAnswer::Restorable(self.restore_preview()))
+    }
+
+    /// Refuses a code with the public key `key`, unless it is the current one.
+    fn check_code(&self, key: &[u8; 32]) -> Result<(), WriteError> {
+        match self.control().recovery_code(key) {
+            Some(RecoveryCodeStatus::Current) => Ok(()),
+            Some(RecoveryCodeStatus::Replaced) => refuse_edit(EditRefusal::CodeReplaced),
+            None => refuse_edit(EditRefusal::OtherCode),
+        }
+    }
+
+    /// Opens everything that is sealed for `code`, also what arrives later in this run. The next due operations keep
+    /// these keys for this device.
+    pub fn enter_recovery_code(&mut self, code: &RecoverySecret) -> Result<(), StoreError> {
+        self.recovery = Some(code.identity());
+        self.rebuild_state()
+    }
+
+    /// Admits the device of `request`, which has the recovery code, as one of `owner`. It may be this device.
+    pub fn admit_with_code(
+        &mut self,
+        request: &JoinRequest,
+        owner: MemberId,
+        now: Timestamp,
+    ) -> Result<(), WriteError> {
+        self.check_code(request.invite.as_bytes())?;
+        if request.is_preview
+            || !ticket::verify_claim(&*self.crypto, self.workspace, &request.claim())
+        {
+            return refuse_edit(NO_PROOF);
+        }
+        if self.control().devices.contains_key(&request.card.device) {
+            return Ok(());
+        }
+        let (card, proof) = (request.card.clone(), request.proof.clone());
+        self.in_transaction(|it| {
+            it.write_op(ControlOp::Recover { card, owner, proof }, now)?;
+            it.send_keys(&request.card).map(drop)
+        })
+    }
+
+    /// Makes this device's member an owner, and opens what is sealed for the code. Fails if the code doesn't belong to
+    /// this workspace or was replaced.
+    pub fn recover_ownership(&mut self, code: &RecoverySecret, now: Timestamp) -> WriteResult {
+        self.check_code(code.device_id().as_bytes())?;
+        let control = self.control();
+        let card = control.device_card(&self.identity.device_id()).cloned();
+        let (card, owner) = card.zip(self.me()).ok_or(EditRefusal::OtherDevice)?;
+        let mut ids = Vec::new();
+        if !control.is_owner(owner) {
+            let JoinRequest { card, proof, .. } =
+                JoinRequest::with_code(self.workspace, code, owner, card, self.identity.signer());
+            ids.push(self.commit_op(ControlOp::Recover { card, owner, proof }, now)?);
+        }
+        self.enter_recovery_code(code)?;
+        Ok(ids)
+    }
+
+    /// Writes copies for this device of the keys that only the recovery code opened. Returns whether there were any.
+    pub(super) fn keep_recovered_keys(&mut self) -> Result<bool, WriteError> {
+        let (keys, me) = (&self.state.keys, self.identity.device_id());
+        let Some(card) = self.control().device_card(&me) else { return Ok(false) };
+        let unkept = keys.recovered.iter().filter(|it| !keys.senders.contains_key(&(**it, me)));
+        let unkept = unkept.filter_map(|it| keys.keyring.get(it));
+        let wraps: Vec<_> =
+            unkept.flat_map(|it| wrap_key_with_id(&*self.crypto, it, [card])).collect();
+        for some in wraps.chunks(KEYS_PER_ENVELOPE) {
+            let payload = KeysPayload { wraps: some.to_vec(), links: Vec::new() };
+            self.in_transaction(|it| it.write_keys(&payload))?;
+        }
+        Ok(!wraps.is_empty())
+    }
+
+    /// Returns whether this device was restored, and holds envelopes that it can open only with the recovery code. The
+    /// lost device wrote them after the copy was made, and they came from a colleague later.
+    pub(super) fn needs_recovery_code(&self) -> bool {
+        let control = self.control();
+        let mark = control.marks.get(&self.identity.device_id());
+        let (Some(MarkReason::Restored(_)), Some(code)) =
+            (mark.map(|it| it.reason), control.recovery_card())
+        else {
+            return false;
+        };
+        let has_copy_for_code = |key: &KeyId| {
+            let copy = (*key, code.device);
+            let mut lanes = control.reviews.values().flat_map(|it| it.lanes.values());
+            self.state.keys.senders.contains_key(&copy)
+                || lanes.any(|it| it.wraps.contains_key(&copy))
+        };
+        self.state.sealed.keys().any(has_copy_for_code)
+    }
+
+    /// Makes a new recovery code and returns it, to be shown once. The previous one stops working.
+    pub fn replace_recovery_code(&mut self, now: Timestamp) -> Result<String, WriteError> {
+        self.in_transaction(|it| {
+            let (code, _) = it.write_new_code(now)?;
+            it.renew_key(now)?;
+            Ok(code)
+        })
+    }
+
+    /// Replaces the recovery code if `member`, who is about to lose their role, is an owner. The new code is kept for
+    /// [`Self::take_new_recovery_code`], unless that member is the user; the other owners are then asked to make one.
+    pub(super) fn replace_code_of(&mut self, member: MemberId, now: Timestamp) -> WriteResult {
+        let control = self.control();
+        if !control.is_owner(member) || !self.me().is_some_and(|it| control.is_owner(it)) {
+            return Ok(Vec::new());
+        }
+        let (code, id) = self.write_new_code(now)?;
+        if self.me() != Some(member) {
+            self.new_recovery_code = Some(code);
+        }
+        Ok(vec![id])
+    }
+
+    fn write_new_code(&mut self, now: Timestamp) -> Result<(String, EnvelopeId), WriteError> {
+        let code = RecoverySecret::from_bytes(self.crypto.random_bytes()?);
+        let id = self.write_op(ControlOp::ReplaceRecovery { recovery: code.card() }, now)?;
+        Ok((code.to_text(), id))
+    }
+
+    /// Returns the recovery code that the last successful edit made by removing or demoting an owner, to be shown once.
+    pub fn take_new_recovery_code(&mut self) -> Option<String> {
+        self.new_recovery_code.take()
+    }
+
+    /// Confirms the waiting recovery of `device`, if there is one. Otherwise removes its mark.
+    pub(super) fn approve_device(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
+        let mut waiting = self.control().waiting_recoveries.iter();
+        let op = match waiting.find(|(_, it)| it.card.device == device) {
+            Some((recovery, _)) => ControlOp::ConfirmRecovery { recovery: *recovery },
+            None => ControlOp::ApproveDevice { device },
+        };
+        self.write_one(op, now)
+    }
+}

@@ -1,0 +1,88 @@
+//! An owner can admit a device for another member. That never goes unnoticed, and opens no strict review.
+
+use crate::devices::{Device, Team};
+
+const NOTE: &str = "the boss is the problem";
+
+/// Returns a strict review in which Ben has submitted, and a device that Ana admitted for him. All have synced.
+fn admit_device_for_ben() -> (Team, Device) {
+    let team = Team::new(&["--strict"]);
+    let Team { ana, ben, .. } = &team;
+    ben.ok(&["answer", "S1", "1", "--note", NOTE]);
+    ben.ok(&["--offline", "submit"]);
+    let ticket = ana.run_online(&["members", "reinvite", "Ben"]);
+    let spare = Device::new(ana.dir.with_file_name("spare"));
+    let join = ["--bind", "127.0.0.1", "join", ticket.trim(), "--device", "spare"];
+    let online = ana.serve();
+    assert_eq!(spare.run(&join).code, 3);
+    ana.ok(&["members", "accept", "Ben"]);
+    spare.ok(&join);
+    let told = ben.run(&["--bind", "127.0.0.1", "sync", "--to", &online.address]);
+    assert!(told.err.contains("Ana admitted the device “spare” in your name"), "{told:?}");
+    ben.ok(&["answer", "S2", "1", "--note", NOTE]);
+    ben.sync_to(&online);
+    spare.sync_to(&online);
+    drop(online);
+    (team, spare)
+}
+
+fn reads_note(device: &Device, question: &str) -> bool {
+    device.ok(&["history", "--question", question]).contains(NOTE)
+}
+
+#[test]
+fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_report_names_it() {
+    let (team, spare) = admit_device_for_ben();
+    let Team { ana, ben, .. } = &team;
+    assert!(!reads_note(&spare, "S1") && !reads_note(&spare, "S2"));
+    // Neither the owner nor the device itself can remove the mark.
+    for device in [ana, &spare] {
+        assert_eq!(device.run(&["members", "approve", "spare", "--yes"]).code, 1);
+    }
+    spare.ok(&["answer", "S3", "5"]);
+    spare.ok(&["--offline", "submit"]);
+    spare.sync_with(ana);
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["sign", "--ask", "Ben"]);
+    for device in [ben, &spare, ben, &spare] {
+        device.sync_with(ana);
+    }
+    spare.ok(&["sign", "--yes"]);
+    spare.sync_with(ana);
+    ana.ok(&["--offline", "members", "revoke-device", "spare", "--yes"]);
+    ben.sync_with(ana);
+
+    let sentence = "Answers and the signature of Ben came from a device that Ana admitted";
+    for format in ["md", "html", "json"] {
+        let report = ana.ok(&["report", "--format", format, "--out", "-"]);
+        assert!(report.contains(sentence), "{format}: {report}");
+    }
+    let sheet = ana.ok(&["report", "--format", "csv", "--out", "-"]);
+    assert_eq!(sheet.matches("from a device that Ana admitted").count(), 1, "{sheet}");
+    let anonymous = ana.ok(&["report", "--format", "md", "--anonymous", "--out", "-"]);
+    assert!(
+        anonymous.contains("came from a device that") && !anonymous.contains("spare"),
+        "{anonymous}"
+    );
+    assert!(ana.ok(&["result"]).contains(sentence));
+    assert!(ana.ok(&["xray"]).contains("From a device that another member admitted (1): Ben"));
+    assert!(ana.ok(&["history"]).contains("Ana admitted the device “spare” for Ben"));
+    assert!(ben.ok(&["workspace", "show"]).contains("in your name, and you haven’t approved it"));
+}
+
+#[test]
+fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
+    let (team, spare) = admit_device_for_ben();
+    let Team { ana, ben, .. } = &team;
+    spare.ok(&["answer", "S3", "5"]);
+    let listed = spare.ok(&["members", "list"]);
+    let words = listed.lines().find_map(|it| it.split_once("its words are: ")).unwrap().1;
+    let asked = ben.run(&["members", "approve", "spare"]);
+    assert!(asked.code == 3 && asked.err.contains(words), "{asked:?}");
+    ben.ok(&["members", "approve", "spare", "--yes"]);
+    for device in [ben, &spare] {
+        device.sync_with(ana);
+    }
+    assert!(reads_note(&spare, "S1") && reads_note(&spare, "S2"));
+    assert!(!reads_note(ana, "S1") && !spare.report().contains("that Ana admitted"));
+}
