@@ -20,7 +20,7 @@ fn every_plan_converges_without_losing_data() {
     let summary = run_seeds(first..first + seed_count, devices, steps);
     println!(
         "{seed_count} seeds, {steps} steps, {} devices, {} of them removed, {} assessments destroyed: {} messages, {} bytes, {} envelopes, \
- {} of them forged, {} disk errors; at most {} MiB of memory",
+ {} of them forged, {} disk errors, {} answers found again, {} of them by guests; at most {} MiB of memory",
         summary.devices,
         summary.removed,
         summary.destroyed,
@@ -29,12 +29,16 @@ fn every_plan_converges_without_losing_data() {
         summary.envelopes,
         summary.attacks,
         summary.failures,
+        summary.answers,
+        summary.guest_answers,
         peak_mib().unwrap_or(0),
     );
     // With fewer seeds, attacks and disk errors may be missing by chance.
     let is_common = |it: usize| seed_count < 20 || it > 20;
     assert!(is_common(summary.attacks), "no forged envelopes");
     assert!(is_common(summary.failures), "no disk errors");
+    assert!(is_common(summary.answers), "no answers were checked");
+    assert!(seed_count < 20 || summary.guest_answers > 0, "no answers of guests were checked");
     // With few devices, other tests in the same process need more memory than this one.
     let max_mib = BASE_MIB + MIB_PER_DEVICE * setting("MUSTER_DEVICES", 5);
     let fits = devices < 100 || peak_mib().is_none_or(|it| it <= max_mib);

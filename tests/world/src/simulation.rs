@@ -1,7 +1,7 @@
 //! Random simulation of a few devices, from a seed.
 //!
-//! Members answer and edit, connections break and delay messages, clocks jump, devices crash and are restored from old
-//! backups, and some members attack. A [`Scenario`] is a list of steps that can be repeated, and shortened after a
+//! Members answer and edit, connections break and delay messages, clocks jump, devices crash, are cloned, and are
+//! restored from old backups or with the recovery code, facilitators record for guests, and some members attack. A [`Scenario`] is a list of steps that can be repeated, and shortened after a
 //! failure. Devices use the real sync sessions, and every message has a random delay. Keys, nonces and ids come from
 //! the seed too, so a seed always gives the same bytes, except for the encryption of bundles.
 //!
@@ -12,6 +12,7 @@ mod board;
 mod check;
 mod destroyed;
 mod events;
+mod identities;
 mod network;
 mod pack;
 mod scenario;
@@ -35,7 +36,7 @@ use muster_model::{
     ids::{EnvelopeId, ReviewId},
 };
 
-use self::network::SimulatedNetwork;
+use self::{identities::WrittenAnswer, network::SimulatedNetwork};
 pub use self::{
     pack::small_framework,
     scenario::{Scenario, SimulationEvent, Step},
@@ -62,6 +63,10 @@ pub struct RunSummary {
     pub removed: usize,
     /// Assessments that were destroyed.
     pub destroyed: usize,
+    /// Answers that were found under their author's name in the end.
+    pub answers: usize,
+    /// Those of guests among them.
+    pub guest_answers: usize,
     /// Hash of all delivered messages and of the final views.
     pub trace: [u8; 32],
 }
@@ -76,6 +81,8 @@ impl RunSummary {
         self.failures += other.failures;
         self.removed += other.removed;
         self.destroyed += other.destroyed;
+        self.answers += other.answers;
+        self.guest_answers += other.guest_answers;
         self.trace.iter_mut().zip(other.trace).for_each(|(it, other)| *it ^= other);
     }
 }
@@ -144,6 +151,15 @@ struct Simulation {
     names: Vec<String>,
     /// Name of the member who uses each device, by the device's name.
     person_of_device: BTreeMap<String, String>,
+    /// No further devices join once there are this many.
+    max_devices: usize,
+    /// Names of the guests that were added, or tried to.
+    guests: Vec<String>,
+    answers: Vec<WrittenAnswer>,
+    /// Devices that their member hasn't admitted or approved, each with the first such device that led to it.
+    marked: BTreeMap<String, String>,
+    /// Members who were removed, or lost a device or a right.
+    restricted: BTreeSet<String>,
     review: ReviewId,
     secrecy: Secrecy,
     network: SimulatedNetwork,
@@ -183,26 +199,32 @@ fn foreign_records() -> Vec<Vec<u8>> {
     RECORDS.get_or_init(|| World::from_seed(0, "zoe", small_framework()).records("zoe")).clone()
 }
 
+/// Lets devices join until there are `count`. Returns their names, and the member who uses each.
+fn join_devices(world: &mut World, count: usize) -> (Vec<String>, BTreeMap<String, String>) {
+    let mut person_of_device = BTreeMap::from([("ana".to_owned(), "ana".to_owned())]);
+    let mut names = vec!["ana".to_owned()];
+    for number in 1..count {
+        let name = format!("p{number}");
+        // Every fifth device belongs to a member who has another one.
+        if number % 5 == 4 {
+            let host = format!("p{}", number - 1);
+            world.join_own_device(&host, &name);
+            world.sync_devices("ana", &host, crate::world::Interruption::Never);
+            person_of_device.insert(name.clone(), host);
+        } else {
+            world.join("ana", &name);
+            person_of_device.insert(name.clone(), name.clone());
+        }
+        names.push(name);
+    }
+    (names, person_of_device)
+}
+
 impl Simulation {
     fn new(scenario: &Scenario) -> Self {
         // The world and the network use different random numbers.
         let mut world = World::from_seed(scenario.seed ^ 0xb17e5, "ana", small_framework());
-        let mut person_of_device = BTreeMap::from([("ana".to_owned(), "ana".to_owned())]);
-        let mut names = vec!["ana".to_owned()];
-        for number in 1..scenario.devices {
-            let name = format!("p{number}");
-            // Every fifth device belongs to a member who has another one.
-            if number % 5 == 4 {
-                let host = format!("p{}", number - 1);
-                world.join_own_device(&host, &name);
-                world.sync_devices("ana", &host, crate::world::Interruption::Never);
-                person_of_device.insert(name.clone(), host);
-            } else {
-                world.join("ana", &name);
-                person_of_device.insert(name.clone(), name.clone());
-            }
-            names.push(name);
-        }
+        let (names, person_of_device) = join_devices(&mut world, scenario.devices);
         let review = world.open_review(scenario.secrecy);
         let mut network = SimulatedNetwork::new(SeededRng::new(scenario.seed ^ 0x5eed));
         network.add_device(0);
@@ -218,6 +240,11 @@ impl Simulation {
             world,
             names,
             person_of_device,
+            max_devices: scenario.devices + scenario::LATER_DEVICES,
+            guests: Vec::new(),
+            answers: Vec::new(),
+            marked: BTreeMap::new(),
+            restricted: BTreeSet::new(),
             review,
             secrecy: scenario.secrecy,
             network,

@@ -5,6 +5,7 @@
 
 #![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
 
+mod copies;
 mod exchange;
 mod story;
 
@@ -74,6 +75,7 @@ pub struct World {
     /// Framework of the assessment.
     pub framework: Arc<Framework>,
     founder: String,
+    recovery_code: String,
     now: Timestamp,
     device_count: u32,
     /// Cache of verified envelopes, because devices restart often.
@@ -157,6 +159,7 @@ impl World {
             devices: BTreeMap::from([(founder.to_owned(), device)]),
             framework,
             founder: founder.to_owned(),
+            recovery_code: founding.recovery,
             now: NOW,
             device_count: 1,
             verified: BTreeMap::new(),
@@ -478,6 +481,7 @@ impl World {
             devices,
             framework: Arc::clone(&self.framework),
             founder: self.founder.clone(),
+            recovery_code: self.recovery_code.clone(),
             now: self.now,
             device_count: self.device_count,
             verified: BTreeMap::new(),

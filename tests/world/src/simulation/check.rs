@@ -71,6 +71,7 @@ impl Simulation {
             let snapshot = self.world.snapshot(&name);
             self.check_no_forgery(&name, &snapshot)?;
             self.check_sealed(&name, &snapshot)?;
+            self.check_marked_reads_nothing(&name, &snapshot)?;
             self.check_signed(&name, &snapshot)?;
         }
         Ok(())
@@ -78,7 +79,8 @@ impl Simulation {
 
     /// Checks that members, roles, invitations and the state of the review come from authorised operations only.
     fn check_no_forgery(&self, name: &str, snapshot: &Workspace) -> Result<(), String> {
-        let people: BTreeSet<&String> = self.person_of_device.values().collect();
+        let people: BTreeSet<&String> =
+            self.person_of_device.values().chain(&self.guests).collect();
         for member in snapshot.members.values() {
             let given_roles = self.roles.get(&member.name);
             let role_is_fine = match member.role {
@@ -169,6 +171,7 @@ impl Simulation {
             self.check_views()?;
             self.check_nothing_is_late()?;
         }
+        let (answers, guest_answers) = self.check_no_answer_is_lost()?;
         let removed = self.removed_devices();
         if self.has_removals && !removed.is_empty() {
             self.check_removed(&removed)?;
@@ -188,6 +191,8 @@ impl Simulation {
             removed: removed.len(),
             destroyed: usize::from(destroyed),
             devices: self.names.len(),
+            answers,
+            guest_answers,
             trace: *self.trace.finalize().as_bytes(),
         })
     }

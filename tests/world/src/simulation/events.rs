@@ -22,9 +22,6 @@ use crate::{
     world::SampleAnswer,
 };
 
-/// No further devices join once there are this many.
-const MAX_JOINED_DEVICES: usize = 8;
-
 impl Simulation {
     #[expect(clippy::too_many_lines, reason = "one line for each event")]
     pub(super) fn apply_event(&mut self, event: &SimulationEvent) -> Result<(), String> {
@@ -47,6 +44,14 @@ impl Simulation {
             SimulationEvent::Join { host } => self.join(host),
             SimulationEvent::OwnDevice { host } => self.join_own_device(host),
             SimulationEvent::Reinvite { who } => self.reinvite(who),
+            SimulationEvent::Approve { who } => self.approve_device(who),
+            SimulationEvent::CloneMachine { who } => self.clone_machine(who),
+            SimulationEvent::Recover { from } => self.recover(from),
+            SimulationEvent::AddGuest { who } => self.add_guest(who),
+            SimulationEvent::RecordGuest { who, question, seed } => {
+                self.record_guest(who, question, seed)
+            }
+            SimulationEvent::AcceptLate => self.accept_late(),
             SimulationEvent::Connect { a, b } => self.connect(a, b),
             SimulationEvent::Disconnect { a, b } => {
                 let device_count = self.names.len();
@@ -134,40 +139,30 @@ impl Simulation {
         self.announce_new(who % self.names.len(), None)
     }
 
-    fn edit(&mut self, who: usize, edit: Edit) -> Result<(), String> {
+    pub(super) fn edit(&mut self, who: usize, edit: Edit) -> Result<(), String> {
         let written = self.world.edit(&self.name(who), edit);
         self.record_saved(who, written)
     }
 
     fn answer(&mut self, who: usize, question: usize, level: usize) -> Result<(), String> {
         let name = self.name(who);
-        self.answer_count += 1;
         let person = self.person_of_device.get(&name).cloned().unwrap_or_default();
-        // The note names its author. The checks search for such notes where they must not be shown.
-        let note = format!("needle-{person}-{}", self.answer_count);
         let question = self.question(question);
-        if self.answer_count.is_multiple_of(3) {
-            return self.answer_with_evidence(who, question, note);
-        }
-        let written =
-            self.world.answer(&name, self.review, &SampleAnswer { question, level, note });
-        self.record_saved(who, written)
+        let note = self.next_note(&name, &person, &question);
+        let written = if self.answer_count.is_multiple_of(3) {
+            let answers = vec![(question, Some(answer_with_evidence(note)))];
+            self.world.edit(&name, Edit::Answer { review: self.review, answers })
+        } else {
+            self.world.answer(&name, self.review, &SampleAnswer { question, level, note })
+        };
+        self.record_answer(who, written)
     }
 
-    /// Answers “don't know”, with a link and a text as evidence.
-    fn answer_with_evidence(
-        &mut self,
-        who: usize,
-        question: NodeId,
-        note: String,
-    ) -> Result<(), String> {
-        let link = Evidence::of_text(&format!("https://example.org/{note}"), "log", None);
-        let evidence = vec![link, Evidence::new(note.clone())];
-        let answer = Answer { note, evidence, ..Answer::new(AnswerValue::DontKnow) };
-        let answers = vec![(question, Some(answer))];
-        let written =
-            self.world.edit(&self.name(who), Edit::Answer { review: self.review, answers });
-        self.record_saved(who, written)
+    fn accept_late(&mut self) -> Result<(), String> {
+        let snapshot = self.world.snapshot("ana");
+        let late = snapshot.reviews.get(&self.review).and_then(|it| it.late_submissions.first());
+        let Some(member) = late.copied() else { return Ok(()) };
+        self.edit(0, Edit::AcceptLate { review: self.review, member })
     }
 
     fn reveal_or_close(&mut self, who: usize, edit: Edit) -> Result<(), String> {
@@ -201,10 +196,11 @@ impl Simulation {
     /// Revokes a device, except Ana's first one, which is needed until the end.
     fn revoke(&mut self, who: usize, device: usize) -> Result<(), String> {
         let (name, target) = (self.name(who), self.name(device));
-        if target == "ana" || name == target {
+        let [device, own, first] =
+            [&target, &name, "ana"].map(|it| self.world.device(it).replica.identity().device_id());
+        if device == first || device == own {
             return Ok(());
         }
-        let device = self.world.device(&target).replica.identity().device_id();
         let is_allowed = self.is_owner(&name)
             || self.person_of_device.get(&name) == self.person_of_device.get(&target);
         let written = self.world.edit(&name, Edit::RevokeDevice(device));
@@ -212,6 +208,7 @@ impl Simulation {
             return Err(format!("{name} could revoke {target}"));
         }
         self.has_removals |= written.is_ok();
+        self.restricted.extend(self.person_of_device.get(&target).filter(|_| is_allowed).cloned());
         self.record_saved(who, written)
     }
 
@@ -226,6 +223,7 @@ impl Simulation {
         if written.is_ok() && !is_allowed {
             return Err(format!("{name} could remove {person}"));
         }
+        self.restricted.extend(is_allowed.then_some(person));
         self.has_removals |= written.is_ok();
         self.record_saved(who, written)
     }
@@ -244,6 +242,11 @@ impl Simulation {
         if role > Role::Respondent {
             self.ever_facilitators.insert(person.clone());
         }
+        if role == Role::Observer
+            || role < Role::Facilitator && self.ever_facilitators.contains(&person)
+        {
+            self.restricted.insert(person.clone());
+        }
         self.roles.entry(person).or_default().insert(role);
         self.record_saved(0, written)
     }
@@ -251,7 +254,7 @@ impl Simulation {
     /// Admits a new member. Joins and bundles aren't tested with disk faults, so a pending fault is cancelled.
     fn join(&mut self, host: usize) -> Result<(), String> {
         let (host, name) = (self.name(host), format!("p{}", self.names.len()));
-        if self.names.len() < MAX_JOINED_DEVICES && self.is_owner(&host) {
+        if self.names.len() < self.max_devices && self.is_owner(&host) {
             self.world.device(&host).disk_fault.cancel();
             self.world.join(&host, &name);
             self.add_device(&host, &name, &name)?;
@@ -262,10 +265,11 @@ impl Simulation {
     fn join_own_device(&mut self, host: usize) -> Result<(), String> {
         let (host, name) = (self.name(host), format!("p{}", self.names.len()));
         let is_member = self.world.snapshot(&host).me.is_some();
-        if self.names.len() < MAX_JOINED_DEVICES && is_member {
+        if self.names.len() < self.max_devices && is_member {
             let person = self.person_of_device.get(&host).cloned().unwrap_or_default();
             self.world.device(&host).disk_fault.cancel();
             self.world.join_own_device(&host, &name);
+            self.inherit_mark(&host, &name);
             self.add_device(&host, &name, &person)?;
         }
         Ok(())
@@ -276,15 +280,23 @@ impl Simulation {
         let person = self.person_of_device.get(&person).cloned().unwrap_or_default();
         let members = self.world.snapshot("ana").members;
         let is_known = members.values().any(|it| it.name == person);
-        if self.names.len() < MAX_JOINED_DEVICES && is_known && !self.has_removals {
+        if self.names.len() < self.max_devices && is_known && !self.has_removals {
             self.world.device("ana").disk_fault.cancel();
             self.world.reinvite("ana", &name, &person);
+            if person != "ana" {
+                self.marked.insert(name.clone(), name.clone());
+            }
             self.add_device("ana", &name, &person)?;
         }
         Ok(())
     }
 
-    fn add_device(&mut self, host: &str, name: &str, person: &str) -> Result<(), String> {
+    pub(super) fn add_device(
+        &mut self,
+        host: &str,
+        name: &str,
+        person: &str,
+    ) -> Result<(), String> {
         if self.world.devices.contains_key(name) {
             self.network.add_device(self.names.len());
             self.names.push(name.to_owned());
@@ -481,6 +493,13 @@ impl Simulation {
         self.attacks += written.len();
         self.deliver_records(to, &written)
     }
+}
+
+/// Returns “don't know”, with a link and a text as evidence.
+pub(super) fn answer_with_evidence(note: String) -> Answer {
+    let link = Evidence::of_text(&format!("https://example.org/{note}"), "log", None);
+    let evidence = vec![link, Evidence::new(note.clone())];
+    Answer { note, evidence, ..Answer::new(AnswerValue::DontKnow) }
 }
 
 /// Length of the frame of a record: four bytes for the length of the body, eight for its checksum.

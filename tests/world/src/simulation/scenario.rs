@@ -6,6 +6,9 @@ use muster_model::control::op::{Role, Secrecy};
 
 use crate::{faults::Fault, insider::Attack, rng::SeededRng};
 
+/// Number of devices that can join while a scenario runs.
+pub(super) const LATER_DEVICES: usize = 4;
+
 /// Steps of a simulation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Scenario {
@@ -51,6 +54,18 @@ pub enum SimulationEvent {
     OwnDevice { host: usize },
     /// Ana admits another device for a member, without the member's existing devices knowing of it.
     Reinvite { who: usize },
+    /// Approves a device that another member admitted or the recovery code restored, if there is one.
+    Approve { who: usize },
+    /// A machine is cloned with its keys, and both go on.
+    CloneMachine { who: usize },
+    /// Ana restores the workspace on a new device, from a device's records and with the recovery code.
+    Recover { from: usize },
+    /// Adds a guest, if allowed.
+    AddGuest { who: usize },
+    /// Records an answer of a guest, if allowed. Sometimes it is submitted too.
+    RecordGuest { who: usize, question: usize, seed: u64 },
+    /// Ana accepts a late submission, if there is one.
+    AcceptLate,
     /// Two devices connect.
     Connect { a: usize, b: usize },
     /// A connection breaks. Messages in transit are lost.
@@ -140,21 +155,22 @@ enum ReviewEnd {
 /// Returns a random event. Device 0 is Ana's, who owns the workspace; for operations that few members may do, she is chosen
 /// more often.
 fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> SimulationEvent {
-    let (who, to) = (rng.below(devices), rng.below(devices));
+    let (who, to) = (rng.below(devices + LATER_DEVICES), rng.below(devices + LATER_DEVICES));
+    let other = (who % devices).max(1);
     let (question, level, seed) = (rng.below(12), rng.below(5), rng.next_number());
     // The ranges decide how often each event occurs.
-    match rng.below(124) {
+    match rng.below(144) {
         0..=29 => SimulationEvent::Answer { who, question, level },
         30..=32 => SimulationEvent::Withdraw { who, question },
         33 | 34 => SimulationEvent::Comment { who, question },
         35 => SimulationEvent::Agree { who: if rng.once_in(2) { 0 } else { who }, question, level },
         36..=39 => SimulationEvent::Submit { who },
         40 if review_end == ReviewEnd::Allowed => SimulationEvent::Reveal { who: 0 },
-        40 | 41 => SimulationEvent::Reveal { who: who.max(1) },
+        40 | 41 => SimulationEvent::Reveal { who: other },
         42 if review_end == ReviewEnd::Allowed && rng.once_in(3) => {
             SimulationEvent::Close { who: 0 }
         }
-        42 => SimulationEvent::Close { who: who.max(1) },
+        42 => SimulationEvent::Close { who: other },
         43 => SimulationEvent::Join { host: 0 },
         44 if seed.is_multiple_of(2) => SimulationEvent::Reinvite { who },
         44 => SimulationEvent::OwnDevice { host: who },
@@ -193,10 +209,27 @@ fn random_event(rng: &mut SeededRng, devices: usize, review_end: ReviewEnd) -> S
         118 | 119 => SimulationEvent::Destroy { who: if rng.once_in(2) { 0 } else { who } },
         120 | 121 => SimulationEvent::StripContent { from: who, to, seed },
         113..=117 => SimulationEvent::Plan { who: if rng.once_in(2) { 0 } else { who }, seed },
+        n @ 124.. => random_identity_event(n - 124, who, question, seed),
         _ => {
             let attack = *rng.one_of(&Attack::ALL).unwrap_or(&Attack::Close);
             SimulationEvent::Attack { who, to, attack, seed }
         }
+    }
+}
+
+/// Returns the event that `choice`, from 0 to 19, selects among those about guests and copies of devices.
+fn random_identity_event(choice: usize, who: usize, question: usize, seed: u64) -> SimulationEvent {
+    // Only facilitators record for guests. Devices that join later may be Ana's too.
+    let recorder = if seed.is_multiple_of(2) { 0 } else { who };
+    match choice {
+        0 => SimulationEvent::Approve { who },
+        1 => SimulationEvent::CloneMachine { who: recorder },
+        2 => SimulationEvent::Recover { from: who },
+        3 => SimulationEvent::AcceptLate,
+        4 => SimulationEvent::Backup { who: 0 },
+        5 => SimulationEvent::Restore { who: 0 },
+        6..=9 => SimulationEvent::AddGuest { who: recorder },
+        _ => SimulationEvent::RecordGuest { who: recorder, question, seed: seed / 2 },
     }
 }
 

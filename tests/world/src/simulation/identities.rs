@@ -1,0 +1,203 @@
+//! Guests, cloned machines and restored owners, and the checks that every answer is kept and is still its author's.
+
+use muster_model::{
+    answer::AnswerRoute,
+    control::op::Secrecy,
+    edit::{Edit, GuestEdit},
+    ids::{EnvelopeId, NodeId},
+    workspace::{Workspace, warning::Warning},
+};
+use muster_sync::replica::WriteError;
+
+use super::{Simulation, events::answer_with_evidence};
+use crate::world::NOW;
+
+/// An answer that a device tried to write.
+#[derive(Debug, Clone)]
+pub(super) struct WrittenAnswer {
+    device: String,
+    /// Name of the member or guest who answered.
+    author: String,
+    question: NodeId,
+    note: String,
+    /// Its envelopes; none if it wasn't reported as saved.
+    envelopes: Vec<EnvelopeId>,
+}
+
+impl Simulation {
+    /// Returns the note for the next answer. It names its author, so that checks find it under another name or where it
+    /// must not be shown.
+    pub(super) fn next_note(&mut self, device: &str, author: &str, question: &NodeId) -> String {
+        self.answer_count += 1;
+        let note = format!("needle-{author}-{}", self.answer_count);
+        let (device, author, question) = (device.to_owned(), author.to_owned(), question.clone());
+        self.answers.push(WrittenAnswer {
+            device,
+            author,
+            question,
+            note: note.clone(),
+            envelopes: Vec::new(),
+        });
+        note
+    }
+
+    /// Records the envelopes of the answer with the latest note.
+    pub(super) fn record_answer(
+        &mut self,
+        who: usize,
+        written: Result<Vec<EnvelopeId>, WriteError>,
+    ) -> Result<(), String> {
+        if let (Some(answer), Ok(ids)) = (self.answers.last_mut(), &written) {
+            answer.envelopes.clone_from(ids);
+        }
+        self.record_saved(who, written)
+    }
+
+    pub(super) fn add_guest(&mut self, who: usize) -> Result<(), String> {
+        let name = format!("guest{}", self.guests.len());
+        self.guests.push(name.clone());
+        let dimensions = self.world.framework.dimensions().iter().map(|it| it.id.clone()).collect();
+        self.edit(who, Edit::Guest(GuestEdit::Add { name, dimensions }))
+    }
+
+    pub(super) fn record_guest(
+        &mut self,
+        who: usize,
+        question: usize,
+        seed: u64,
+    ) -> Result<(), String> {
+        let (name, question, review) = (self.name(who), self.question(question), self.review);
+        let snapshot = self.world.snapshot(&name);
+        let guests: Vec<_> = snapshot.members.values().filter(|it| it.guest).collect();
+        let index = usize::try_from(seed / 4).unwrap_or(0).checked_rem(guests.len());
+        let Some(member) = index.and_then(|it| guests.get(it)) else { return Ok(()) };
+        let note = self.next_note(&name, &member.name, &question);
+        let (guest, answers) = (member.id, vec![(question, Some(answer_with_evidence(note)))]);
+        let edit = GuestEdit::Answer {
+            guest,
+            review,
+            answers,
+            route: AnswerRoute::Room,
+            date: NOW.date(),
+        };
+        let written = self.world.edit(&name, Edit::Guest(edit));
+        if written.is_ok() && !self.may_facilitate(&name) {
+            return Err(format!("{name} could answer for a guest"));
+        }
+        self.record_answer(who, written)?;
+        if seed.is_multiple_of(4) {
+            self.edit(who, Edit::Guest(GuestEdit::Submit { guest, review }))?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn clone_machine(&mut self, who: usize) -> Result<(), String> {
+        let (original, name) = (self.name(who), format!("p{}", self.names.len()));
+        if self.names.len() < self.max_devices {
+            let person = self.person_of_device.get(&original).cloned().unwrap_or_default();
+            self.world.clone_machine(&original, &name);
+            self.inherit_mark(&original, &name);
+            self.add_device(&name, &name, &person)?;
+        }
+        Ok(())
+    }
+
+    /// Restores Ana from a device's records.
+    pub(super) fn recover(&mut self, from: usize) -> Result<(), String> {
+        let (source, name) = (self.name(from), format!("p{}", self.names.len()));
+        if self.names.len() < self.max_devices {
+            self.world.restore_founder(&source, &name);
+            self.marked.insert(name.clone(), name.clone());
+            self.add_device(&name, &name, "ana")?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn inherit_mark(&mut self, host: &str, name: &str) {
+        self.marked.extend(self.marked.get(host).cloned().map(|it| (name.to_owned(), it)));
+    }
+
+    pub(super) fn approve_device(&mut self, who: usize) -> Result<(), String> {
+        let snapshot = self.world.snapshot(&self.name(who));
+        let Some((device, mark)) = snapshot.marks.iter().find(|(it, _)| snapshot.may_approve(it))
+        else {
+            return Ok(());
+        };
+        let origin = self.marked.get(&mark.device_name).cloned();
+        self.marked.retain(|_, it| Some(&*it) != origin.as_ref());
+        self.edit(who, Edit::ApproveDevice(*device))
+    }
+
+    /// Checks that before the reveal of a strict review, a marked device reads only what devices in the same hands wrote.
+    pub(super) fn check_marked_reads_nothing(
+        &self,
+        name: &str,
+        snapshot: &Workspace,
+    ) -> Result<(), String> {
+        let origin = self.marked.get(name);
+        if self.secrecy != Secrecy::Strict || self.revealed || origin.is_none() {
+            return Ok(());
+        }
+        let shown = format!("{:?}", snapshot.reviews);
+        let mut foreign = self.answers.iter().filter(|it| self.marked.get(&it.device) != origin);
+        match foreign.find(|it| shown.contains(&format!("\"{}\"", it.note))) {
+            Some(it) => {
+                Err(format!("{name} isn't approved, and reads {} of {}", it.note, it.device))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Checks that Ana finds each saved answer in the history of its author, and returns their number, and that of
+    /// the guests' among them.
+    ///
+    /// Left out are answers that existed only on a device that went back to a backup, and those of members who attacked
+    /// or lost a right. If a backup left a gap in a log, later changes wait for ever, and nothing is checked.
+    pub(super) fn check_no_answer_is_lost(&mut self) -> Result<(usize, usize), String> {
+        let snapshot = self.world.snapshot("ana");
+        let is_gap =
+            |it: &Warning| matches!(it, Warning::EnvelopesWait(_) | Warning::HistoryWaits(_));
+        let review = snapshot.reviews.get(&self.review);
+        let is_readable =
+            review.is_some_and(|it| it.revealed.is_some() || self.secrecy == Secrecy::Open);
+        if !is_readable || snapshot.warnings.iter().any(is_gap) {
+            return Ok((0, 0));
+        }
+        let (mut all, mut of_guests) = (0, 0);
+        for answer in self.answers.clone() {
+            let writer = self.person_of_device.get(&answer.device).cloned().unwrap_or_default();
+            let is_kept = !answer.envelopes.is_empty()
+                && answer.envelopes.iter().all(|it| self.saved_by.contains_key(it));
+            let is_guest = writer != answer.author;
+            // A guest is gone too if the admission doesn't count.
+            let may_be_void = self.restricted.contains(&writer)
+                || self.attackers.contains(&writer)
+                || is_guest && !self.restricted.is_disjoint(&self.ever_facilitators)
+                || is_guest && self.restricted.contains("ana");
+            if is_kept && !may_be_void {
+                self.check_history_has(&snapshot, &answer)?;
+                all += 1;
+                of_guests += usize::from(is_guest);
+            }
+        }
+        Ok((all, of_guests))
+    }
+
+    fn check_history_has(
+        &mut self,
+        snapshot: &Workspace,
+        answer: &WrittenAnswer,
+    ) -> Result<(), String> {
+        let WrittenAnswer { device, author, question, note, .. } = answer;
+        let member = snapshot.members.values().find(|it| it.name == *author);
+        let member =
+            member.ok_or_else(|| format!("{author}, who answered on {device}, is gone"))?;
+        let history =
+            self.world.device("ana").replica.history(self.review, question, Some(member.id));
+        let mut values = history.lanes.iter().flat_map(|(_, it)| it);
+        if values.any(|it| it.value.answer.as_ref().is_some_and(|it| it.note == *note)) {
+            return Ok(());
+        }
+        Err(format!("{note}, written on {device}, is lost"))
+    }
+}

@@ -1,0 +1,55 @@
+//! Devices that begin with a copy of another one's records.
+
+#![expect(clippy::expect_used, reason = "a broken simulation is a failed test")]
+
+use std::sync::Arc;
+
+use muster_sync::{
+    identity::{Identity, RecoverySecret},
+    replica::{JoinRequest, Replica},
+};
+
+use super::{Device, World, identity, store_in_memory};
+
+impl World {
+    /// Adds the device `name` with the keys and records of `original`, as a cloned machine has them.
+    pub fn clone_machine(&mut self, original: &str, name: &str) {
+        let identity = self.device(original).replica.identity().clone();
+        self.add_copy(original, name, identity);
+    }
+
+    /// Restores the founder on the new device `name`, from the records of `source` and with the recovery code.
+    ///
+    /// # Panics
+    /// If that fails.
+    pub fn restore_founder(&mut self, source: &str, name: &str) {
+        self.device_count += 1;
+        let identity = identity(self.device_count);
+        let code = RecoverySecret::parse(&self.recovery_code).expect("the code is valid");
+        let founder = self.founder.clone();
+        let owner = self.snapshot(&founder).me.expect("the founder is a member");
+        self.add_copy(source, name, identity.clone());
+        let now = self.clock_time(name);
+        let replica = &mut self.device(name).replica;
+        let card = identity.device_card(name);
+        let request =
+            JoinRequest::with_code(replica.workspace(), &code, owner, card, identity.signer());
+        replica.enter_recovery_code(&code).expect("the log can be read");
+        replica.admit_with_code(&request, owner, now).expect("the code restores its workspace");
+        self.write_due_operations(name);
+        // The code isn't stored, so the next start is without it.
+        self.reopen(name);
+    }
+
+    fn add_copy(&mut self, source: &str, name: &str, identity: Identity) {
+        let workspace = self.device(source).replica.workspace();
+        let records = self.records(source);
+        let verified: Vec<_> = records.iter().map(|it| self.verify(workspace, it)).collect();
+        let (store, disk_fault) = store_in_memory(&identity, &verified);
+        let (read_rows, crypto) = (store.row_reader(), Arc::clone(&self.crypto));
+        let replica = Replica::open_with(crypto, workspace, identity, Box::new(store), None);
+        let replica = replica.expect("a copy can be opened");
+        let device = Device { name: name.to_owned(), replica, disk_fault, read_rows, ahead: 0 };
+        self.devices.insert(name.to_owned(), device);
+    }
+}
