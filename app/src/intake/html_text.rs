@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** time and memory are at most proportional to the length of the HTML.
 
+mod paint;
 mod style;
 mod style_sheet;
 

@@ -3,11 +3,11 @@
 //! Names, classes, ids and ancestors in a selector are compared. A rule with other conditions, or in `@media`, may or
 //! may not apply. Such a rule can hide text, but it changes no colours.
 
-use std::collections::BTreeSet;
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use html5gum::StartTag;
 
-use super::style::{self, StyleEffect};
+use super::style::{self, StyleDeclaration, StyleEffect};
 
 /// Maximum length of all style sheets of a mail, in bytes.
 const MAX_CSS: usize = 1 << 20;
@@ -66,6 +66,13 @@ impl StyleSelector {
         (is_certain || is_specific).then_some(Self { element, ancestors, is_certain })
     }
 
+    /// Returns the numbers of ids, classes and names. Of two rules, the one with the greater numbers prevails.
+    fn specificity(&self) -> [usize; 3] {
+        let keys = self.ancestors.iter().chain([&self.element]).flat_map(|it| &it.0);
+        let count = |prefix: &str| keys.clone().filter(|it| it.starts_with(prefix)).count();
+        ["#", ".", ""].map(count)
+    }
+
     fn matches<'a>(
         &self,
         element: &ElementKeys,
@@ -81,7 +88,7 @@ impl StyleSelector {
 #[derive(Debug)]
 struct StyleRule {
     selectors: Vec<StyleSelector>,
-    effects: Vec<StyleEffect>,
+    effects: Vec<StyleDeclaration>,
     /// Whether the rule is in a block such as `@media`.
     is_conditional: bool,
 }
@@ -105,8 +112,9 @@ impl StyleSheet {
             };
             depth += head.matches('{').count();
             let selectors = head.rsplit(['{', ';']).next().unwrap_or_default().split(',');
-            let selectors: Vec<StyleSelector> =
+            let mut selectors: Vec<StyleSelector> =
                 selectors.filter_map(StyleSelector::parse).collect();
+            selectors.sort_by_cached_key(|it| Reverse((it.is_certain, it.specificity())));
             let effects = style::parse_declarations(declarations);
             if !selectors.is_empty() && !effects.is_empty() {
                 rules.push(StyleRule { selectors, effects, is_conditional: depth > 0 });
@@ -115,13 +123,13 @@ impl StyleSheet {
         Some(Self(rules))
     }
 
-    /// Returns the effects of the rules on an element, and adds the number of comparisons to `steps`.
+    /// Returns the declarations for an element, the weakest first, and adds the number of comparisons to `steps`.
     pub(super) fn effects_on<'a>(
         &self,
         element: &ElementKeys,
         ancestors: &(impl Iterator<Item = &'a ElementKeys> + Clone),
         steps: &mut usize,
-    ) -> Vec<StyleEffect> {
+    ) -> Vec<StyleDeclaration> {
         let mut effects = Vec::new();
         for rule in &self.0 {
             let mut selectors = rule.selectors.iter();
@@ -130,11 +138,22 @@ impl StyleSheet {
                 continue;
             };
             let is_certain = selector.is_certain && !rule.is_conditional;
-            let is_color =
-                |it: &StyleEffect| matches!(it, StyleEffect::Color(_) | StyleEffect::Background(_));
-            effects.extend(rule.effects.iter().filter(|it| is_certain || !is_color(it)));
+            let applying = rule.effects.iter().filter(|it| is_certain || !is_color(it.effect));
+            let specificity = selector.specificity();
+            effects.extend(applying.map(|it| (specificity, *it)));
             *steps += rule.effects.len();
         }
-        effects
+        effects.sort_by_key(|it| it.0);
+        effects.into_iter().map(|it| it.1).collect()
     }
+}
+
+fn is_color(effect: StyleEffect) -> bool {
+    matches!(
+        effect,
+        StyleEffect::Color(_)
+            | StyleEffect::Fill(_)
+            | StyleEffect::Background(_)
+            | StyleEffect::Picture
+    )
 }
