@@ -107,8 +107,8 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
             continue;
         }
         if !is_field(text) {
-            // A long list of recipients may continue on the next line.
-            if text.normalized().contains('@') && fields > 0 {
+            // A long list of recipients may continue on the next line, and a field such as `Cc:` may be empty.
+            if text.normalized().contains('@') || field_value(text).is_some() {
                 continue;
             }
             break;
@@ -122,13 +122,17 @@ fn heading_end(lines: &[ReplyLine], at: usize) -> usize {
 
 /// Returns whether a line has the form `Subject: …`, in any language.
 fn is_field(text: LineText<'_>) -> bool {
-    let text = text.normalized().trim_start_matches(['*', ' ']);
-    let Some((name, value)) = text.split_once(':') else { return false };
+    field_value(text).is_some_and(|it| !it.is_empty())
+}
+
+/// Returns the text behind the name of a field. It may be empty.
+fn field_value(text: LineText<'_>) -> Option<&str> {
+    let (name, value) = text.normalized().trim_start_matches(['*', ' ']).split_once(':')?;
     let is_name = |it: char| it.is_alphabetic() || matches!(it, ' ' | '*' | '-');
-    name.chars().count() <= 20
+    let has_name = name.chars().count() <= 20
         && name.starts_with(char::is_alphabetic)
-        && name.chars().all(is_name)
-        && !value.trim_matches(['*', ' ']).is_empty()
+        && name.chars().all(is_name);
+    has_name.then(|| value.trim_matches(['*', ' ']))
 }
 
 fn has_year(text: &str) -> bool {

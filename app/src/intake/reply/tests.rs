@@ -160,3 +160,13 @@ fn a_level_marked_in_the_quoted_text_is_left_unread() {
     assert_eq!(read.answers, []);
     assert!(describe(&read).contains("? -> 2 = Partial"), "{}", describe(&read));
 }
+
+#[test]
+fn a_header_with_an_empty_field_begins_a_quoted_mail() {
+    let text = "S1 2\n\n----- Original Message -----\nFrom: tom@example.org\nTo: ben@example.org\nCc: \n\
+        Sent: Monday, April 5, 2027 5:44 PM\nSubject: Review\n\nAnswer S2: 3";
+    let read = asked().parse_reply(text, "");
+    let questions =
+        [read.answers, read.quoted].map(|it| it.iter().map(|it| it.question).collect::<Vec<_>>());
+    assert_eq!(questions, [[0], [1]]);
+}
