@@ -249,8 +249,12 @@ fn an_encrypted_text_that_is_cut_off_is_reported_as_incomplete() {
         ),
     )
     .unwrap();
-    let output = ana.ok(&["answers", "import", mail.to_str().unwrap()]);
-    assert!(output.contains("reply.eml: the encrypted text is incomplete; ask for"), "{output}");
+    let output = ana.run(&["answers", "import", mail.to_str().unwrap()]);
+    assert_eq!(output.code, 1, "no file could be read: {output:?}");
+    assert!(
+        output.err.contains("reply.eml: the encrypted text is incomplete; ask for"),
+        "{output:?}"
+    );
 }
 
 #[test]

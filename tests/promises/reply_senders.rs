@@ -114,6 +114,25 @@ fn a_mail_without_the_code_or_from_another_address_replaces_nothing() {
 }
 
 #[test]
+fn a_mail_with_several_senders_or_a_commented_failure_replaces_nothing() {
+    let inbox = Inbox::new();
+    for from in [
+        "ben@example.com\r\nFrom: tom@example.com",
+        "ben@example.com\r\nfrom : tom@example.com",
+        "Ben <ben@example.com>, tom@example.com",
+        "Ben <ben@example.com> <tom@example.com>",
+    ] {
+        inbox.assert_asks(&inbox.mail(&format!("From: {from}\r\n"), "S1 1"), "several senders");
+    }
+    for result in ["dmarc (p=reject; (a\\))) =fail", "dmarc=(a)fail", "a=(; dmarc=fail"] {
+        let headers = format!("{BEN}Authentication-Results: mx.example.com; {result}\r\n");
+        inbox.assert_asks(&inbox.mail(&headers, "S1 1"), "may be forged");
+    }
+    let mail = inbox.mail("From: \"Adler, Ben @ Harbour\" <ben@example.com>\r\n", "S2 1");
+    assert_eq!(inbox.ana.json(&["answers", "import", &mail])["changed"], 1);
+}
+
+#[test]
 fn a_long_list_of_guesses_does_not_find_the_code() {
     let inbox = Inbox::new();
     let guesses: Vec<String> = (1000..1200).map(|it| format!("AAAA-{it}")).collect();
@@ -191,7 +210,11 @@ fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
     fs::write(&reply, format!("From: dora@example.org\nSubject: Re\n\n{text}")).unwrap();
     let import = ["answers", "import", reply.to_str().unwrap()];
     ben.sync_with(ana);
-    assert!(ben.ok(&import).contains("encrypted for other devices"));
+    let refused = ben.run(&import);
+    assert!(
+        refused.code == 1 && refused.err.contains("encrypted for other devices"),
+        "{refused:?}"
+    );
     assert_eq!(ben.run(&["ask", "Dora"]).code, 1);
     ana.ok(&["members", "role", "Ben", "facilitator"]);
     ben.sync_with(ana);
@@ -207,5 +230,9 @@ fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Next"]);
     ana.ok(&["review", "open", "2027"]);
     assert!(ana.ok(&["ask", "Dora"]).contains("without an address"));
-    assert!(ana.ok(&import).contains("encrypted for other devices"));
+    let refused = ana.run(&import);
+    assert!(
+        refused.code == 1 && refused.err.contains("encrypted for other devices"),
+        "{refused:?}"
+    );
 }

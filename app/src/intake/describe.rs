@@ -73,6 +73,7 @@ pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<Strin
         DoubtReason::OtherAddress(address) => {
             tr!("ask-doubt-other-address", name = name, address = address)
         }
+        DoubtReason::SeveralSenders => tr!("ask-doubt-several-senders", name = name),
         DoubtReason::FailedCheck => tr!("ask-doubt-failed-check", name = name),
         DoubtReason::Forwarded(by) => tr!("ask-doubt-forwarded", name = name, address = by),
     })

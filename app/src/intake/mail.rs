@@ -3,6 +3,8 @@
 //! The MIME library has no limits on the number of parts and headers, and decodes a long header in quadratic time. So
 //! this module splits a mail into its parts, and gives the library one checked part at a time.
 
+use std::collections::BTreeSet;
+
 use mailparse::{DispositionType, MailHeader, MailHeaderMap as _, ParsedMail};
 use muster_model::names::printable_lines;
 
@@ -42,6 +44,8 @@ pub(crate) struct ReceivedMail {
     pub address: String,
     /// Whether a mail server noted in the header that the mail failed the DMARC check of the sender's domain.
     pub has_failed_dmarc: bool,
+    /// Whether the header names more than one sender. Mail programs and servers may each pick another one.
+    pub has_several_senders: bool,
     pub subject: String,
     /// Time of sending, in milliseconds since 1970.
     pub sent_ms: Option<u64>,
@@ -262,6 +266,7 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
         sender: name.map_or_else(|| address.clone(), |it| clean_sender(&it)),
         address,
         has_failed_dmarc: has_failed_dmarc(headers),
+        has_several_senders: has_several_senders(headers),
         subject: value("Subject"),
         sent_ms: parse_date(&value("Date")),
         ..ReceivedMail::default()
@@ -273,9 +278,44 @@ fn read_headers(headers: &[MailHeader<'_>]) -> ReceivedMail {
 fn has_failed_dmarc(headers: &[MailHeader<'_>]) -> bool {
     headers.get_all_headers("Authentication-Results").iter().any(|header| {
         let results = String::from_utf8_lossy(header.get_value_raw());
-        let compact: String = results.split_whitespace().collect();
-        compact.to_lowercase().contains("dmarc=fail")
+        // A stray bracket must not turn a failure into a comment, so the whole header is searched too.
+        [without_comments(&results).as_str(), &results].iter().any(|text| {
+            let compact = text.split_whitespace().collect::<String>().to_lowercase();
+            compact.contains("dmarc=fail") || compact.contains("dmarc/1=fail")
+        })
     })
+}
+
+/// Returns whether there are several `From` headers, or several addresses in one.
+fn has_several_senders(headers: &[MailHeader<'_>]) -> bool {
+    let all = headers.iter().filter(|it| it.get_key_ref().trim().eq_ignore_ascii_case("From"));
+    let all: Vec<&MailHeader<'_>> = all.collect();
+    let [from] = all.as_slice() else { return !all.is_empty() };
+    let from = without_comments(&String::from_utf8_lossy(from.get_value_raw())).to_lowercase();
+    let words = from.split(|it: char| it.is_whitespace() || "<>,;:".contains(it));
+    let is_encoded_name = |it: &str| it.starts_with("=?") && it.ends_with("?=");
+    let addresses: BTreeSet<&str> =
+        words.filter(|it| it.contains('@') && !is_encoded_name(it)).collect();
+    addresses.len() > 1
+}
+
+/// Returns the value of a header without its comments in brackets and its quoted strings (RFC 5322).
+fn without_comments(value: &str) -> String {
+    let (mut plain, mut depth, mut is_quoted) = (String::new(), 0_usize, false);
+    let mut characters = value.chars();
+    while let Some(character) = characters.next() {
+        match character {
+            '\\' if is_quoted || depth > 0 => {
+                characters.next();
+            }
+            '"' if depth == 0 => is_quoted = !is_quoted,
+            '(' if !is_quoted => depth += 1,
+            ')' if depth > 0 => depth -= 1,
+            _ if is_quoted || depth > 0 => {}
+            _ => plain.push(character),
+        }
+    }
+    plain
 }
 
 /// Returns a sender's name or address as one short line without control characters.

@@ -34,6 +34,8 @@ pub enum DoubtReason {
     OtherAddress(String),
     /// The receiving mail server found that the mail may not be from the address that it gives.
     FailedCheck,
+    /// The mail names more than one sender.
+    SeveralSenders,
     /// The mail is attached to a mail from this address, whose sender could have altered it.
     Forwarded(String),
 }
@@ -47,6 +49,8 @@ pub(super) enum ReplyDelivery<'a> {
     Mail(&'a str),
     /// A mail that failed the DMARC check, or one that is attached to it.
     FailedCheck,
+    /// A mail that names more than one sender, or one that is attached to it.
+    SeveralSenders,
     /// A mail that is attached to one from this other address.
     Forwarded(&'a str),
 }
@@ -55,11 +59,12 @@ impl<'a> ReplyDelivery<'a> {
     /// Returns the delivery of `mail`, which is part of a file or mail that arrived as `self`.
     pub(super) fn of_part(self, mail: &'a ReceivedMail) -> Self {
         match self {
-            Self::FailedCheck | Self::Forwarded(_) => self,
+            Self::FailedCheck | Self::SeveralSenders | Self::Forwarded(_) => self,
             Self::Mail(outer) if !outer.eq_ignore_ascii_case(&mail.address) => {
                 Self::Forwarded(outer)
             }
             Self::File | Self::Mail(_) if mail.has_failed_dmarc => Self::FailedCheck,
+            Self::File | Self::Mail(_) if mail.has_several_senders => Self::SeveralSenders,
             Self::File | Self::Mail(_) => Self::Mail(&mail.address),
         }
     }
@@ -84,6 +89,7 @@ pub(super) fn identify_respondent(
         ReplyDelivery::Mail(address) if address.eq_ignore_ascii_case(expected) => return Ok(asked),
         ReplyDelivery::Mail(_) => DoubtReason::OtherAddress(expected.to_owned()),
         ReplyDelivery::FailedCheck => DoubtReason::FailedCheck,
+        ReplyDelivery::SeveralSenders => DoubtReason::SeveralSenders,
         ReplyDelivery::Forwarded(by) => DoubtReason::Forwarded(by.to_owned()),
     };
     Err(SenderDoubt::Unconfirmed { asked, reason })

@@ -68,6 +68,7 @@ ask-doubt-shared-code = Es enthält den Code von { $name }, den auch eine frühe
 ask-doubt-no-address = Es enthält den Code von { $name }, aber keine Absenderadresse
 ask-doubt-unknown-address = Es enthält den Code von { $name }, aber die Adresse dieser Person ist nicht bekannt
 ask-doubt-other-address = Es enthält den Code von { $name }, aber die Anfrage ging an eine andere Adresse: { $address }
+ask-doubt-several-senders = Es enthält den Code von { $name }, aber die Mail nennt mehrere Absender
 ask-doubt-failed-check = Es enthält den Code von { $name }, aber laut Mailserver könnte der Absender gefälscht sein (DMARC)
 ask-doubt-forwarded = Es enthält den Code von { $name }, wurde aber von { $address } weitergeleitet
 ask-whose = Wessen Antworten sind das?

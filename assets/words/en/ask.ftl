@@ -63,6 +63,7 @@ ask-doubt-shared-code = It has the code of { $name }, which a former facilitator
 ask-doubt-no-address = It has the code of { $name }, but no sender’s address
 ask-doubt-unknown-address = It has the code of { $name }, whose address isn’t known
 ask-doubt-other-address = It has the code of { $name }, who was asked at another address: { $address }
+ask-doubt-several-senders = It has the code of { $name }, but the mail names several senders
 ask-doubt-failed-check = It has the code of { $name }, but the mail server reports that the sender may be forged (DMARC)
 ask-doubt-forwarded = It has the code of { $name }, but was forwarded from { $address }
 ask-whose = Whose answers are these?

@@ -55,6 +55,13 @@ pub(super) async fn import(
     let ReplyImport { mode, consent, attach_original } = options;
     let workspace = context.workspace();
     let ReceivedFiles { mut responses, problems } = read_replies(session, context, paths).await?;
+    let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
+    if responses.is_empty() && !problems.is_empty() {
+        return Err(Failure::failed(
+            problems.join("\n"),
+            "No reply could be read. Nothing was changed",
+        ));
+    }
     if let Some(guest) = &context.guest {
         if consent == UserConsent::Missing {
             check_respondent(workspace, guest, &responses)?;
@@ -72,7 +79,6 @@ pub(super) async fn import(
     for it in &preview.responses {
         print_response(workspace, it, out)?;
     }
-    let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
     for problem in &problems {
         out.line(problem)?;
     }
