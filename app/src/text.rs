@@ -17,6 +17,7 @@ pub(crate) mod news;
 pub(crate) mod number;
 pub(crate) mod recording;
 pub(crate) mod remarks;
+pub(crate) mod restore;
 pub(crate) mod result_json;
 pub mod rich_text;
 pub mod screen;

@@ -145,14 +145,28 @@ impl Workspace {
         known.map_or(&request.name, |it| &it.name)
     }
 
-    /// Returns the members on whose devices the answers of `guest` are recorded.
+    /// Returns the members on whose devices the answers of `guest` are recorded. If none of these devices is left,
+    /// returns the members who recorded the answers that can be read here.
     pub fn recorders(&self, guest: &Member) -> Vec<&Member> {
         let recorders = guest.devices.iter().filter_map(|it| it.recorder);
         let member_with_device = |recorder: DeviceId| {
             let mut members = self.members.values();
             members.find(|it| it.devices.iter().any(|card| card.device == recorder))
         };
-        recorders.filter_map(member_with_device).collect()
+        let current: Vec<&Member> = recorders.filter_map(member_with_device).collect();
+        if !current.is_empty() {
+            return current;
+        }
+        let lanes = self.reviews.values().filter_map(|it| it.lanes.get(&guest.id));
+        let answers = lanes.flat_map(|it| it.answers.values());
+        let recordings = answers.filter_map(|it| it.now.answer.as_ref()?.recording);
+        let former: BTreeSet<MemberId> = recordings.map(|it| it.by).collect();
+        former.iter().filter_map(|it| self.members.get(it)).collect()
+    }
+
+    /// Returns whether no member has a device other than this one.
+    pub fn is_only_on_this_device(&self) -> bool {
+        self.members.values().flat_map(Member::own_devices).all(|it| it.device == self.device)
     }
 
     /// Returns the role of the member this device belongs to.
@@ -515,6 +529,8 @@ pub struct HistoryLine {
     pub at: Timestamp,
     /// Author; `None` if unknown.
     pub by: Option<MemberId>,
+    /// Device that signed the operation.
+    pub device: DeviceId,
     pub what: HistoryEvent,
     /// Reason why the operation had no effect, if so.
     pub reject_reason: Option<RejectReason>,

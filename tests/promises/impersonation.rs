@@ -76,7 +76,8 @@ fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
     let Team { ana, ben, .. } = &team;
     spare.ok(&["answer", "S3", "5"]);
     let listed = spare.ok(&["members", "list"]);
-    let words = listed.lines().find_map(|it| it.split_once("its words are: ")).unwrap().1;
+    let words =
+        listed.lines().find_map(|it| it.split_once("its verification words are: ")).unwrap().1;
     let asked = ben.run(&["members", "approve", "spare"]);
     assert!(asked.code == 3 && asked.err.contains(words), "{asked:?}");
     ben.ok(&["members", "approve", "spare", "--yes"]);

@@ -93,6 +93,57 @@ fn a_bundle_and_the_code_replace_the_only_laptop_in_a_blind_review() {
 }
 
 #[test]
+fn a_restore_describes_the_copy_and_sends_nobody_to_colleagues_who_do_not_exist() {
+    let (_folder, ana, code) = lone_consultant();
+    record_guest(&ana, "Dora", 2);
+    assert!(ana.ok(&["doctor"]).contains("note   backup: “Harbour” is on this device only"));
+    let bundle = ana.export_bundle("backup.bundle");
+    let restore = |name: &str, options: &[&str]| {
+        let device = Device::new(ana.dir.with_file_name(name));
+        let output = device.run_with_input(&code, &[options, &["restore", &bundle]].concat());
+        assert_eq!(output.code, 0, "{output:?}");
+        (device, output)
+    };
+    let latest_change = |name: &str| {
+        let json: Value = serde_json::from_str(&restore(name, &["--json"]).1.out).unwrap();
+        json["latest_change"].clone()
+    };
+    let first = latest_change("first");
+    assert!(!first.is_null());
+    assert_eq!(latest_change("second"), first, "the copy is as old as before");
+
+    let (laptop, output) = restore("new", &[]);
+    let holds = "It holds 2 people, 1 review, 1 answer and 0 attached files";
+    assert!(output.out.contains(holds) && output.out.contains("code keeps working"), "{output:?}");
+    assert!(output.err.contains("is lost, revoke it"), "{output:?}");
+    assert!(!laptop.ok(&["doctor"]).contains("on this device only"));
+}
+
+#[test]
+fn revoking_the_only_other_device_looks_like_no_loss() {
+    let (_folder, ana, code) = lone_consultant();
+    record_guest(&ana, "Dora", 2);
+    ana.ok(&["members", "add", "Emil"]);
+    let laptop = ana.restore_beside("new", &code, &[&ana.export_bundle("backup.bundle")]);
+    let lost = laptop.laptop_id("Ana");
+    let asked = laptop.run(&["--offline", "members", "revoke-device", &lost]);
+    assert!(asked.code == 3 && asked.err.contains("stays and counts"), "{asked:?}");
+    assert!(asked.err.contains("can join again") && !asked.err.contains("sync"), "{asked:?}");
+    let done = laptop.run(&["--offline", "members", "revoke-device", &lost, "--yes"]);
+    assert!(done.code == 0 && !done.err.contains("not count"), "{done:?}");
+
+    let listed = laptop.ok(&["members", "list"]);
+    let row = |name: &str| listed.lines().find(|it| it.starts_with(name)).unwrap();
+    assert!(row("Dora").contains("recorded by Ana"), "{listed}");
+    assert!(row("Emil").contains("answers through a facilitator"), "{listed}");
+    assert!(listed.contains("It is this one") && !listed.contains("words"), "{listed}");
+    let history = laptop.ok(&["history"]);
+    let revocations: Vec<&str> = history.lines().filter(|it| it.contains("revoked")).collect();
+    assert!(matches!(revocations[..], [it] if it.contains("their own device")), "{history}");
+    assert!(!history.contains("stopped a device"), "{history}");
+}
+
+#[test]
 fn a_copied_folder_and_a_bundle_with_a_passphrase_restore_too() {
     let (folder, ana, code) = lone_consultant();
     record_guest(&ana, "Dora", 2);

@@ -289,6 +289,13 @@ fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     (!files.is_empty()).then(|| good_finding("files", text))
 }
 
+/// Returns a note if no other device has the workspace.
+fn check_copies(workspace: &Workspace) -> Option<HealthFinding> {
+    let text = format!("“{}” is on this device only", workspace.name);
+    let remedy = "Write a backup with `muster bundle export FILE`, and keep it and the recovery code elsewhere";
+    workspace.is_only_on_this_device().then(|| good_finding("backup", text).with_remedy(remedy))
+}
+
 /// Returns a note if the clock is far from the records. It is no failure, because a long pause looks the same.
 fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
     let doubt = workspace.clock_doubt(muster_sync::node::clock::now())?;
@@ -339,6 +346,7 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
     }
     for synced in node_state.workspaces.values() {
         findings.extend(check_files(synced));
+        findings.extend(check_copies(&synced.workspace));
         findings.extend(check_clock(&synced.workspace));
     }
     for unopened in &node_state.unopened {

@@ -75,7 +75,7 @@ async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), 
     agreed.sort_by_key(|it| it.at);
     let mut remaining = agreed.iter().peekable();
     let mut json = Vec::new();
-    for event in workspace.events.iter().filter(|it| news::is_listed(workspace, it)) {
+    for event in workspace.events.iter().filter(|it| news::is_listed(it)) {
         while let Some(it) = remaining.next_if(|it| it.at < event.at) {
             json.push(print_agreement(workspace, it, out)?);
         }

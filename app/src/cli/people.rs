@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     system::local_time,
-    text::{explain, i18n::tr, labels::join_names, marked_devices, remarks},
+    text::{explain, i18n::tr, marked_devices, recording, remarks},
 };
 
 #[derive(Debug, Subcommand)]
@@ -296,7 +296,9 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
                 (true, _, _) => "this is you".to_owned(),
                 (false, true, _) => "here now".to_owned(),
                 (false, false, Some(at)) => local_time::format_minute(at),
-                (false, false, None) if member.guest => describe_recorders(workspace, member),
+                (false, false, None) if member.guest => {
+                    recording::describe_recorders(workspace, member)
+                }
                 (false, false, None) => "never from this device".to_owned(),
             }
         });
@@ -341,15 +343,19 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
 /// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
 /// marked ones as JSON.
 fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+    let mut own = workspace.own_member().into_iter().flat_map(Member::own_devices);
+    let has_approver = own.any(|it| !workspace.marks.contains_key(&it.device));
     let mut json = Vec::new();
     for (device, mark) in &workspace.marks {
         let text =
             marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it));
-        if *device == workspace.device {
+        if *device == workspace.device && has_approver {
             out.line(format!(
-                "{text}. It is this one, and its words are: {}",
+                "{text}. It is this one, and its verification words are: {}",
                 ticket::verification_words(workspace.id, device)
             ))?;
+        } else if *device == workspace.device {
+            out.line(format!("{text}. It is this one"))?;
         } else if !workspace.may_approve(device) {
             out.line(&text)?;
         }
@@ -413,15 +419,6 @@ pub(super) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
         warnings.push(format!("{sentence}. Tell them apart: `muster members rename {id} NAME`"));
     }
     warnings
-}
-
-/// Returns the names of the members who record the answers of a guest.
-fn describe_recorders(workspace: &Workspace, guest: &Member) -> String {
-    let names: Vec<&str> = workspace.recorders(guest).iter().map(|it| it.name.as_str()).collect();
-    if names.is_empty() {
-        return "recorded by nobody yet".to_owned();
-    }
-    format!("recorded by {}", join_names(&names))
 }
 
 /// Explains why a person is no longer a member; `None` for members.

@@ -2,10 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_model::{control::history_event::EventKind, time::Timestamp, workspace::Workspace};
+use muster_model::workspace::Workspace;
 use muster_sync::{
     bundle::{BundleCover, LockKind, Passphrase},
-    files::FileStatus,
     identity::RecoverySecret,
     node::{
         command::{CommandError, CommandReply, NodeCommand, RestoreRequest, RestoreSource},
@@ -21,13 +20,9 @@ use super::{
     files,
     out::CliOutput,
     session::{CliSession, unexpected_reply},
-    words,
     workspace::device_name,
 };
-use crate::{
-    system::local_time,
-    text::{advice, i18n::tr, labels},
-};
+use crate::text::{advice, i18n::tr, labels, restore::RestoreSummary};
 
 /// Maximum size of a file with a recovery code, in bytes.
 const MAX_CODE_FILE: u64 = 4 << 10;
@@ -164,50 +159,30 @@ fn print_restored(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), F
     let workspace = &synced.workspace;
     let me = workspace.own_member().map_or("", |it| it.name.as_str());
     out.line(format!("“{}” is restored. You are {me}, an owner", workspace.name))?;
-    let files = synced.sync.files.values();
-    let missing = files.clone().filter(|it| it.status != FileStatus::Here).count();
-    let contents = [
-        words::count(
-            workspace.members.values().filter(|it| it.removed.is_none()).count(),
-            "person",
-            "people",
-        ),
-        words::count(workspace.reviews.len(), "review", "reviews"),
-        words::count(files.count().saturating_sub(missing), "attached file", "attached files"),
-    ];
-    let latest = latest_change(workspace);
-    let age =
-        latest.map(|it| format!("; the latest change is from {}", local_time::format_minute(it)));
-    out.line(format!("It holds {}{}", contents.join(", "), age.unwrap_or_default()))?;
-    if missing > 0 {
-        let n = words::count(missing, "attached file isn't", "attached files aren't");
-        out.note(format!("{n} here yet. Sync with a colleague, or restore another backup too."))?;
+    let summary = RestoreSummary::new(synced);
+    for sentence in summary.sentences() {
+        out.line(sentence)?;
     }
+    out.note("`muster bundle export FILE` writes a backup.")?;
     for review in workspace.reviews.values() {
         if let Some(note) = labels::sealed_note(workspace, review) {
             out.note(format!("“{}”: {note}", review.title))?;
         }
     }
-    advise_revocation(workspace, out)?;
+    advise_revocation(workspace, &summary, out)?;
     out.json(json!({
         "workspace": workspace.id, "name": workspace.name, "member": workspace.me, "role": workspace.my_role(),
-        "latest_change": latest, "files_missing": missing,
+        "latest_change": summary.latest_change, "files_missing": summary.files_missing,
     }))
 }
 
-/// Returns the time of the latest answer or event, other than a restore.
-fn latest_change(workspace: &Workspace) -> Option<Timestamp> {
-    let events =
-        workspace.events.iter().filter(|it| !matches!(it.what.kind, EventKind::Recovered(_)));
-    let lanes = workspace.reviews.values().flat_map(|it| it.lanes.values());
-    let answers = lanes.flat_map(|it| it.answers.values()).map(|it| it.now.at);
-    events.map(|it| it.at).chain(answers).max()
-}
-
 /// Advises the user to revoke their earlier devices if they are lost.
-fn advise_revocation(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
-    let mut others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
-    let first = if others.any(|it| it.own_devices().next().is_some()) {
+fn advise_revocation(
+    workspace: &Workspace,
+    summary: &RestoreSummary,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let first = if summary.has_colleagues {
         "sync with a colleague, who may have its last changes, then revoke it"
     } else {
         "revoke it"

@@ -39,17 +39,11 @@ pub(crate) fn is_news(event: &HistoryLine) -> bool {
 ///
 /// Events that members can't act on are left out: a key was passed on, a non-member attempted an operation, or a
 /// guest's stand-in device was revoked.
-pub(crate) fn is_listed(workspace: &Workspace, event: &HistoryLine) -> bool {
-    let by = event.by.and_then(|it| workspace.members.get(&it));
-    let who = event.what.who.as_deref();
-    // The author of a stand-in device's event is shown as “GUEST (RECORDING MEMBER)”.
-    let is_by_stand_in = by.zip(who).is_some_and(|(by, who)| {
-        who.strip_prefix(by.name.as_str()).is_some_and(|it| it.starts_with(" ("))
-    });
-    // A revocation names no member if the device is its author's own.
-    let is_housekeeping = matches!(event.what.kind, EventKind::PassedKey(..))
-        || (is_by_stand_in && matches!(event.what.kind, EventKind::Revoked(_, None)));
-    let is_by_stranger = who.is_none() && event.reject_reason == Some(RejectReason::NotMember);
+pub(crate) fn is_listed(event: &HistoryLine) -> bool {
+    let is_housekeeping =
+        matches!(event.what.kind, EventKind::PassedKey(..) | EventKind::RevokedStandIn(_));
+    let is_by_stranger =
+        event.what.who.is_none() && event.reject_reason == Some(RejectReason::NotMember);
     !is_housekeeping && !is_by_stranger
 }
 

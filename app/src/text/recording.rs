@@ -2,7 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{answer::AnswerRoute, ids::MemberId, time::Date, workspace::Review};
+use muster_model::{
+    answer::AnswerRoute,
+    ids::MemberId,
+    time::Date,
+    workspace::{Member, Review, Workspace},
+};
 
 use crate::text::{i18n::tr, labels};
 
@@ -32,6 +37,15 @@ pub(crate) fn list_guests(review: &Review, name: &dyn Fn(MemberId) -> String) ->
         }
     }
     (!guests.is_empty()).then(|| tr!("words-recorded-guests", names = guests.join(", ")))
+}
+
+/// Names the members who record the answers of `guest`.
+pub(crate) fn describe_recorders(workspace: &Workspace, guest: &Member) -> String {
+    let names: Vec<&str> = workspace.recorders(guest).iter().map(|it| it.name.as_str()).collect();
+    if names.is_empty() {
+        return tr!("people-recorded-by-any").to_owned();
+    }
+    tr!("people-recorded-by", names = labels::join_names(&names))
 }
 
 fn name_route(it: AnswerRoute) -> &'static str {

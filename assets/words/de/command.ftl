@@ -98,7 +98,7 @@ command-key-alt = Alt
 
 # Words that commands are also found by.
 
-command-find-welcome = anfangen, anlegen, neuer Arbeitsbereich
+command-find-welcome = anfangen, anlegen, neuer Arbeitsbereich, Sicherung wiederherstellen, Backup
 command-find-home = Arbeitsbereiche, Mandanten, wechseln, umbenennen, löschen
 command-find-join = Einladung, Code, Ticket importieren
 command-find-overview = Stand, Fortschritt, aufdecken, abschließen, Frist
@@ -117,7 +117,7 @@ command-find-targets = Zielwerte, Lückenanalyse, Kurzform
 command-find-plan = Maßnahmen, Aufgaben, Tafel, exportieren, Kalender, POA&M, CSV
 command-find-exercise = Planspiel, Szenario, Notfallübung, Simulation, Ransomware, Krise, testen
 command-find-report = exportieren, PDF, Word, Excel, HTML, CSV, JSON, drucken, speichern, herunterladen
-command-find-people = Mitglieder, Benutzer, Geräte, Person umbenennen, Gerät umbenennen, Rollen, Netz, Bündel importieren, Bündel exportieren, USB, per E-Mail fragen, Mail, Erinnerung, Gast, ohne Muster, Antworten importieren
+command-find-people = Mitglieder, Benutzer, Geräte, Person umbenennen, Gerät umbenennen, Rollen, Netz, Bündel importieren, Bündel exportieren, USB, per E-Mail fragen, Mail, Erinnerung, Gast, ohne Muster, Antworten importieren, Sicherung schreiben, Backup
 command-find-room = QR-Code, Besprechung, Beamer, Workshop, Gäste, Handy
 command-find-settings = Optionen, Sprache, Design, Schriftgröße, Deutsch, Englisch
 command-find-do-find = suchen, filtern

@@ -181,6 +181,7 @@ explain-removed = { $who } hat { $name } entfernt
 explain-revoked-own = { $who } hat das eigene Gerät „{ $device }“ gesperrt
 explain-revoked = { $who } hat das Gerät „{ $device }“ von { $of } gesperrt
 explain-revoked-unknown = { $who } hat ein unbekanntes Gerät gesperrt
+explain-revoked-stand-in = { $who } hat das Erfassen für den Gast { $name } auf einem Gerät beendet
 explain-out-of-team = { $who } hat { $name } aus dem Team genommen
 explain-into-team = { $who } hat { $name } dem Team „{ $team }“ zugeordnet
 explain-newer = { $who } hat etwas getan, das eine neuere Version von Muster braucht

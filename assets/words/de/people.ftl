@@ -1,7 +1,7 @@
 # people
 
 people-title = Personen & Sync
-people-subtitle = Was jedes Gerät nach eigener Angabe hat. Offline zu sein ist normal; nichts geht dadurch verloren.
+people-subtitle = Was jedes Gerät nach eigener Angabe hat. Offline zu sein ist normal; Änderungen sind hier gespeichert.
 people-under-way = Ein Abgleich läuft gerade
 people-sync-now = Jetzt abgleichen
 people-invite = Jemanden einladen
@@ -16,6 +16,7 @@ people-guest-why-not = Gäste fügen nur Moderation und Leitung hinzu
 people-guest-device = Hat kein Gerät. Antworten erfassen Sie auf der Seite „Antworten“ unter „Antworten für“.
 people-guest-role = Braucht Muster auf einem eigenen Gerät
 people-recorded-by = erfasst von { $names }
+people-recorded-by-any = antwortet über die Moderation
 people-words-title = Wörter jedes Geräts
 people-words-about = Einander vorlesen: sind sie gleich, steht niemand dazwischen.
 people-requests = Möchte beitreten
@@ -83,7 +84,7 @@ people-has-guest = Gast
 people-has-gone = Nicht mehr dabei
 people-device-here = dieses Gerät
 people-device-has-everything = { $there }, hat alles
-people-mine-alone = Noch niemand sonst ist hier; alles ist nur auf diesem Gerät. Ein Bündel als Sicherung schreiben.
+people-mine-alone = Es gibt noch kein anderes Gerät; alles ist nur auf diesem. Ein Bündel als Sicherung schreiben.
 people-mine-everywhere = Alles von hier ist auf mindestens einem anderen Gerät.
 people-mine-only-here = { $n ->
     [one] { $n } Änderung ist nur auf diesem Gerät.
@@ -194,14 +195,13 @@ people-remove-button = Jetzt entfernen
 people-revoke-title-me = Eigenes Gerät „{ $device }“ sperren?
 people-revoke-title = „{ $device }“ von { $name } sperren?
 people-revoke-reads = Was darauf ist, bleibt lesbar für alle, die es haben. Neues ist dort nicht lesbar.
-people-revoke-wrote =
-    Was es schrieb, zählt, soweit es hier, bei Leitung oder Moderation angekommen und auf einem anderen Gerät lesbar ist.
+people-revoke-wrote = Was es schrieb und hier schon zu sehen ist, bleibt und zählt.
 people-revoke-only-me = Es ist das einzige eigene Gerät. „Neu einladen“ holt zurück, mit allem, was war.
 people-revoke-only = Es ist das einzige Gerät von { $name }. „Neu einladen“ holt zurück, mit allem, was war.
 people-revoke-here = Es ist dieses Gerät hier.
 people-remove-sealed = Nur Geräte von { $name } können die Antworten dieser Person in „{ $review }“ öffnen. Zuerst aufdecken und mit ihnen abgleichen, sonst zählen diese Antworten nie.
 people-unsynced = Zurzeit ist kein anderes Gerät verbunden. Zuerst abgleichen, damit alle Antworten hier sind.
-people-revoke-undo = Es kommt nie zurück; derselbe Rechner kann als neues Gerät wieder beitreten.
+people-revoke-undo = Die Sperre ist endgültig; derselbe Rechner kann aber als neues Gerät wieder beitreten.
 people-revoke-button = Jetzt sperren
 people-back-title = { $name } neu einladen?
 people-back-means = Wenn alle Geräte verloren sind: { $name } kommt zurück wie zuvor, mit allen Antworten.

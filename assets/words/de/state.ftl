@@ -3,7 +3,8 @@
 state-saved = Hier gespeichert
 state-saving = Wird gespeichert
 state-read-only = Nur lesen: { $why }
-state-nobody-else = noch niemand sonst hier
+state-nobody-else = noch kein anderes Gerät
+state-own-devices = nur eigene Geräte
 state-network-off = Netz aus
 state-nobody-connected = niemand verbunden
 state-go-out-later = { $n ->

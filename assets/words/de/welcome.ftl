@@ -37,5 +37,21 @@ welcome-restore-choose-first = Zuerst eine Sicherung wählen oder eine Adresse e
 welcome-restore-button = Wiederherstellen
 welcome-restoring = Wird wiederhergestellt …
 welcome-restored = Der Arbeitsbereich ist wiederhergestellt
+welcome-restored-holds = Inhalt: { $people }, { $reviews }, { $answers } und { $files }
+welcome-restored-files =
+    { $n ->
+        [one] { $n } angehängte Datei
+       *[other] { $n } angehängte Dateien
+    }
+welcome-restored-latest = Die letzte Änderung in dieser Kopie ist vom { $time }
+welcome-restored-missing =
+    { $n ->
+        [one] { $n } angehängte Datei fehlt noch
+       *[other] { $n } angehängte Dateien fehlen noch
+    }
+welcome-restored-missing-sync = Mit den anderen abgleichen oder zusätzlich eine andere Sicherung wiederherstellen
+welcome-restored-missing-alone = Gibt es eine andere Sicherung, auch diese wiederherstellen
+welcome-restored-code = Derselbe Wiederherstellungscode gilt weiter. Ein neues Bündel als Sicherung schreiben
+welcome-restored-next-alone = Ist das frühere Gerät verloren: unter Personen & Sync sperren
 welcome-restored-next = Ist das frühere Gerät verloren: mit den anderen abgleichen, dann unter Personen & Sync sperren
 welcome-example-being-made = Das Beispiel wird auf diesem Computer angelegt: eine halbe Minute

@@ -98,7 +98,7 @@ command-key-alt = Alt
 
 # Words that commands are also found by.
 
-command-find-welcome = start, begin, new workspace
+command-find-welcome = start, begin, new workspace, restore a backup
 command-find-home = workspaces, clients, switch, rename, delete workspace
 command-find-join = invitation, code, import ticket
 command-find-overview = status, progress, reveal, close review, deadline
@@ -117,7 +117,7 @@ command-find-targets = goals, baseline, gap analysis, short form
 command-find-plan = actions, tasks, measures, board, export, calendar, POA&M, CSV
 command-find-exercise = tabletop exercise, scenario, drill, simulation, ransomware, crisis, test
 command-find-report = export, PDF, Word, Excel, HTML, CSV, JSON, print, save, download
-command-find-people = members, users, devices, rename person, rename device, roles, network, import bundle, export bundle, USB, ask by mail, e-mail, reminder, guest, somebody without Muster, import replies
+command-find-people = members, users, devices, rename person, rename device, roles, network, import bundle, export bundle, USB, ask by mail, e-mail, reminder, guest, somebody without Muster, import replies, write a backup
 command-find-room = QR code, meeting, projector, workshop, guests, mobile
 command-find-settings = preferences, options, language, theme, font size, German, English
 command-find-do-find = search, filter

@@ -178,6 +178,7 @@ explain-removed = { $who } removed { $name }
 explain-revoked-own = { $who } revoked their own device “{ $device }”
 explain-revoked = { $who } revoked the device “{ $device }” of { $of }
 explain-revoked-unknown = { $who } revoked an unknown device
+explain-revoked-stand-in = { $who } stopped a device from recording for the guest { $name }
 explain-out-of-team = { $who } removed { $name } from their team
 explain-into-team = { $who } added { $name } to the team “{ $team }”
 explain-newer = { $who } did something that needs a newer version of Muster

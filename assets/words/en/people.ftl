@@ -1,7 +1,7 @@
 # people
 
 people-title = People & sync
-people-subtitle = The sync status each device last reported. Working offline is normal and loses nothing.
+people-subtitle = The sync status each device last reported. Working offline is normal: changes are saved here.
 people-under-way = A sync is in progress
 people-sync-now = Sync now
 people-invite = Invite people
@@ -16,6 +16,7 @@ people-guest-why-not = Only facilitators and owners can add guests
 people-guest-device = Has no device. Choose “Answering for” on the Answer page to record answers.
 people-guest-role = Needs Muster on a device of their own
 people-recorded-by = recorded by { $names }
+people-recorded-by-any = answers through a facilitator
 people-words-title = Verification words
 people-words-about = Read them to each other. If they match, the connection isn't intercepted.
 people-requests = Join requests
@@ -83,7 +84,7 @@ people-has-guest = Guest
 people-has-gone = No longer a member
 people-device-here = this device
 people-device-has-everything = { $there }, has everything
-people-mine-alone = There are no other members yet; everything is on this device only. Write a bundle as a backup.
+people-mine-alone = There are no other devices yet; everything is on this device only. Write a bundle as a backup.
 people-mine-everywhere = All your changes are on at least one other device.
 people-mine-only-here = { $n ->
     [one] { $n } of your changes is only on this device.
@@ -194,8 +195,7 @@ people-remove-button = Remove now
 people-revoke-title-me = Revoke your device “{ $device }”?
 people-revoke-title = Revoke “{ $device }” of { $name }?
 people-revoke-reads = Data already on the device stays readable there. It can't read future changes.
-people-revoke-wrote =
-    Its changes count if they have reached this device, an owner or a facilitator, and another device can read them.
+people-revoke-wrote = What it wrote and you can already see here stays and counts.
 people-revoke-only-me = This is your only device. “Invite again” lets a member return with the same identity.
 people-revoke-only = This is the only device of { $name }. “Invite again” lets a member return with the same identity.
 people-revoke-here = This is the device you are using.

@@ -3,7 +3,8 @@
 state-saved = Saved here
 state-saving = Saving
 state-read-only = Read-only: { $why }
-state-nobody-else = no other members yet
+state-nobody-else = no other devices yet
+state-own-devices = only your own devices
 state-network-off = network off
 state-nobody-connected = nobody connected
 state-go-out-later = { $n ->

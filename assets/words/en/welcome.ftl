@@ -37,5 +37,21 @@ welcome-restore-choose-first = Choose a backup or enter an address first
 welcome-restore-button = Restore
 welcome-restoring = Restoring…
 welcome-restored = The workspace is restored
+welcome-restored-holds = It holds { $people }, { $reviews }, { $answers } and { $files }
+welcome-restored-files =
+    { $n ->
+        [one] { $n } attached file
+       *[other] { $n } attached files
+    }
+welcome-restored-latest = The latest change in this copy is from { $time }
+welcome-restored-missing =
+    { $n ->
+        [one] { $n } attached file isn't here yet
+       *[other] { $n } attached files aren't here yet
+    }
+welcome-restored-missing-sync = Sync with a colleague, or restore another backup too
+welcome-restored-missing-alone = If you have another backup, restore it too
+welcome-restored-code = The same recovery code keeps working. Write a new bundle as a backup
+welcome-restored-next-alone = If your earlier device is lost, revoke it under People & sync
 welcome-restored-next = If your earlier device is lost, sync with your colleagues, then revoke it under People & sync
 welcome-example-being-made = Creating the example on this computer: about 30 seconds

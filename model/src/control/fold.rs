@@ -246,6 +246,7 @@ fn read_operation(
         op: id,
         at: entry.body.at,
         by,
+        device: entry.author,
         what,
         reject_reason: verdict.err(),
     });

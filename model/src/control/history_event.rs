@@ -97,6 +97,8 @@ pub enum EventKind {
     /// Revoked a device: its name, and the name of its member unless that is the author.
     Revoked(String, Option<String>),
     RevokedUnknown,
+    /// Revoked a stand-in device of the guest of this name.
+    RevokedStandIn(String),
     /// Removed a member from their team.
     LeftTeam(String),
     /// Added a member to a team.

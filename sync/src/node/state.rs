@@ -100,6 +100,13 @@ pub struct SyncState {
     pub exchanges: Arc<Vec<ExchangeRecord>>,
 }
 
+impl SyncState {
+    /// Returns whether there is another device to sync with than `device`.
+    pub fn has_peer_besides(&self, device: DeviceId) -> bool {
+        self.peers.keys().any(|it| *it != device)
+    }
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct FileAvailability {
     pub status: FileStatus,

@@ -304,6 +304,7 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
             // Each workspace was founded two hours before the previous one.
             at: Timestamp(NOW.0 - u64::from(number) * 7_200_000),
             by: None,
+            device: DeviceId::from_bytes([9; 32]),
             what: muster_model::control::history_event::HistoryEvent {
                 who: None,
                 kind: EventKind::Founded("Northwind".to_owned()),

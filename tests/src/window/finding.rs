@@ -48,6 +48,17 @@ fn the_palette_finds_pages_by_synonym_and_also_questions_people_and_reviews() {
 }
 
 #[test]
+fn the_palette_finds_writing_and_restoring_a_backup() {
+    for (query, screen) in
+        [("write a backup", Screen::People), ("restore a backup", Screen::Welcome)]
+    {
+        let mut window = open_page(TestReview::with_disagreements(), Screen::Overview);
+        open_first_result(&mut window, query);
+        assert_eq!(window.state().state().screen, screen, "{query}");
+    }
+}
+
+#[test]
 fn the_palette_leads_to_the_reading_as_another_framework() {
     for query in ["read as", "crosswalk", "CSF", "ISO"] {
         let mut window = open_page(TestReview::with_disagreements(), Screen::Overview);

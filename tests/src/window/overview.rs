@@ -291,6 +291,7 @@ fn the_details_list_the_history_and_changes_without_effect() {
     let mut test_review = blind();
     test_review.workspace.events.push(HistoryLine {
         op: EnvelopeId::from_bytes([9; 32]),
+        device: test_review.workspace.device,
         at: Timestamp(NOW.0 - 120_000),
         by: test_review.workspace.me,
         what: HistoryEvent {
@@ -436,6 +437,7 @@ fn a_reveal_by_another_member_shows_a_message_and_is_listed_under_messages() {
     let what = HistoryEvent { who, kind };
     after.workspace.events.push(HistoryLine {
         op: EnvelopeId::from_bytes([9; 32]),
+        device: after.workspace.device,
         at: NOW,
         by,
         what,

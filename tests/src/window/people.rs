@@ -286,7 +286,7 @@ fn a_workspace_with_one_member_says_that_nobody_else_is_there() {
     let (window, _) = open_page(node_state(workspace, NetworkMode::Off, |_| {}));
     assert!(shows(
         &window,
-        "There are no other members yet; everything is on this device only. Write a bundle as a backup."
+        "There are no other devices yet; everything is on this device only. Write a bundle as a backup."
     ));
 }
 
@@ -366,6 +366,32 @@ fn the_only_owner_can_neither_leave_nor_step_down() {
     for lower_role in ["Observer: ", "Respondent: ", "Facilitator: "] {
         let choice = window.get_by_label_contains(lower_role);
         assert!(choice.accesskit_node().is_disabled(), "{lower_role}");
+    }
+}
+
+#[test]
+fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
+    for (people, is_advised) in [(&PEOPLE[..2], false), (&PEOPLE[..], true)] {
+        let workspace = fake_node::workspace(1, "Northwind Hospitals", people);
+        let offline = |member: &muster_model::workspace::Member| {
+            let peer = muster_sync::node::state::PeerDevice {
+                member: member.id,
+                online: false,
+                last_seen: None,
+                has_everything: false,
+                lacks: 0,
+                transport: None,
+                last_disconnect: None,
+            };
+            (member.devices[0].device, peer)
+        };
+        let others = || workspace.members.values().filter(|it| Some(it.id) != workspace.me);
+        let set_peers = |sync: &mut SyncState| sync.peers = others().map(offline).collect();
+        let (mut window, _) = open_page(node_state(workspace.clone(), NetworkMode::Off, set_peers));
+        press_anywhere(&mut window, "Show more about Jonas Weber");
+        press_anywhere(&mut window, "Revoke Laptop of Jonas Weber");
+        assert!(shows_text(&window, "already see here stays and counts"));
+        assert_eq!(shows_text(&window, "Sync first"), is_advised);
     }
 }
 
@@ -471,7 +497,7 @@ fn a_device_that_another_member_admitted_for_the_user_is_offered_for_approval() 
         .marks
         .insert(card.device, DeviceMark::new(me, &card, MarkReason::AdmittedBy(other), NOW));
     let (mut window, fake_node) = open_page(node_state(workspace, NetworkMode::Lan, |_| {}));
-    assert!(super::shows_text(&window, "admitted the device “spare”"));
+    assert!(shows_text(&window, "admitted the device “spare”"));
     press(&mut window, "Approve spare");
     assert!(fake_node.requested()[0].contains("ApproveDevice"), "{:?}", fake_node.requested());
 }

@@ -281,7 +281,7 @@ fn the_palette_does_not_move_during_typing() {
 
 /// Text at the top of the page People & sync.
 const PEOPLE_SUBTITLE: &str =
-    "The sync status each device last reported. Working offline is normal and loses nothing.";
+    "The sync status each device last reported. Working offline is normal: changes are saved here.";
 
 #[test]
 fn a_page_opens_at_its_top_in_each_workspace() {

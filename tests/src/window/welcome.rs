@@ -16,7 +16,7 @@ use muster_sync::{
 
 use super::{
     fake_node::{self, NO_REQUESTS},
-    go_to, open, press, press_key, reply, shows, type_into,
+    go_to, open, press, press_anywhere, press_key, reply, shows, shows_text, type_into,
     typing::field_value,
 };
 
@@ -116,6 +116,22 @@ fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
     assert_eq!(window.state().state().workspace, Some(workspace));
     assert!(shows(&window, "The workspace is restored"));
+    for text in ["It holds ", "The same recovery code keeps working", "sync with your colleagues"] {
+        assert!(shows_text(&window, text), "{text}");
+    }
+}
+
+#[test]
+fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    press_anywhere(&mut window, "Restore a backup");
+    assert!(shows(&window, "Choose a bundle"));
+    let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
+    let (workspace, mode) = (restored.id, muster_sync::node::command::NetworkMode::Off);
+    fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
+    assert!(shows_text(&window, "is lost, revoke it") && !shows_text(&window, "colleagues"));
 }
 
 #[test]

@@ -136,8 +136,13 @@ async fn sync_before_removal(
     };
     Some(format!(
         "{reason}. What {author} wrote and neither this device nor an owner or facilitator has received yet will not \
-         count: sync first"
+         count"
     ))
+}
+
+/// Adds the remedy to a warning from [`sync_before_removal`], for a user who hasn't decided yet.
+fn advise_sync(warning: &str) -> String {
+    format!("{warning}: sync first")
 }
 
 /// Removes a member.
@@ -158,7 +163,9 @@ pub(super) async fn remove_member(
     let member = find::member_to_remove(workspace, who)?;
     let confirmation = match consent {
         UserConsent::Given => Ok(()),
-        UserConsent::Missing => Err(ask_to_remove(workspace, member, warning.clone())),
+        UserConsent::Missing => {
+            Err(ask_to_remove(workspace, member, warning.as_deref().map(advise_sync)))
+        }
     };
     check_clock(workspace, &Edit::Remove(member.id), consent, confirmation, out)?;
     if let Some(warning) = warning {
@@ -210,6 +217,7 @@ pub(super) async fn remove_with_answers(
         ));
     };
     if let Some(warning) = warning {
+        let warning = if consent == UserConsent::Missing { advise_sync(&warning) } else { warning };
         out.note(format!("{warning}."))?;
     }
     let headline = match member.removed {
@@ -283,10 +291,13 @@ pub(super) async fn revoke_device(
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let (member, card) = find::device_to_revoke(workspace, which)?;
+    let warning = warning.filter(|_| synced.sync.has_peer_besides(card.device));
     let (name, whose) = (&card.name, owner_phrase(workspace, member));
     let confirmation = match consent {
         UserConsent::Given => Ok(()),
-        UserConsent::Missing => Err(ask_to_revoke(&synced, member, card, warning.clone())),
+        UserConsent::Missing => {
+            Err(ask_to_revoke(&synced, member, card, warning.as_deref().map(advise_sync)))
+        }
     };
     check_clock(workspace, &Edit::RevokeDevice(card.device), consent, confirmation, out)?;
     if let Some(warning) = warning {
@@ -321,9 +332,10 @@ fn ask_to_revoke(
     let seen = seen.map(|it| format!(", last seen {},", local_time::format_minute(it)));
     let seen = seen.unwrap_or_default();
     let remedy = format!(
-        "What is on it stays readable to whoever has it.{this_device_note}{last_device_note} Nothing new can be read there, and what it wrote \
-         counts only as far as it has arrived here or at an owner's or facilitator's device, and another device can read \
-         it.{warning} It can't come back. To go on, use --yes"
+        "What is on it stays readable to whoever has it.{this_device_note}{last_device_note} Nothing new can be read \
+         there. {}{warning} {} To go on, use --yes",
+        tr!("people-revoke-wrote"),
+        tr!("people-revoke-undo")
     );
     Failure::decision(format!("“{name}” {whose}{seen} would be revoked"), remedy)
 }

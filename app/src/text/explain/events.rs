@@ -49,6 +49,7 @@ pub(crate) fn describe_event(it: &HistoryEvent) -> String {
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
         Kind::Revoked(device, of) => describe_revoked_device(who, device, of.as_deref()),
         Kind::RevokedUnknown => tr!("explain-revoked-unknown", who = who),
+        Kind::RevokedStandIn(name) => tr!("explain-revoked-stand-in", who = who, name = name),
         Kind::LeftTeam(name) => tr!("explain-out-of-team", who = who, name = name),
         Kind::JoinedTeam(name, it) => tr!("explain-into-team", who = who, name = name, team = it),
         Kind::Renamed { what, from, to } => {
@@ -139,6 +140,7 @@ fn describe_review_event(who: &str, kind: &Kind) -> String {
         | Kind::Removed(_)
         | Kind::Revoked(..)
         | Kind::RevokedUnknown
+        | Kind::RevokedStandIn(_)
         | Kind::LeftTeam(_)
         | Kind::JoinedTeam(..)
         | Kind::Recovered(_)

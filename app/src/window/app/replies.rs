@@ -1,6 +1,9 @@
 //! Handles the replies of the node.
 
-use muster_sync::node::command::{CommandReply, SyncSummary};
+use muster_sync::node::{
+    command::{CommandReply, SyncSummary},
+    state::SyncedWorkspace,
+};
 
 use super::App;
 use crate::{
@@ -8,6 +11,7 @@ use crate::{
         advice::{self, Advice},
         explain,
         i18n::tr,
+        restore::RestoreSummary,
         screen::Screen,
     },
     window::{
@@ -19,6 +23,18 @@ use crate::{
         },
     },
 };
+
+/// Describes a restored workspace and the next steps.
+fn describe_restored(synced: &SyncedWorkspace) -> String {
+    let summary = RestoreSummary::new(synced);
+    let mut sentences = summary.sentences();
+    sentences.push(if summary.has_colleagues {
+        tr!("welcome-restored-next").to_owned()
+    } else {
+        tr!("welcome-restored-next-alone").to_owned()
+    });
+    sentences.join(". ")
+}
 
 impl App {
     /// Handles the reply to a request: shows a message or stores the result for the page, then runs the undo and redo
@@ -74,12 +90,9 @@ impl App {
             self.state.requests.clear(&purpose);
             self.drafts.restore = None;
             self.state.open(*workspace);
-            self.state.toasts.show(
-                ToastKind::Done,
-                tr!("welcome-restored"),
-                tr!("welcome-restored-next"),
-                now,
-            );
+            let synced = self.node_state.workspaces.get(workspace);
+            let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
+            self.state.toasts.show(ToastKind::Done, tr!("welcome-restored"), &text, now);
             return;
         }
         if purpose == RequestPurpose::Create {

@@ -127,7 +127,7 @@ fn draw_timeline(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
         tr!("history-timeline"),
         |_| {},
         |ui| {
-            let events = workspace.events.iter().filter(|it| news::is_listed(workspace, it));
+            let events = workspace.events.iter().filter(|it| news::is_listed(it));
             let events: Vec<&HistoryLine> = events.collect();
             let count = events.len();
             let most = if *shows_all { count } else { MAX_EVENTS };

@@ -23,7 +23,7 @@ use crate::{
     },
 };
 
-use super::{PageContext, correct};
+use super::{PageContext, correct, welcome::restore};
 use data::{HomePage, WorkspaceCard, WorkspaceStatus};
 
 /// Open dialogs on Home.
@@ -98,8 +98,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             feedback::error_card(ui, &headline, &remedy, None);
             ui.add_space(theme::XS);
         }
+        restore::draw_button(ui, cx);
     });
     cx.intents.extend(intents);
+    restore::ui(ui, cx);
     draw_removal_dialog(ui, cx, &home);
     draw_unlock_dialog(ui, cx, &home);
 }

@@ -1,7 +1,7 @@
 //! Welcome: create a workspace, join one, restore one, or open the example.
 
 pub mod data;
-mod restore;
+pub(super) mod restore;
 
 use egui::Ui;
 use muster_sync::node::command::NodeCommand;
@@ -40,10 +40,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         draw_other_ways(ui, cx);
         draw_example_progress(ui, cx);
         ui.add_space(theme::S);
-        let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
-        if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
-            cx.drafts.restore = Some(RestoreDraft::default());
-        }
+        restore::draw_button(ui, cx);
         ui.add_space(theme::S);
         ui.horizontal(|ui| {
             text::icon(ui, icon::LOCK);

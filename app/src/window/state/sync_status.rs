@@ -28,7 +28,9 @@ pub fn status_line(
     }
     let others = other_people(workspace, sync);
     if others.is_empty() {
-        parts.push(tr!("state-nobody-else").to_owned());
+        let devices =
+            if sync.peers.is_empty() { tr!("state-nobody-else") } else { tr!("state-own-devices") };
+        parts.push(devices.to_owned());
         return parts.join(" · ");
     }
     if sync.mode == NetworkMode::Off {
@@ -197,7 +199,7 @@ mod tests {
 
     #[test]
     fn a_sole_member_is_not_told_that_the_network_is_off() {
-        check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · no other members yet"]);
+        check(&["Me"], "", NetworkMode::Off, 9, &expect!["Saved here · no other devices yet"]);
     }
 
     #[test]

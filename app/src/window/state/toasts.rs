@@ -69,8 +69,10 @@ const MAX_MESSAGES: usize = 200;
 const SHOWN_SECONDS: f64 = 8.0;
 /// Least time until the next frame that hides a message, so that rounding causes no series of frames.
 const MIN_WAIT_SECONDS: f64 = 0.05;
-/// Seconds for a message that offers to open a file.
-const SHOWN_SECONDS_WITH_FILE: f64 = 30.0;
+/// Seconds for a message that is long or offers to open a file.
+const SHOWN_SECONDS_LONG: f64 = 30.0;
+/// Length of a remedy, in bytes, above which the message counts as long.
+const MAX_SHORT_REMEDY: usize = 200;
 
 impl ToastMessage {
     fn is_listed_in(&self, shown: Option<WorkspaceId>) -> bool {
@@ -116,7 +118,8 @@ impl ToastList {
         let id = self.next_id;
         self.next_id += 1;
         let seconds = match offer {
-            ToastOffer::File(_) => SHOWN_SECONDS_WITH_FILE,
+            ToastOffer::File(_) => SHOWN_SECONDS_LONG,
+            ToastOffer::Nothing if text.remedy.len() > MAX_SHORT_REMEDY => SHOWN_SECONDS_LONG,
             ToastOffer::Nothing | ToastOffer::Undo => SHOWN_SECONDS,
         };
         let until = (kind != ToastKind::Error).then_some(now + seconds);

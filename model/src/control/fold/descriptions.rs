@@ -160,7 +160,12 @@ impl EventDescriber<'_> {
 
     fn describe_revocation(&self, device: DeviceId) -> EventKind {
         let name = self.device_name(device);
+        let former = self.control.former.get(&device).map(|it| &it.card);
+        let card = self.control.device_card(&device).or(former);
         match self.control.member_id_of(&device) {
+            Some(member) if card.is_some_and(|it| it.recorder.is_some()) => {
+                EventKind::RevokedStandIn(self.member_name(member))
+            }
             Some(member) if Some(member) != self.author => {
                 EventKind::Revoked(name, Some(self.member_name(member)))
             }

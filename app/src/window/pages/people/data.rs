@@ -27,7 +27,7 @@ use crate::{
         explain,
         i18n::tr,
         labels::{self, PersonLabel},
-        marked_devices, remarks,
+        marked_devices, recording, remarks,
     },
     window::{pages::rights, state::sync_status},
 };
@@ -147,7 +147,7 @@ pub enum Presence {
     Online(Option<Transport>),
     /// Not connected now. Holds the time since the last connection, as text.
     Seen(String),
-    /// A guest. Holds the names of the members who record the guest's answers.
+    /// A guest. Holds the phrase that names the members who record their answers.
     RecordedBy(String),
     /// Never connected to this device.
     Never,
@@ -344,7 +344,7 @@ impl Presence {
             Self::Here => tr!("people-here").to_owned(),
             Self::Online(transport) => describe_online(*transport),
             Self::Seen(ago) => tr!("people-seen", ago = ago),
-            Self::RecordedBy(names) => tr!("people-recorded-by", names = names),
+            Self::RecordedBy(text) => text.clone(),
             Self::Never => tr!("people-never").to_owned(),
         }
     }
@@ -376,9 +376,7 @@ fn person_presence(
     now: Timestamp,
 ) -> Presence {
     if member.guest {
-        let names = workspace.recorders(member);
-        let names: Vec<&str> = names.iter().map(|it| it.name.as_str()).collect();
-        return Presence::RecordedBy(labels::join_names(&names));
+        return Presence::RecordedBy(recording::describe_recorders(workspace, member));
     }
     if let Some(online) = peers(sync, member).find(|it| it.online) {
         return Presence::Online(online.transport);
@@ -457,7 +455,7 @@ fn device_row(
 }
 
 fn describe_own_changes(workspace: &Workspace, sync: &SyncState) -> String {
-    if workspace.members.len() <= 1 && sync.peers.is_empty() {
+    if workspace.is_only_on_this_device() {
         return tr!("people-mine-alone").to_owned();
     }
     match sync.only_here {

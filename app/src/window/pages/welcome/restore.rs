@@ -96,8 +96,16 @@ fn has_passphrase(bundle: &LockedBundle) -> bool {
     bundle.cover.lock_kind == LockKind::Passphrase
 }
 
+/// Draws the button that opens the dialog.
+pub(in crate::window::pages) fn draw_button(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let button = Button::ghost(tr!("welcome-restore")).icon(icon::LIFE_BUOY);
+    if button.why_not(cx.state.read_only.as_deref()).ui(ui).clicked() {
+        cx.drafts.restore = Some(RestoreDraft::default());
+    }
+}
+
 /// Draws the dialog, if it is open.
-pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+pub(in crate::window::pages) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let Some(draft) = &mut cx.drafts.restore else { return };
     if let Some(outcome) = draft.opening.as_ref().and_then(BackgroundTask::result) {
         draft.opening = None;

@@ -177,6 +177,7 @@ fn read_slowly(
             op: entry.id,
             at: entry.body.at,
             by,
+            device: entry.author,
             what,
             reject_reason: verdict.err(),
         });

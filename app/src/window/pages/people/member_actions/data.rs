@@ -147,10 +147,10 @@ impl MemberAction {
     }
 
     /// Returns a warning if a member or device is to be removed while no other device is connected. Their changes that
-    /// haven't reached this device would stop counting.
+    /// haven't reached this device would stop counting. There is none if the only other device is being revoked.
     pub fn unsynced_warning(self, sync: &SyncState) -> Option<&'static str> {
-        let removes =
-            matches!(self, Self::Remove(_) | Self::RemoveWithAnswers(_) | Self::RevokeDevice(_));
+        let removes = matches!(self, Self::Remove(_) | Self::RemoveWithAnswers(_))
+            || matches!(self, Self::RevokeDevice(it) if sync.has_peer_besides(it));
         let is_alone = !sync.peers.is_empty() && !sync.peers.values().any(|it| it.online);
         (removes && is_alone).then_some(tr!("people-unsynced"))
     }
