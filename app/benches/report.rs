@@ -193,6 +193,9 @@ pub(crate) fn workspace(framework: &Arc<Framework>, people: u16) -> Workspace {
         own_sealed_answers: BTreeMap::new(),
         answers_only_on_old_device: BTreeMap::new(),
         sign_offs: BTreeMap::new(),
+        marks: BTreeMap::new(),
+        waiting_recoveries: Vec::new(),
+        names_over_time: BTreeMap::new(),
     }
 }
 
@@ -223,6 +226,11 @@ fn review(framework: &Framework, assessment: AssessmentId, people: u16) -> Revie
         inputs_hash: "00".repeat(32),
         fingerprint: "AAAA-BBBB-CCCC-DDDD".to_owned(),
         lanes,
+        late_submissions: BTreeSet::new(),
+        amendments: Vec::new(),
+        opened_early: BTreeSet::new(),
+        withdrawn_on: BTreeSet::new(),
+        fixed_names: None,
         board: BoardView::default(),
         result: Some(Arc::new(score_review(framework, &inputs))),
         disagreements: disagreement::find_disagreements(framework, &inputs).into(),

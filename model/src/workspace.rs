@@ -68,6 +68,8 @@ pub struct Workspace {
     pub marks: BTreeMap<DeviceId, DeviceMark>,
     /// Devices that presented a replaced recovery code, and wait for a confirmation.
     pub waiting_recoveries: Vec<WaitingRecovery>,
+    /// Every name that a renamed member has had.
+    pub names_over_time: BTreeMap<MemberId, Vec<String>>,
     /// Frameworks whose packs are here.
     pub frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
     pub assessments: BTreeMap<AssessmentId, Assessment>,
@@ -380,6 +382,10 @@ pub struct Review {
     pub late_submissions: BTreeSet<MemberId>,
     /// Accepted late submissions and excluded answers. A member with excluded answers has no lane and no assignments.
     pub amendments: Vec<Amendment>,
+    /// Members whose answers to a strict review were opened by another reveal than the one that counts.
+    pub opened_early: BTreeSet<MemberId>,
+    /// Devices that took an answer back, also the last answer of a member who then has no lane.
+    pub withdrawn_on: BTreeSet<DeviceId>,
     /// Names and titles at the first signature or the closing; `None` until then.
     pub fixed_names: Option<Arc<FixedNames>>,
     /// Shared decisions.

@@ -1,4 +1,4 @@
-//! An owner can admit a device for another member. That never goes unnoticed, and opens no strict review.
+//! An owner can admit a device for another member, undo a reveal or swap names. None of that goes unnoticed.
 
 use crate::devices::{Device, Team};
 
@@ -52,7 +52,8 @@ fn a_device_that_an_owner_admitted_reads_nothing_early_and_the_report_names_it()
     ana.ok(&["--offline", "members", "revoke-device", "spare", "--yes"]);
     ben.sync_with(ana);
 
-    let sentence = "Answers and the signature of Ben came from a device that Ana admitted";
+    assert!(ana.report().contains("The signature of Ben came from a device that Ana admitted"));
+    let sentence = "Answers of Ben came from a device that Ana admitted";
     for format in ["md", "html", "json"] {
         let report = ana.ok(&["report", "--format", format, "--out", "-"]);
         assert!(report.contains(sentence), "{format}: {report}");
@@ -86,4 +87,77 @@ fn a_device_that_its_member_approves_reads_their_answers_and_loses_its_mark() {
     }
     assert!(reads_note(&spare, "S1") && reads_note(&spare, "S2"));
     assert!(!reads_note(ana, "S1") && !spare.report().contains("that Ana admitted"));
+}
+
+#[test]
+fn taking_back_all_answers_of_another_member_is_named_in_the_report() {
+    let (team, spare) = admit_device_for_ben();
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["assign", "Ben", "all", "--remove"]);
+    for question in ["S1", "S2"] {
+        spare.ok(&["answer", question, "--clear"]);
+    }
+    spare.ok(&["--offline", "submit"]);
+    spare.sync_with(ana);
+    ana.ok(&["review", "reveal", "--yes"]);
+    for device in [ben, &spare] {
+        device.sync_with(ana);
+    }
+    let report = ana.report();
+    assert!(
+        report.contains("Answers of Ben were taken back from a device that Ana admitted"),
+        "{report}"
+    );
+}
+
+#[test]
+fn a_reveal_that_an_owner_undoes_is_named_in_the_report() {
+    let team = Team::new(&["--strict"]);
+    let Team { ana, ben, .. } = &team;
+    let phone = ana.add_phone();
+    ben.ok(&["answer", "S1", "1", "--note", NOTE]);
+    ben.ok(&["--offline", "submit"]);
+    ben.sync_with(ana);
+    phone.sync_with(ana);
+    let honest = team.copy();
+    phone.ok(&["review", "reveal", "--yes"]);
+    ben.ok(&["bundle", "import", &phone.export_bundle("reveal.bundle")]);
+    phone.ok(&["bundle", "import", &ben.export_bundle("key.bundle")]);
+    assert!(reads_note(&phone, "S1"));
+    ana.ok(&["--offline", "members", "revoke-device", "phone", "--yes"]);
+    for (team, was_opened) in [(&team, true), (&honest, false)] {
+        team.ana.ok(&["review", "reveal", "--yes"]);
+        team.ben.sync_with(&team.ana);
+        let report = team.ana.report();
+        assert_eq!(
+            report.contains("Answers of Ben could be read before the reveal"),
+            was_opened,
+            "{report}"
+        );
+        assert_eq!(report.contains("nobody, not even facilitators"), !was_opened, "{report}");
+    }
+}
+
+#[test]
+fn signing_under_a_borrowed_name_is_named_in_the_report() {
+    let team = Team::new(&[]);
+    let Team { ana, ben, .. } = &team;
+    ben.ok(&["answer", "S1", "1", "--note", NOTE]);
+    ben.sync_with(ana);
+    let swap = || {
+        for (from, to) in [("Ben", "Third"), ("Ana", "Ben"), ("Third", "Ana")] {
+            ana.ok(&["members", "rename", from, to]);
+        }
+    };
+    ana.ok(&["members", "rename", "Cleo", "Cleo Brandt"]);
+    assert!(!ana.report().contains("has also belonged"));
+    swap();
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&["sign", "--yes"]);
+    swap();
+    let report = ana.report();
+    assert!(
+        report.contains("The name “Ben” has also belonged to the member who is called “Ana” here"),
+        "{report}"
+    );
 }

@@ -41,10 +41,6 @@ fn can_read(device: &Device, note: &str) -> bool {
     device.run(&["history", "--question", QUESTION, "--early"]).out.contains(note)
 }
 
-fn workspace_id(device: &Device) -> String {
-    device.json(&["workspace", "show"])["id"].as_str().unwrap().to_owned()
-}
-
 #[test]
 fn a_removed_member_keeps_their_data_and_receives_nothing_new() {
     let team = Team::new(&[]);

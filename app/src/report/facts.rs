@@ -42,7 +42,7 @@ use crate::{
         i18n::{in_english, tr},
         labels,
         late::DecisionFormatter,
-        marked_devices, remarks, result_json,
+        remarks, result_json,
     },
 };
 
@@ -258,8 +258,7 @@ fn review_facts(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms)
 /// Returns the remarks about the result. Names that look alike matter only in a report with names.
 fn review_remarks(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> Vec<String> {
     let mut all =
-        remarks::describe_amendments(&review.amendments, &|it| pseudonyms.display_name(it));
-    all.extend(marked_devices::describe_uses(workspace, review, &|it| pseudonyms.display_name(it)));
+        remarks::describe_interventions(workspace, review, &|it| pseudonyms.display_name(it));
     let titles = remarks::describe_changed_titles(workspace, review);
     all.extend(titles.iter().map(|it| pseudonyms.replace_names(it)));
     if pseudonyms.naming == PeopleNaming::Names {
@@ -279,7 +278,10 @@ fn secrecy_text(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms)
             tr!("reports-secrecy-blind").to_owned()
         }
         Secrecy::Blind => tr!("reports-secrecy-blind-named", names = names.join(", ")),
-        Secrecy::Strict => tr!("reports-secrecy-strict").to_owned(),
+        Secrecy::Strict if review.opened_early.is_empty() => {
+            tr!("reports-secrecy-strict").to_owned()
+        }
+        Secrecy::Strict => tr!("reports-secrecy-strict-broken").to_owned(),
     }
 }
 

@@ -4,7 +4,7 @@
 use muster_model::{
     control::fold::{DeviceMark, MarkReason},
     ids::DeviceId,
-    workspace::{Review, Workspace},
+    workspace::{Review, Workspace, marked_devices::MarkedUseKind},
 };
 use muster_sync::ticket;
 
@@ -96,16 +96,17 @@ pub(crate) fn describe_uses(
     let mut sentences = Vec::new();
     for it in workspace.marked_devices_in(review) {
         let (origin, name) = (describe_origin(it.mark, name), name(it.mark.member));
-        sentences.extend(match (it.questions.is_empty(), it.has_signed) {
-            (false, true) => Some(tr!("explain-use-both", name = &name, origin = &origin)),
-            (false, false) => Some(tr!("explain-use-answers", name = &name, origin = &origin)),
-            (true, true) => Some(tr!("explain-use-signature", name = &name, origin = &origin)),
-            (true, false) => None,
-        });
-        if it.may_have_decided {
-            sentences.push(tr!("explain-use-decisions", name = &name, origin = &origin));
+        let sentence = match it.kind {
+            MarkedUseKind::Answered => tr!("explain-use-answers", name = name, origin = origin),
+            MarkedUseKind::Withdrew => tr!("explain-use-withdrawal", name = name, origin = origin),
+            MarkedUseKind::Signed => tr!("explain-use-signature", name = name, origin = origin),
+            MarkedUseKind::MayHaveDecided => {
+                tr!("explain-use-decisions", name = name, origin = origin)
+            }
+        };
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
         }
     }
-    sentences.dedup();
     sentences
 }

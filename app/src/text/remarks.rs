@@ -16,11 +16,23 @@ use crate::text::{i18n::tr, labels, marked_devices, sign_off::NameOfMember};
 
 /// Returns all remarks about `review`, with the members' names.
 pub(crate) fn review_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
-    let mut remarks = describe_amendments(&review.amendments, &|it| plain_name(workspace, it));
-    remarks
-        .extend(marked_devices::describe_uses(workspace, review, &|it| plain_name(workspace, it)));
+    let mut remarks = describe_interventions(workspace, review, &|it| plain_name(workspace, it));
     remarks.extend(describe_changed_titles(workspace, review));
     remarks.extend(describe_lookalikes_in(workspace, review));
+    remarks
+}
+
+/// Describes the ways in which members affected other people's answers in `review`, or could have.
+pub(crate) fn describe_interventions(
+    workspace: &Workspace,
+    review: &Review,
+    name: NameOfMember<'_>,
+) -> Vec<String> {
+    let mut remarks = describe_amendments(&review.amendments, name);
+    remarks.extend(marked_devices::describe_uses(workspace, review, name));
+    let names: Vec<String> = review.opened_early.iter().copied().map(name).collect();
+    remarks
+        .extend((!names.is_empty()).then(|| tr!("explain-opened-early", names = names.join(", "))));
     remarks
 }
 
@@ -61,7 +73,7 @@ pub(crate) fn describe_changed_titles(workspace: &Workspace, review: &Review) ->
     sentences.collect()
 }
 
-/// Points out names that look alike, if one of the two members answers or signs in `review`.
+/// Points out names that look alike or that two members have had, if one of them answers or signs in `review`.
 pub(crate) fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<String> {
     let sign_off = workspace.sign_offs.get(&review.id);
     let takes_part = |member: &Member| {
@@ -70,7 +82,15 @@ pub(crate) fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> 
     };
     let mut pairs = workspace.lookalikes(|it| it.removed.is_none() || takes_part(it));
     pairs.retain(|(earlier, later)| takes_part(earlier) || takes_part(later));
-    pairs.into_iter().map(|(earlier, later)| describe_lookalike(earlier, later)).collect()
+    let passed_on = workspace.members.values().filter(|it| takes_part(it)).flat_map(|member| {
+        let others = workspace.other_bearers(member);
+        others.map(|it| tr!("explain-name-passed-on", name = &member.name, other = &it.name))
+    });
+    pairs
+        .into_iter()
+        .map(|(earlier, later)| describe_lookalike(earlier, later))
+        .chain(passed_on)
+        .collect()
 }
 
 /// Points out current members whose names look alike.

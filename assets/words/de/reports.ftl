@@ -246,6 +246,7 @@ reports-secrecy-blind-named =
     vorher lesen ({ $names })
 reports-secrecy-open = offen: alle sahen jede Antwort
 reports-secrecy-strict = streng blind: vor der Aufdeckung konnte niemand die Antworten der anderen sehen, auch Moderation und Leitung nicht
+reports-secrecy-strict-broken = streng blind, aber einige Antworten waren vor der Aufdeckung lesbar, die zählt
 reports-result-seen =
     Dieses Ergebnis wurde gesehen: { $tier }, Nachweise beurteilt zum { $day }, Fingerabdruck { $code }. Eine spätere
     Änderung zeigt sich an einem anderen Fingerabdruck.

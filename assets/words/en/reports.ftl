@@ -242,6 +242,7 @@ reports-secrecy-blind-named =
     blind: respondents could not see each other's answers before the reveal; facilitators and owners could ({ $names })
 reports-secrecy-open = open: everybody saw every answer
 reports-secrecy-strict = strictly blind: nobody, not even facilitators and owners, could see other people's answers before the reveal
+reports-secrecy-strict-broken = strictly blind, but some answers could be read before the reveal that counts
 reports-result-seen =
     I have seen this result: { $tier }, evidence judged as of { $day }, fingerprint { $code }. A later edit changes the fingerprint.
 reports-set-by = { $value } (set by { $name })

@@ -19,6 +19,7 @@
 mod causal_index;
 mod closing;
 mod descriptions;
+mod early_openings;
 mod marks;
 mod order;
 mod receipts;
@@ -102,10 +103,13 @@ pub fn fold_history(
             };
             read_operations(entries, &context)
         };
-        let control = settle_history(entries, past, read);
+        let mut control = settle_history(entries, past, read);
         match recoveries::next_to_release(&control, past) {
             Some(recovery) => drop(suspended.remove(&recovery)),
-            None => return control,
+            None => {
+                control.find_early_openings(entries, past);
+                return control;
+            }
         }
     }
 }

@@ -7,18 +7,25 @@ use crate::{
         fold::{DeviceMark, WaitingRecovery},
         op::Role,
     },
-    ids::{DeviceId, NodeId},
+    ids::DeviceId,
 };
 
 /// Use of a marked device in a review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarkedDeviceUse<'a> {
     pub mark: &'a DeviceMark,
-    /// Questions whose counted answer it wrote or took back.
-    pub questions: Vec<&'a NodeId>,
-    pub has_signed: bool,
-    /// Whether its member commented or recorded an agreed answer since its admission. These don't name their device.
-    pub may_have_decided: bool,
+    pub kind: MarkedUseKind,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MarkedUseKind {
+    /// It wrote an answer that counts.
+    Answered,
+    /// It took an answer back.
+    Withdrew,
+    Signed,
+    /// Its member commented or recorded an agreed answer since its admission. These don't name their device.
+    MayHaveDecided,
 }
 
 impl Workspace {
@@ -32,20 +39,28 @@ impl Workspace {
     pub fn marked_devices_in<'a>(&'a self, review: &'a Review) -> Vec<MarkedDeviceUse<'a>> {
         let mut uses = Vec::new();
         for (device, mark) in self.marks.iter().filter(|(_, it)| it.other_holder().is_some()) {
-            let answers =
-                review.lanes.get(&mark.member).into_iter().flat_map(|it| it.counted.iter());
-            let own = answers.filter(|(_, it)| it.now.device == Some(*device));
-            let questions: Vec<&NodeId> = own.map(|(question, _)| question).collect();
+            let mut answers =
+                review.lanes.get(&mark.member).into_iter().flat_map(|it| it.counted.values());
             let mut signatures =
                 self.sign_offs.get(&review.id).into_iter().flat_map(|it| &it.signatures);
-            let has_signed = signatures.any(|it| it.device == *device);
             let agreed = review.board.agreed.values().flatten().map(|(_, by, at)| (by, at));
-            let comments = review.board.comments.iter().map(|(_, by, at, _)| (by, at));
-            let may_have_decided =
-                agreed.chain(comments).any(|(by, at)| *by == Some(mark.member) && *at >= mark.at);
-            if has_signed || may_have_decided || !questions.is_empty() {
-                uses.push(MarkedDeviceUse { mark, questions, has_signed, may_have_decided });
-            }
+            let mut decisions =
+                agreed.chain(review.board.comments.iter().map(|(_, by, at, _)| (by, at)));
+            let kinds = [
+                (
+                    MarkedUseKind::Answered,
+                    answers.any(|it| it.now.answer.is_some() && it.now.device == Some(*device)),
+                ),
+                (MarkedUseKind::Withdrew, review.withdrawn_on.contains(device)),
+                (MarkedUseKind::Signed, signatures.any(|it| it.device == *device)),
+                (
+                    MarkedUseKind::MayHaveDecided,
+                    decisions.any(|(by, at)| *by == Some(mark.member) && *at >= mark.at),
+                ),
+            ];
+            uses.extend(
+                kinds.into_iter().filter(|it| it.1).map(|(kind, _)| MarkedDeviceUse { mark, kind }),
+            );
         }
         uses
     }

@@ -49,6 +49,14 @@ impl Workspace {
         pairs.collect()
     }
 
+    /// Returns the other members who had the name of `member` at another time, and now have a different one.
+    pub fn other_bearers<'a>(&'a self, member: &'a Member) -> impl Iterator<Item = &'a Member> {
+        let is_same = |name: &String| look_alike(name, &member.name);
+        let renamed =
+            self.names_over_time.iter().filter(move |(_, names)| names.iter().any(is_same));
+        renamed.filter_map(|(id, _)| self.members.get(id)).filter(move |it| !is_same(&it.name))
+    }
+
     /// Returns the title of a review. Its short id is appended if another review in the same series of assessments has
     /// that title.
     pub fn distinct_title(&self, review: &Review) -> String {

@@ -167,6 +167,7 @@ mod tests {
             own_sealed_answers: BTreeMap::new(),
             marks: BTreeMap::new(),
             waiting_recoveries: Vec::new(),
+            names_over_time: BTreeMap::new(),
             answers_only_on_old_device: BTreeMap::new(),
             sign_offs: BTreeMap::new(),
             events: Vec::new(),

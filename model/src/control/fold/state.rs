@@ -185,6 +185,8 @@ pub struct ReviewRecord {
     pub signed: Vec<SignatureRecord>,
     /// Accepted late submissions and excluded answers, in the order of the history.
     pub amendments: Vec<Amendment>,
+    /// Members of a strict review who published a key without having seen the reveal that takes effect.
+    pub opened_early: BTreeSet<MemberId>,
     /// Names and titles at the first signature or the closing; `None` until then.
     pub fixed_names: Option<Arc<FixedNames>>,
     /// Set while the review is removed. The record is kept, because later reviews may inherit settings made in this

@@ -302,6 +302,12 @@ fn review_framework<'a>(
     source.frameworks.get(&source.control.assessments.get(&record.assessment)?.framework)
 }
 
+/// Returns the devices that took a counted answer back.
+fn withdrawing_devices(cached: &BTreeMap<MemberId, CachedLane>) -> BTreeSet<DeviceId> {
+    let counted = cached.values().flat_map(|it| it.view.counted.values());
+    counted.filter(|it| it.now.answer.is_none()).filter_map(|it| it.now.device).collect()
+}
+
 /// Computes a review. Parts that didn't change since `previous` are reused.
 fn build_review(
     source: &ReviewSource<'_>,
@@ -330,6 +336,8 @@ fn build_review(
         lanes,
         late_submissions: record.late_submissions(),
         amendments: record.amendments.clone(),
+        opened_early: record.opened_early.clone(),
+        withdrawn_on: withdrawing_devices(cached),
         fixed_names: record.fixed_names.clone(),
         inputs: None,
         result: None,

@@ -92,6 +92,7 @@ impl WorkspaceViews {
             invites: invitations_with_ticket(control),
             requests: control.requests.clone(),
             marks: control.marks.clone(),
+            names_over_time: control.member_names(),
             waiting_recoveries: control.waiting_recoveries.values().cloned().collect(),
             frameworks: self.frameworks.clone(),
             assessments: control.assessments.clone(),

@@ -2,10 +2,15 @@
 //!
 //! Of concurrent corrections, the last one in the order of the history takes effect.
 
+use std::collections::BTreeMap;
+
 use super::{OperationAuthor, PendingOperation, RejectReason, single_line, single_line_or_empty};
 use crate::{
-    control::{fold::state::NameHistory, op::RenameTarget},
-    ids::{AssessmentId, DeviceId, ReviewId},
+    control::{
+        fold::state::{ControlState, NameHistory},
+        op::RenameTarget,
+    },
+    ids::{AssessmentId, DeviceId, MemberId, ReviewId},
     time::Date,
     workspace::{Assessment, ReviewState},
 };
@@ -123,5 +128,17 @@ impl PendingOperation<'_> {
         }
         review.removed = None;
         Ok(())
+    }
+}
+
+impl ControlState {
+    /// Returns every name that a renamed member has had.
+    pub(crate) fn member_names(&self) -> BTreeMap<MemberId, Vec<String>> {
+        let of_members = self.name_histories.iter().filter_map(|(target, history)| {
+            let RenameTarget::Member(member) = target else { return None };
+            let later = history.later.iter().map(|(_, name)| name.clone());
+            Some((*member, std::iter::once(history.first.clone()).chain(later).collect()))
+        });
+        of_members.collect()
     }
 }

@@ -89,6 +89,7 @@ impl PendingOperation<'_> {
             asked_to_sign: BTreeMap::new(),
             signed: Vec::new(),
             amendments: Vec::new(),
+            opened_early: BTreeSet::new(),
             fixed_names: None,
             removed: None,
         };
