@@ -125,7 +125,10 @@ impl WorkspaceViews {
             let Some(record) = self.control().reviews.get(id) else { continue };
             for signature in &record.signed {
                 let known = sign_off.signatures.iter().find(|it| it.op == signature.op);
-                let Some(known) = known else { continue };
+                // A signature of the state that was current has no signed review, and needs one after the next change.
+                let has_all =
+                    |it: &&Signature| it.review.is_some() || it.status != SignatureStatus::Holds;
+                let Some(known) = known.filter(has_all) else { continue };
                 let cache_key = self.signature_cache_key(record, signature, readable);
                 let (status, review) = (known.status, known.review.clone());
                 restored.insert(known.op, CheckedSignature { cache_key, status, review });
