@@ -85,6 +85,14 @@ pub(crate) fn sealed_answers_warning(workspace: &Workspace, member: &Member) -> 
     Some(tr!("people-remove-sealed", name = &member.name, review = &review.title))
 }
 
+/// Returns a warning if `member` is an owner who joined before the user. Of two owners who remove or demote each other
+/// concurrently, that one prevails.
+pub(crate) fn senior_owner_warning(workspace: &Workspace, member: &Member) -> Option<String> {
+    let is_senior = workspace.own_member().is_some_and(|me| member.seniority < me.seniority);
+    (is_senior && member.role == Role::Owner)
+        .then(|| tr!("people-remove-senior", name = &member.name))
+}
+
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device
 /// knows. In a review without assignments, all members who may answer are asked.
 pub(crate) fn without_answer<'a>(

@@ -236,6 +236,7 @@ people-reopen-title = Den Wiederherstellungscode noch einmal eingeben?
 people-reopen-button = Änderungen öffnen
 people-reopen-undo = Der Code wird nicht gespeichert.
 people-new-code-follows = Die Leitung kann den Wiederherstellungscode kennen, darum wird er ersetzt. Der neue wird einmal gezeigt; danach neu sichern.
+people-remove-senior = { $name } ist länger dabei und kann das rückgängig machen, indem { $name } auf einem Gerät, das davon nichts weiß, die andere Seite entfernt. Bei Misstrauen einen neuen Arbeitsbereich beginnen.
 people-approvals = Zu prüfende Geräte
 people-approve = Bestätigen
 people-approve-name = { $device } bestätigen

@@ -234,6 +234,7 @@ people-reopen-title = Enter the recovery code once more?
 people-reopen-button = Open the changes
 people-reopen-undo = The code isn't stored.
 people-new-code-follows = An owner may know the recovery code, so it is replaced. The new one is shown once; make a new backup afterwards.
+people-remove-senior = { $name } joined before you, and can undo this by removing you on a device that hasn’t received it. If you distrust { $name }, start a new workspace.
 people-approvals = Devices to check
 people-approve = Approve
 people-approve-name = Approve { $device }

@@ -27,7 +27,7 @@ use super::super::{
     workspace::NewCode,
 };
 use crate::{
-    review::participation::sealed_answers_warning,
+    review::participation::{sealed_answers_warning, senior_owner_warning},
     system::local_time,
     text::{advice, i18n::tr, labels, remarks},
 };
@@ -112,6 +112,7 @@ pub(super) async fn set_role(
     out.line(format!("{} is {} from now on", member.name, words::role(role)))?;
     if role < member.role {
         out.note("What they did before stays, as far as it has arrived here. They keep what they could read.")?;
+        senior_owner_warning(&synced.workspace, member).iter().try_for_each(|it| out.note(it))?;
     }
     finish_edit(new_code, json!({ "member": member.id, "role": role }), out)
 }
@@ -247,8 +248,10 @@ pub(super) async fn remove_with_answers(
 fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>) -> Failure {
     let (name, title) = (&member.name, &workspace.name);
     let devices = words::count(member.devices.len(), "device", "devices");
-    let sealed = sealed_answers_warning(workspace, member).map(|it| format!(" {it}"));
-    let warning: String = sealed.into_iter().chain(warning.map(|it| format!(" {it}."))).collect();
+    let risks =
+        [sealed_answers_warning(workspace, member), senior_owner_warning(workspace, member)];
+    let risks = risks.into_iter().flatten().map(|it| format!(" {it}"));
+    let warning: String = risks.chain(warning.map(|it| format!(" {it}."))).collect();
     let can_exclude =
         workspace.me != Some(member.id) && !workspace.reviews_to_exclude_from(member.id).is_empty();
     let warning = if can_exclude {

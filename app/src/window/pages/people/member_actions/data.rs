@@ -12,7 +12,7 @@ use muster_model::{
 use muster_sync::node::{command::NodeCommand, state::SyncState};
 
 use crate::{
-    review::participation::sealed_answers_warning,
+    review::participation::{sealed_answers_warning, senior_owner_warning},
     text::{i18n::tr, labels, remarks},
     window::pages::rights,
 };
@@ -223,7 +223,7 @@ fn role_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogText
         },
         consequences: [tr!("people-role-follows").to_owned()]
             .into_iter()
-            .chain(new_code_notice(workspace, member))
+            .chain(owner_notices(workspace, member))
             .collect(),
         warning: if is_me {
             tr!("people-role-warning-me").to_owned()
@@ -276,7 +276,7 @@ fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogT
         }
     };
     texts.consequences.extend(sealed_answers_warning(workspace, member));
-    texts.consequences.extend(new_code_notice(workspace, member));
+    texts.consequences.extend(owner_notices(workspace, member));
     Some(texts)
 }
 
@@ -407,10 +407,11 @@ fn reopening_texts() -> MemberDialogTexts {
     }
 }
 
-/// Says that the recovery code is replaced, if `member` is another owner.
-fn new_code_notice(workspace: &Workspace, member: &Member) -> Option<String> {
+/// Names the consequences if `member`, who is to lose their role, is another owner.
+fn owner_notices(workspace: &Workspace, member: &Member) -> impl Iterator<Item = String> {
     let is_other_owner = member.role == Role::Owner && Some(member.id) != workspace.me;
-    is_other_owner.then(|| tr!("people-new-code-follows").to_owned())
+    let new_code = is_other_owner.then(|| tr!("people-new-code-follows").to_owned());
+    new_code.into_iter().chain(senior_owner_warning(workspace, member))
 }
 
 fn replace_code_texts() -> MemberDialogTexts {
