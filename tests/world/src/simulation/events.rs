@@ -168,6 +168,7 @@ impl Simulation {
     fn reveal_or_close(&mut self, who: usize, edit: Edit) -> Result<(), String> {
         let name = self.name(who);
         let is_allowed = self.may_facilitate(&name);
+        let is_closing = matches!(edit, Edit::CloseReview(_));
         let written = self.world.edit(&name, edit);
         if written.is_ok() && !is_allowed {
             return Err(format!("{name} could reveal or close the review"));
@@ -178,6 +179,9 @@ impl Simulation {
             let review = snapshot.reviews.get(&self.review);
             self.revealed |= review.is_some_and(|it| it.revealed.is_some());
             self.closed |= review.is_some_and(|it| it.state == ReviewState::Closed);
+            if is_closing && self.closed {
+                self.forget_answers_unknown_to(&name);
+            }
         }
         Ok(())
     }

@@ -20,7 +20,7 @@ pub(super) struct WrittenAnswer {
     author: String,
     question: NodeId,
     note: String,
-    /// Its envelopes; none if it wasn't reported as saved.
+    /// Its envelopes; none if it wasn't reported as saved, or came too late for the closing.
     envelopes: Vec<EnvelopeId>,
 }
 
@@ -47,10 +47,20 @@ impl Simulation {
         who: usize,
         written: Result<Vec<EnvelopeId>, WriteError>,
     ) -> Result<(), String> {
-        if let (Some(answer), Ok(ids)) = (self.answers.last_mut(), &written) {
+        if let (Some(answer), Ok(ids), false) = (self.answers.last_mut(), &written, self.closed) {
             answer.envelopes.clone_from(ids);
         }
         self.record_saved(who, written)
+    }
+
+    /// Stops expecting the answers that the device `closer` lacks. They came too late for its closing.
+    pub(super) fn forget_answers_unknown_to(&mut self, closer: &str) {
+        let index = self.world.device(closer).replica.index();
+        for answer in &mut self.answers {
+            if !answer.envelopes.iter().all(|it| index.contains(it)) {
+                answer.envelopes.clear();
+            }
+        }
     }
 
     pub(super) fn add_guest(&mut self, who: usize) -> Result<(), String> {
