@@ -50,6 +50,7 @@ impl EventDescriber<'_> {
         NameSummary::new(members.iter().map(|it| self.member_name(*it)))
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm for each operation")]
     fn describe_op(&self, op: &Op) -> EventKind {
         match op {
             Op::Genesis { workspace, .. } => EventKind::Founded(single_line(workspace)),
@@ -59,7 +60,7 @@ impl EventDescriber<'_> {
             ),
             Op::RevokeInvite { invite } => EventKind::RevokedInvite(self.describe_invite(*invite)),
             Op::RenewInvite { invite } => EventKind::RenewedInvite(self.describe_invite(*invite)),
-            Op::Request { name, .. } => EventKind::ReceivedRequest(single_line(name)),
+            Op::Request { invite, name, .. } => self.describe_request(*invite, name),
             Op::Admit { invite, card, name, .. } => self.describe_admission(*invite, card, name),
             Op::Refuse { device } => EventKind::Refused(self.name_in_request(*device)),
             Op::CreateAssessment { title, .. } => EventKind::BeganAssessment(single_line(title)),
@@ -197,6 +198,14 @@ impl EventDescriber<'_> {
                 None => InviteDescription::Role(invite.role),
             },
         }
+    }
+
+    /// Describes a join request. One for a further device names the member, whatever name the device gave.
+    fn describe_request(&self, invite: InviteId, name: &str) -> EventKind {
+        let member = self.control.invites.get(&invite).and_then(|it| it.member);
+        EventKind::ReceivedRequest(
+            member.map_or_else(|| single_line(name), |it| self.member_name(it)),
+        )
     }
 
     fn describe_admission(&self, invite: InviteId, card: &DeviceCard, name: &str) -> EventKind {
