@@ -64,6 +64,7 @@ fn a_bundle_and_the_code_replace_the_only_laptop_in_a_blind_review() {
         fs::write(&file, format!("minutes of {name}")).unwrap();
         ana.ok(&["evidence", "add", "S1", file.to_str().unwrap(), "--for", name]);
     }
+    ana.ok(&["ask", "Kim", "--address", "kim@example.com"]);
     let (before, request_code) = (fingerprint(&ana), code_of(&ana, "Kim"));
     let bundle = ana.export_bundle("backup.bundle");
     fs::remove_dir_all(&ana.dir).unwrap();
@@ -77,8 +78,12 @@ fn a_bundle_and_the_code_replace_the_only_laptop_in_a_blind_review() {
             && verified.contains("All is well"),
         "{verified}"
     );
-    let reply = folder.path().join("reply.txt");
-    fs::write(&reply, format!("[{request_code}]\nS3 4\n")).unwrap();
+    let reply = folder.path().join("reply.eml");
+    fs::write(
+        &reply,
+        format!("From: kim@example.com\r\nSubject: Re: [{request_code}]\r\n\r\nS3 4\r\n"),
+    )
+    .unwrap();
     assert!(laptop.ok(&["answers", "import", reply.to_str().unwrap()]).contains("Kim"));
 
     laptop.ok(&["members", "revoke-device", &laptop.laptop_id("Ana"), "--yes"]);
