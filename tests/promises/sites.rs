@@ -50,6 +50,20 @@ fn export_card(site: &Device, folder: &Path, file: &str, args: &[&str]) -> PathB
     path
 }
 
+/// Creates each of the sites in `folder`, and writes its card to `cards`.
+fn export_all_sites(folder: &Path, cards: &Path, options: &[&str]) {
+    thread::scope(|scope| {
+        for names in SITES.chunks(4) {
+            scope.spawn(move || {
+                for name in names {
+                    let site = create_site(folder, name);
+                    export_card(&site, cards, &format!("{name}.card"), options);
+                }
+            });
+        }
+    });
+}
+
 #[test]
 fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     let temp_dir = tempfile::tempdir().unwrap();
@@ -62,16 +76,7 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     let code = headquarters.ok(&["sites", "code"]);
     let for_headquarters = ["--for", code.trim()];
 
-    thread::scope(|scope| {
-        for names in SITES.chunks(4) {
-            scope.spawn(move || {
-                for name in names {
-                    let site = create_site(folder, name);
-                    export_card(&site, cards, &format!("{name}.card"), &for_headquarters);
-                }
-            });
-        }
-    });
+    export_all_sites(folder, cards, &for_headquarters);
     let antwerp = Device::new(folder.join("Antwerp"));
     let outdated = others.join("outdated.card");
     fs::rename(cards.join("Antwerp.card"), &outdated).unwrap();
@@ -128,14 +133,14 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
 fn a_forged_card_that_comes_first_does_not_block_the_true_one() {
     let temp_dir = tempfile::tempdir().unwrap();
     let folder = temp_dir.path();
-    let (site, forger) = (create_site(folder, "Kochi"), create_site(folder, "Forger"));
+    let (site, impostor) = (create_site(folder, "Kochi"), create_site(folder, "Forger"));
     let code = site.ok(&["sites", "code"]);
     let import = |author: &Device, file: &str| {
         let path = export_card(author, folder, file, &["--for", code.trim(), "--site", "Kochi"]);
         let output = site.run(&["sites", "import", path.to_str().unwrap()]);
         (output.out.split("with the site: ").nth(1).unwrap().trim().to_owned(), output)
     };
-    let (forged, _) = import(&forger, "forged.card");
+    let (forged, _) = import(&impostor, "forged.card");
     let (genuine, output) = import(&site, "true.card");
     assert_eq!(output.code, 3, "{output:?}");
     assert!(output.err.contains(&forged) && output.err.contains(&genuine), "{output:?}");

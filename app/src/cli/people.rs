@@ -8,6 +8,7 @@ use muster_model::{
     edit::{Edit, GuestEdit},
     ids::NodeId,
     names::is_same_name,
+    time::Timestamp,
     workspace::{JoinRequest, Member, Workspace},
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket};
@@ -291,17 +292,13 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
         let last_seen = peers.clone().filter_map(|it| it.last_seen).max();
         let has_everything = peers.any(|it| it.has_everything);
         let is_me = workspace.me == Some(member.id);
-        let presence = explain_removal(workspace, member).unwrap_or_else(|| {
-            match (is_me, online, last_seen) {
-                (true, _, _) => "this is you".to_owned(),
-                (false, true, _) => "here now".to_owned(),
-                (false, false, Some(at)) => local_time::format_minute(at),
-                (false, false, None) if member.guest => {
-                    recording::describe_recorders(workspace, member)
-                }
-                (false, false, None) => "never from this device".to_owned(),
-            }
-        });
+        let presence = if online {
+            "here now".to_owned()
+        } else {
+            describe_absence(workspace, member, last_seen)
+        };
+        let presence = if is_me { "this is you".to_owned() } else { presence };
+        let presence = explain_removal(workspace, member).unwrap_or(presence);
         let mut devices: Vec<&str> = member.own_devices().map(|it| it.name.as_str()).collect();
         devices.extend(member.guest.then_some("guest"));
         let mut row = vec![
@@ -338,6 +335,19 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
     let waiting = list_requests(workspace, out)?;
     let marked = list_marked_devices(workspace, out)?;
     out.json(json!({ "members": json, "requests": waiting, "marked_devices": marked }))
+}
+
+/// Describes a member who isn't connected now.
+fn describe_absence(
+    workspace: &Workspace,
+    member: &Member,
+    last_seen: Option<Timestamp>,
+) -> String {
+    match last_seen {
+        Some(at) => local_time::format_minute(at),
+        None if member.guest => recording::describe_recorders(workspace, member),
+        None => "never from this device".to_owned(),
+    }
 }
 
 /// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use muster_model::workspace::Workspace;
+use muster_model::workspace::{Member, Workspace};
 use muster_sync::{
     bundle::{BundleCover, LockKind, Passphrase},
     identity::RecoverySecret,
@@ -187,7 +187,7 @@ fn advise_revocation(
     } else {
         "revoke it"
     };
-    let own = workspace.own_member().into_iter().flat_map(|it| it.own_devices());
+    let own = workspace.own_member().into_iter().flat_map(Member::own_devices);
     for card in own.filter(|it| it.device != workspace.device) {
         let (name, id) = (&card.name, card.device.short());
         out.note(format!(

@@ -104,13 +104,11 @@ pub fn fold_history(
             read_operations(entries, &context)
         };
         let mut control = settle_history(entries, past, read);
-        match recoveries::next_to_release(&control, past) {
-            Some(recovery) => drop(suspended.remove(&recovery)),
-            None => {
-                control.find_early_openings(entries, past);
-                return control;
-            }
-        }
+        let Some(recovery) = recoveries::next_to_release(&control, past) else {
+            control.find_early_openings(entries, past);
+            return control;
+        };
+        suspended.remove(&recovery);
     }
 }
 

@@ -227,10 +227,10 @@ fn recovery() -> RecoverySecret {
 #[test]
 fn the_recovery_code_format_is_stable() {
     let text = format!("{}\n{}\n", recovery().to_text(), recovery().device_id());
-    expect![[r#"
+    expect![[r"
         000G-40R4-0M30-E209-185G-R38E-1Y6W
         8c353a2f0f544afbb5820945eb512d63458cf372baf01747ed9424278056c3fc
-    "#]]
+    "]]
     .assert_eq(&text);
 }
 

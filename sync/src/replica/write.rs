@@ -116,6 +116,7 @@ impl Replica {
         done
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm for each edit")]
     pub(super) fn write_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
         self.check_edit(&edit)?;
         match edit {

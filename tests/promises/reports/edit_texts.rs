@@ -39,9 +39,8 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
             auto_admit: _,
             note,
         } => {
-            let mut out = vec![note.clone(), expires.0.to_string()];
-            out.extend(dimensions.iter().map(ToString::to_string));
-            out
+            let dimensions = dimensions.iter().map(ToString::to_string);
+            [note.clone(), expires.0.to_string()].into_iter().chain(dimensions).collect()
         }
         Edit::CreateAssessment { pack: _, title, scope } => vec![title.clone(), scope.clone()],
         Edit::OpenReview { assessment: _, title, secrecy: _, due, assignments } => {

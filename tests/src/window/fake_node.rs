@@ -250,9 +250,8 @@ pub(super) fn device_id(workspace: u8, position: usize) -> DeviceId {
     DeviceId::from_bytes([workspace * 16 + u8::try_from(position).unwrap(); 32])
 }
 
-/// Returns workspace number `number` with members of these names. The first one is the user and its owner.
-pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
-    let members: BTreeMap<MemberId, Member> = people
+fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {
+    people
         .iter()
         .enumerate()
         .map(|(position, name)| {
@@ -278,7 +277,12 @@ pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
             };
             (member.id, member)
         })
-        .collect();
+        .collect()
+}
+
+/// Returns workspace number `number` with members of these names. The first one is the user and its owner.
+pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
+    let members = members(number, people);
     Workspace {
         id: workspace_id(number),
         name: name.to_owned(),

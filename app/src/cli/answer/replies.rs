@@ -57,10 +57,8 @@ pub(super) async fn import(
     let ReceivedFiles { mut responses, problems } = read_replies(session, context, paths).await?;
     let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
     if responses.is_empty() && !problems.is_empty() {
-        return Err(Failure::failed(
-            problems.join("\n"),
-            "No reply could be read. Nothing was changed",
-        ));
+        let remedy = "No reply could be read. Nothing was changed";
+        return Err(Failure::failed(problems.join("\n"), remedy));
     }
     if let Some(guest) = &context.guest {
         if consent == UserConsent::Missing {

@@ -50,7 +50,7 @@ fn a_mail_that_would_take_too_much_time_or_memory_is_refused() {
     let quotes = ["<blockquote>".repeat(500), "<br>".repeat(3000)].concat();
     for body in [
         nested.collect::<Vec<String>>().concat(),
-        multipart("mixed", &[""; 2000]),
+        multipart("mixed", &vec![""; 2000]),
         multipart("mixed", &[format!("Content-Type: text/html\n\n{quotes}").as_str(); 20]),
         "a:\n".repeat(100_000),
         format!("Content-Type: {}\n\n", "=? ".repeat(2000)),

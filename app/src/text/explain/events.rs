@@ -8,6 +8,7 @@ use muster_model::control::{
 use crate::text::{i18n::tr, labels};
 
 /// Describes an event as a sentence.
+#[expect(clippy::too_many_lines, reason = "one arm for each kind of event")]
 pub(crate) fn describe_event(it: &HistoryEvent) -> String {
     let who = it.who.as_deref().unwrap_or(tr!("explain-somebody"));
     match &it.kind {
@@ -89,6 +90,7 @@ fn describe_confirmation(who: &str, members: &NameSummary) -> String {
 
 /// Describes an event about an assessment or review. Returns an empty text for other kinds, which
 /// [`describe_event`] never passes.
+#[expect(clippy::too_many_lines, reason = "one arm for each kind of event")]
 fn describe_review_event(who: &str, kind: &Kind) -> String {
     let title = |review: &Option<String>| review_title(review.as_ref());
     match kind {

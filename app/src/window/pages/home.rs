@@ -50,20 +50,12 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         if Button::primary(tr!("home-new")).icon(icon::PLUS).ui(ui).clicked() {
             intents.push(Intent::Go(Screen::Welcome));
         }
-        if Button::secondary(tr!("home-join"))
-            .icon(icon::TICKET)
-            .hint(tr!("home-join-hint"))
-            .ui(ui)
-            .clicked()
-        {
+        let join = Button::secondary(tr!("home-join")).icon(icon::TICKET);
+        if join.hint(tr!("home-join-hint")).ui(ui).clicked() {
             intents.push(Intent::Go(Screen::Join));
         }
-        if Button::ghost(tr!("home-frameworks"))
-            .icon(icon::LAYERS)
-            .hint(tr!("home-frameworks-hint"))
-            .ui(ui)
-            .clicked()
-        {
+        let frameworks = Button::ghost(tr!("home-frameworks")).icon(icon::LAYERS);
+        if frameworks.hint(tr!("home-frameworks-hint")).ui(ui).clicked() {
             intents.push(Intent::Go(Screen::Frameworks));
         }
     };

@@ -231,7 +231,7 @@ fn an_operation_of_a_newer_version_is_decoded_with_its_parents_and_time() {
 #[test]
 fn the_bytes_of_other_operations_stay_the_same() {
     let text = encode_all(bodies());
-    expect![[r#"
+    expect![[r"
         0120[0e*32]01000441636d6503416e6120[d1*32]056167653178[e1*32]037061640020[d2*32]056167653178[e1*32][00*2][09*16]
         0120[0e*32][01*2]20[11*32][01*2]10[3e*16]01026974ac02c0b0e0e79f34[01*2]6e
         0120[0e*32]010220[11*32]
@@ -257,7 +257,7 @@ fn the_bytes_of_other_operations_stay_the_same() {
         0120[0e*32]011d0120[d1*32]0120[4d*32]
         0120[0e*32]01[20*2][d1*32]
         0120[0e*32]012120[4d*32]
-    "#]]
+    "]]
     .assert_eq(&text);
 }
 

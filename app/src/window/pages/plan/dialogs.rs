@@ -116,16 +116,7 @@ fn draw_form_dialog(
             requests.entries.extend(form.removal_entry());
         }
         DialogResult::With(ActionFormButton::Save) => {
-            let id = match form.id.map_or_else(new_action_id, Ok) {
-                Ok(id) => id,
-                Err(err) => return cx.show_error(&err.into()),
-            };
-            request_save(
-                &form,
-                action,
-                FormContext { id, review: context.review.id, now: cx.now },
-                requests,
-            );
+            request_save(cx, &form, context, requests);
             // The owner of an action may set its status without the right to plan.
             requests.entries.retain(|(_, it)| can_edit || matches!(it, ActionEntry::Status(_)));
         }
@@ -142,16 +133,23 @@ fn comment_problem(form: &ActionForm) -> Option<String> {
 
 /// Requests to save the changed fields of an action, and its new comment.
 fn request_save(
+    cx: &mut PageContext<'_>,
     form: &ActionForm,
-    saved: Option<&Action>,
-    context: FormContext,
+    context: &PlanContext<'_>,
     requests: &mut PlanRequests,
 ) {
+    let id = match form.id.map_or_else(new_action_id, Ok) {
+        Ok(id) => id,
+        Err(err) => return cx.show_error(&err.into()),
+    };
     let comment = form.comment.trim();
     if !comment.is_empty() {
         requests.comment = form.id.map(|it| (it, comment.to_owned()));
     }
-    let entries = form.changed_entries(saved, context);
+    let entries = form.changed_entries(
+        context.action(id),
+        FormContext { id, review: context.review.id, now: cx.now },
+    );
     let closes =
         |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if it.closed_on().is_some());
     if entries.iter().any(|it| closes(&it.1)) {

@@ -114,7 +114,7 @@ fn of_two_holders_of_one_code_the_one_whom_the_team_knew_first_prevails() {
             "
         ));
         assert!(control.devices.contains_key(&device(first)));
-        assert_eq!(Vec::from_iter(control.waiting_recoveries.keys()), [&op(second)]);
+        assert_eq!(control.waiting_recoveries.keys().collect::<Vec<_>>(), [&op(second)]);
     }
 }
 
