@@ -12,7 +12,7 @@ use crate::{
     text::{i18n::tr, labels},
 };
 
-/// Composes the section about participants.
+/// Composes the section about participants, with their marked devices.
 pub(super) fn compose_people(facts: &ReportFacts) -> Vec<Block> {
     if facts.naming == PeopleNaming::Anonymous {
         let text = tr!("reports-anonymous");
@@ -26,7 +26,9 @@ pub(super) fn compose_people(facts: &ReportFacts) -> Vec<Block> {
         (tr!("reports-submitted"), 18, CellAlign::Start),
     ]);
     let rows = facts.people.iter().map(person_row).collect();
-    vec![table("", header, rows)]
+    let marked = facts.people.iter().flat_map(|it| &it.marked_devices);
+    let marked = marked.map(|it| Block::Text(format!("{it}.")));
+    std::iter::once(table("", header, rows)).chain(marked).collect()
 }
 
 /// Composes the section about devices and invitations. It is empty in an anonymous report.
@@ -47,7 +49,6 @@ pub(super) fn compose_devices(facts: &ReportFacts) -> Vec<Block> {
             }
             None => format!("{}: {}", it.name, device_names(it)),
         })
-        .chain(facts.people.iter().flat_map(|it| it.marked_devices.clone()))
         .collect();
     if !devices.is_empty() {
         out.push(Block::Heading(tr!("reports-devices").to_owned()));
