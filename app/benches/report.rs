@@ -15,7 +15,6 @@ use std::{
     time::Instant,
 };
 
-use muster::report::{self, ReportFormat, ReportOptions, ReportSource};
 use muster_model::{
     answer::{Answer, AnswerState, AnswerValue, AnswerVersion},
     control::op::{Role, Secrecy},
@@ -28,6 +27,7 @@ use muster_model::{
         Assessment, BoardView, LaneAccess, LaneView, Member, Review, ReviewState, Workspace,
     },
 };
+use muster_report::{ReportFormat, ReportOptions, ReportSource};
 
 /// Time at which everything in the test data happens.
 pub(crate) const NOW: Timestamp = Timestamp(1_795_000_000_000);
@@ -65,7 +65,7 @@ fn measure(size: ReviewSize) {
     let source = ReportSource { workspace: &workspace, review, framework: &framework };
     for format in ReportFormat::available() {
         let start = Instant::now();
-        let result = report::make_report(source, &ReportOptions::default(), format);
+        let result = muster_report::make_report(source, &ReportOptions::default(), format);
         let (name, duration) = (format.name(), start.elapsed());
         match result {
             Ok(report) => {

@@ -19,15 +19,6 @@ use std::{
 };
 
 use egui::{Event, MouseWheelUnit, Pos2, RawInput, Rect, Vec2};
-use muster::{
-    text::screen::Screen,
-    theme,
-    window::{
-        app::App,
-        bridge::{FinalExportRequest, NodeBridge, NodeReply},
-        state::requests::RequestPurpose,
-    },
-};
 use muster_model::{
     control::op::Role,
     time::Timestamp,
@@ -36,6 +27,13 @@ use muster_model::{
 use muster_sync::node::{
     command::NodeCommand,
     state::{NodeEvent, NodeState, SyncState, SyncedWorkspace},
+};
+use muster_view::text::screen::Screen;
+use muster_window::{
+    app::App,
+    bridge::{FinalExportRequest, NodeBridge, NodeReply},
+    state::requests::RequestPurpose,
+    theme,
 };
 
 use report_bench::ReviewSize;

@@ -1,7 +1,40 @@
-//! The program `muster`. Without a subcommand it opens the window.
+//! The program `muster`: the command line, which opens the window if it is given no command.
 
-use std::process::ExitCode;
+use std::{path::PathBuf, process::ExitCode};
+
+use muster_cli::{Window, WindowFailure};
+use muster_sync::node::command::NodeOptions;
+use muster_view::text::screen::Screen;
+use muster_window::{WindowError, WindowOptions, command::WindowCommand, fonts};
+
+struct DesktopWindow;
+
+impl Window for DesktopWindow {
+    fn open(
+        &self,
+        node: NodeOptions,
+        page: Option<Screen>,
+        file: Option<PathBuf>,
+    ) -> Result<(), WindowFailure> {
+        // For measurements: prints a line for each drawn frame.
+        let count_frames = std::env::var_os("MUSTER_COUNT_FRAMES").is_some();
+        let options = WindowOptions { node, page, file, count_frames };
+        muster_window::open_window(&options).map_err(|err| match err {
+            WindowError::NoDisplay(_) => WindowFailure::NoDisplay(err.advice()),
+            WindowError::Node(_) => WindowFailure::Data(err.advice()),
+        })
+    }
+
+    fn shortcuts(&self) -> Vec<(String, &'static str)> {
+        let labels = WindowCommand::all().into_iter().map(WindowCommand::label);
+        labels.filter_map(|it| Some((it.keys?.text(), it.title))).collect()
+    }
+
+    fn missing_scripts(&self) -> Vec<&'static str> {
+        fonts::find_missing_scripts()
+    }
+}
 
 fn main() -> ExitCode {
-    muster::cli::main(std::env::args_os())
+    muster_cli::main(std::env::args_os(), &DesktopWindow)
 }

@@ -21,6 +21,9 @@ use crate::{
     scoring::{ConditionOutcome, Exact, LadderOutcome, QuestionValue, ReviewOutcome, Tier},
 };
 
+/// Prefix of the id that the import of a list gives to a question without one. A hash of its text and headings follows.
+pub const GENERATED_ID_PREFIX: &str = "q-";
+
 /// A result with its framework.
 #[derive(Debug, Clone, Copy)]
 pub struct ComparedResult<'a> {

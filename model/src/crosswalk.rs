@@ -15,10 +15,7 @@ use std::{
 use serde::Serialize;
 use serde_json::json;
 
-use crate::{
-    framework::{Framework, Node, Pack, Relation},
-    import::normalize_reference,
-};
+use crate::framework::{Framework, Node, Pack, Relation, parse::tree::LocatedValue};
 
 /// Relations between the requirements of two frameworks.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -272,4 +269,52 @@ fn related_category<'a>(
     }
     let links = links.iter().filter(|it| nodes.contains(&it.other.id)).cloned().collect();
     RelatedCategory { dimension, category, links, unrelated }
+}
+
+/// Normalises an identifier, because sources spell it differently: `03.01.01`, `3.1.1` and `AC.L1-3.1.1` are the same.
+pub fn normalize_reference(reference: &str) -> String {
+    let plain = match reference.split_once('-') {
+        Some((head, tail))
+            if head.contains(".L") && tail.starts_with(|it: char| it.is_ascii_digit()) =>
+        {
+            tail
+        }
+        Some(_) | None => reference,
+    };
+    let parts = plain.trim().split('.').map(|it| {
+        let digits = !it.is_empty() && it.bytes().all(|it| it.is_ascii_digit());
+        let number = it.trim_start_matches('0');
+        if !digits {
+            it.to_lowercase()
+        } else if number.is_empty() {
+            "0".to_owned()
+        } else {
+            number.to_owned()
+        }
+    });
+    parts.collect::<Vec<_>>().join(".")
+}
+
+/// Reads the rows of a crosswalk, in Muster's notation or in that of CISO Assistant. A row that states no known relation
+/// is returned as an error with its line and the unknown word.
+pub fn read_rows(rows: &[LocatedValue]) -> Vec<Result<RelatedPair, (u32, &str)>> {
+    let mut out = Vec::new();
+    for row in rows {
+        let node = row.first_text(&["node", "source_requirement_urn"]);
+        let others = ["other", "target_requirement_urn"].map(|it| row.text_list(it)).concat();
+        let relation = match row.first_text(&["relation", "relationship"]) {
+            "equal" => Relation::Equal,
+            "subset" => Relation::Subset,
+            "superset" => Relation::Superset,
+            "intersect" | "intersects" => Relation::Intersects,
+            unknown => {
+                out.push(Err((row.line, unknown)));
+                continue;
+            }
+        };
+        let pair =
+            |other: &str| RelatedPair { node: node.to_owned(), other: other.to_owned(), relation };
+        out.extend(others.into_iter().map(pair).map(Ok));
+    }
+    out
 }

@@ -89,7 +89,6 @@ pub enum Edit {
     CreateAssessment {
         /// Canonical bytes of the pack.
         pack: Vec<u8>,
-        /// Title.
         title: String,
         /// Unit of analysis.
         scope: String,
@@ -106,7 +105,6 @@ pub enum Edit {
     OpenReview {
         /// The assessment concerned.
         assessment: AssessmentId,
-        /// Title.
         title: String,
         /// Visibility of answers before the reveal.
         secrecy: Secrecy,

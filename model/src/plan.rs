@@ -117,7 +117,6 @@ impl ActionState {
 pub enum ActionField {
     /// Title in one line.
     Title,
-    /// Description.
     Description,
     Origin,
     /// Review from which it results.
@@ -180,7 +179,6 @@ impl fmt::Display for ActionField {
 #[serde(rename_all = "kebab-case")]
 pub enum ActionEntry {
     Title(String),
-    /// Description.
     Description(String),
     Origin(Option<ActionOrigin>),
     /// Review from which it results.

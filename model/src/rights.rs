@@ -1,4 +1,5 @@
-//! Visibility of answers: the one definition of who may see what in a review.
+//! Rights: the only place that turns role, state and secrecy into yes or no. [`Workspace::may`] says what the user may
+//! do now, and [`Visibility`] what they may see.
 //!
 //! A blind or strict review is *secret* until it is revealed. Closing it doesn't end that. While a review is secret,
 //! two rules hold:
@@ -12,9 +13,70 @@ use crate::{
         fold::ReviewRecord,
         op::{Role, Secrecy},
     },
-    ids::MemberId,
-    workspace::{Review, Workspace},
+    ids::{MemberId, ReviewId},
+    refusal::Refusal,
+    workspace::{Review, ReviewState, Workspace, warning::DeviceExit},
 };
+
+/// Something that a member may want to do. Front ends ask for it before they offer a control or read any input.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Permission {
+    /// Moving or removing the due date of a review.
+    SetDue(ReviewId),
+    // Assessments and reviews.
+
+    // Answers and agreed answers.
+
+    // Members, devices and invitations.
+
+    // Targets, actions and exercises.
+}
+
+impl Workspace {
+    /// Checks that the user may do something now.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first obstacle: this device isn't a member's, the role is too low, or the state doesn't allow it.
+    pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
+        let role = self.current_role()?;
+        let at_least = |needed: Role| {
+            if role >= needed { Ok(()) } else { Err(Refusal::RoleTooLow(permission)) }
+        };
+        match permission {
+            Permission::SetDue(review) => {
+                at_least(Role::Facilitator)?;
+                self.unclosed_review(review).map(drop)
+            } // Assessments and reviews.
+
+              // Answers and agreed answers.
+
+              // Members, devices and invitations.
+
+              // Targets, actions and exercises.
+        }
+    }
+
+    /// Returns the user's role, or the reason why this device isn't a member's: not yet, or no longer.
+    pub(crate) fn current_role(&self) -> Result<Role, Refusal> {
+        match &self.device_exit {
+            Some(DeviceExit::Revoked) => Err(Refusal::DeviceRevoked),
+            Some(DeviceExit::Left | DeviceExit::Removed(_)) => Err(Refusal::MemberRemoved),
+            None => self.my_role().ok_or(Refusal::NotAdmitted),
+        }
+    }
+
+    /// Looks up a review. It may have been removed since the user chose it.
+    pub(crate) fn review(&self, id: ReviewId) -> Result<&Review, Refusal> {
+        self.reviews.get(&id).map(AsRef::as_ref).ok_or(Refusal::NoReview)
+    }
+
+    /// Looks up a review that isn't closed.
+    pub(crate) fn unclosed_review(&self, id: ReviewId) -> Result<&Review, Refusal> {
+        let review = self.review(id)?;
+        if review.state == ReviewState::Closed { Err(Refusal::ReviewClosed) } else { Ok(review) }
+    }
+}
 
 /// The answers of a review that a member may see.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

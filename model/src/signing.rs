@@ -36,7 +36,6 @@ pub struct SignOff {
 pub struct Signature {
     /// Operation that contains it.
     pub op: EnvelopeId,
-    /// Author.
     pub by: MemberId,
     /// Device that signed.
     pub device: DeviceId,

@@ -18,7 +18,6 @@ pub mod identity;
 pub mod keys;
 pub mod net;
 pub mod node;
-pub mod refusal;
 pub mod relay;
 pub mod replica;
 pub mod request_book;

@@ -27,12 +27,14 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::ids::WorkspaceId;
+use muster_model::{ids::WorkspaceId, intent::EditPlan};
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 
 use self::{
     actor::NodeActor,
-    command::{CommandError, CommandReply, CommandResult, NodeCommand, NodeOptions, SyncSummary},
+    command::{
+        CommandError, CommandReply, CommandResult, Committed, NodeCommand, NodeOptions, SyncSummary,
+    },
     pending_replies::ReplySender,
     state::{NodeEvent, NodeState},
 };
@@ -57,6 +59,22 @@ impl NodeHandle {
         let sent = self.commands.send((command, reply_sender)).await;
         sent.map_err(|_gone| CommandError::Stopped)?;
         reply.await.map_err(|_gone| CommandError::Stopped)?
+    }
+
+    /// Writes all edits of `plan` in one transaction. After an error nothing has changed.
+    pub async fn commit(
+        &self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+    ) -> Result<Committed, CommandError> {
+        let reply = self.call(NodeCommand::Commit { workspace, plan }).await?;
+        Ok(if let CommandReply::Created { recovery, .. } = reply {
+            Committed { envelopes: Vec::new(), recovery_code: Some(recovery) }
+        } else if let CommandReply::Saved { envelopes } = reply {
+            Committed { envelopes, recovery_code: None }
+        } else {
+            Committed::default()
+        })
     }
 
     /// Syncs with all reachable devices. Returns `None` if the workspace has no other device.

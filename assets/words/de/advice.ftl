@@ -147,7 +147,6 @@ advice-demo-failed = Das Gerät von { $who } hat versagt: { $why }
 advice-demo-busy = Der Computer ist vielleicht stark beschäftigt: erneut versuchen
 advice-demo-empty-dir = Mit --dir einen leeren Ordner wählen
 
-advice-refused = Abgelehnt; auf Englisch: { $why }
 advice-demo-unexpected = Ein Gerät hat etwas anderes geantwortet als gefragt: { $what }
 advice-demo-missing = Das Beispiel baut auf { $what } auf, und es ist nicht da
 advice-demo-unfinished = { $one } und { $other } kamen mit ihrem Austausch nicht zu Ende

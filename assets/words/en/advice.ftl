@@ -140,7 +140,6 @@ advice-demo-failed = { $who }’s device failed: { $why }
 advice-demo-busy = The machine may be very busy: try again
 advice-demo-empty-dir = Choose an empty directory with --dir
 
-advice-refused = { $why }
 advice-demo-unexpected = A device sent an unexpected response: { $what }
 advice-demo-missing = The example requires { $what }, which is missing
 advice-demo-unfinished = { $one } and { $other } did not finish syncing

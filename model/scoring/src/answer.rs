@@ -90,7 +90,6 @@ pub struct Recording {
 /// One respondent's answer to one question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Answer {
-    /// Content.
     #[serde(rename = "said")]
     pub value: AnswerValue,
     /// Reason given by the respondent; may be empty.

@@ -170,7 +170,6 @@ pub struct Pack {
     pub id: Name,
     /// Version of the framework.
     pub version: String,
-    /// Title.
     pub title: LocalizedText,
     /// Purpose, in a few sentences.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -348,7 +347,6 @@ pub enum OpenAnswerKind {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NodeStatus {
-    /// Active.
     #[default]
     Live,
     /// Withdrawn by the publisher.
@@ -425,10 +423,8 @@ impl Scale {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Permission {
-    /// Accepted.
     #[default]
     Allow,
-    /// Refused.
     Deny,
 }
 
@@ -560,7 +556,6 @@ impl Relation {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Baseline {
-    /// Title.
     #[serde(default)]
     pub title: LocalizedText,
     /// The baseline contains the questions with any of these tags.

@@ -207,7 +207,6 @@ pub struct DueItem {
 /// A rung of a ladder, such as a tier, that was reached.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tier {
-    /// Id.
     pub id: RungId,
     /// Name in the language that the framework prefers.
     pub name: String,
@@ -320,7 +319,6 @@ pub struct Coverage {
     pub applicable: usize,
     /// Assigned questions.
     pub assigned: usize,
-    /// Respondents.
     pub people: usize,
 }
 
@@ -338,7 +336,6 @@ pub struct ProvisionalTiers {
 /// The combined value of a question.
 #[derive(Debug, Clone, PartialEq)]
 pub struct QuestionOutcome {
-    /// Value.
     pub value: QuestionValue,
     /// Source of the value: `agreed answer`, `median of 3`, `one answer` …
     pub how: ValueExplanation,

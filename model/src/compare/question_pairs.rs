@@ -17,7 +17,6 @@ use super::question_words::{QuestionWords, WordRarity};
 use crate::{
     framework::{Framework, Node, in_language},
     ids::{FrameworkHash, NodeId},
-    import::has_generated_reference,
 };
 
 /// Maximum number of cached results.
@@ -372,4 +371,11 @@ fn list_questions<'a>(framework: &'a Framework, language: &str) -> Vec<PairingCa
     let mut questions = Vec::new();
     framework.pack().nodes.iter().for_each(|it| collect_below(it, "", language, &mut questions));
     questions
+}
+
+/// Returns whether the reference of a question, such as `Q7`, is a sequence number from the import of a list without
+/// ids. Such a reference doesn't identify the same question in another list.
+fn has_generated_reference(question: &Node) -> bool {
+    let digits = question.reference.strip_prefix('Q').unwrap_or_default();
+    question.id.as_str().starts_with(super::GENERATED_ID_PREFIX) && digits.parse::<usize>().is_ok()
 }

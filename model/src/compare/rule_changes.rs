@@ -7,19 +7,15 @@ use crate::framework::Framework;
 /// A part of a framework's scoring rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RulePart {
-    /// Scales.
     Scales,
     /// Weights or levels of questions.
     Weights,
     /// Rules that combine several respondents into one value.
     Respondents,
-    /// Measures.
     Measures,
-    /// Ladders.
     Ladders,
     /// Recurring tasks.
     Cadence,
-    /// Baselines.
     Baselines,
 }
 

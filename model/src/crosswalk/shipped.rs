@@ -2,22 +2,16 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::Crosswalk;
-use crate::{
-    framework::{Pack, shipped_framework},
-    import::{SourceFile, read_crosswalks},
-};
+use super::{Crosswalk, read_rows};
+use crate::framework::{Pack, parse::yaml::parse_yaml, shipped_framework};
 
 macro_rules! file {
     ($name:literal) => {
-        SourceFile {
-            path: $name,
-            bytes: include_bytes!(concat!("../../../assets/crosswalks/", $name)),
-        }
+        include_str!(concat!("../../../assets/crosswalks/", $name))
     };
 }
 
-pub(super) const FILES: [SourceFile<'static>; 5] = [
+pub(super) const FILES: [&str; 5] = [
     file!("five-dimensions-to-iso-27001-2022.yaml"),
     file!("it-security-to-iso-27001-2022.yaml"),
     file!("security-engineering-to-iso-27001-2022.yaml"),
@@ -28,10 +22,14 @@ pub(super) const FILES: [SourceFile<'static>; 5] = [
 /// Returns the shipped crosswalks, parsed on first use. Invalid files are left out; a test checks that there are none.
 pub(super) fn shipped_crosswalks() -> &'static [Arc<Crosswalk>] {
     static PARSED: OnceLock<Vec<Arc<Crosswalk>>> = OnceLock::new();
-    PARSED.get_or_init(|| {
-        let files = FILES.iter().filter_map(|it| read_crosswalks(it).ok().flatten());
-        files.flatten().map(|it| Arc::new(it.crosswalk)).collect()
-    })
+    PARSED.get_or_init(|| FILES.into_iter().filter_map(read_file).map(Arc::new).collect())
+}
+
+pub(super) fn read_file(text: &str) -> Option<Crosswalk> {
+    let tree = parse_yaml(text).ok()?;
+    let [from, to, source] = ["from", "to", "source"].map(|it| tree.text_at(it).to_owned());
+    let rows = read_rows(tree.list_at("rows")).into_iter().collect::<Result<_, _>>().ok()?;
+    Some(Crosswalk { from, to, source, rows })
 }
 
 /// Returns the origin of the mappings in `pack`. It is known only for those of shipped frameworks.

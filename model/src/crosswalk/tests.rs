@@ -1,35 +1,23 @@
 //! Tests of crosswalks: shipped and imported ones, both directions, and derived relations.
 
 use super::*;
-use crate::{
-    framework::shipped_framework,
-    import::{ImportedCrosswalk, SourceFile, read_crosswalks},
-};
+use crate::framework::shipped_framework;
 
 fn shipped_pair(ids: [&str; 2]) -> [Arc<Framework>; 2] {
     ids.map(|it| shipped_framework(it).unwrap())
 }
 
-/// Returns the relations of `own` to `other`, each as `node relation other`.
-fn describe_links(set: &CrosswalkSet, own: &Framework, other: &Framework) -> Vec<String> {
-    let links = set.links(own, other);
-    links.iter().map(|it| format!("{} {:?} {}", it.node.id, it.relation, it.other.id)).collect()
-}
-
 #[test]
 fn every_crosswalk_that_ships_relates_requirements_that_exist() {
-    for file in &shipped::FILES {
-        for found in read_crosswalks(file).unwrap().unwrap() {
-            let ImportedCrosswalk { crosswalk, skipped } = found;
-            assert_eq!(skipped, [], "{}", file.path);
-            assert!(!crosswalk.source.is_empty() && crosswalk.source != file.path);
-            let [from, to] = shipped_pair([&crosswalk.from, &crosswalk.to]);
-            let (nodes, others) = (nodes_by_key(&from), nodes_by_key(&to));
-            for it in &crosswalk.rows {
-                let is_known = nodes.contains_key(&node_key(&it.node))
-                    && others.contains_key(&node_key(&it.other));
-                assert!(is_known, "{}: {it:?}", file.path);
-            }
+    for file in shipped::FILES {
+        let crosswalk = shipped::read_file(file).unwrap();
+        assert!(!crosswalk.source.is_empty() && !crosswalk.rows.is_empty());
+        let [from, to] = shipped_pair([&crosswalk.from, &crosswalk.to]);
+        let (nodes, others) = (nodes_by_key(&from), nodes_by_key(&to));
+        for it in &crosswalk.rows {
+            let is_known = nodes.contains_key(&node_key(&it.node))
+                && others.contains_key(&node_key(&it.other));
+            assert!(is_known, "{} to {}: {it:?}", crosswalk.from, crosswalk.to);
         }
     }
 }
@@ -45,23 +33,6 @@ fn the_default_framework_is_related_to_csf_and_iso_from_either_side() {
         assert_eq!(there.len(), back.len());
         assert!(there.iter().all(|it| it.through.is_none() && it.sources.len() == 1));
     }
-}
-
-#[test]
-fn an_imported_crosswalk_with_urns_works_in_both_directions() {
-    let text = "objects:\n  requirement_mapping_sets:\n  - source_framework_urn: urn:x:framework:iso27001-2022\n    \
-                target_framework_urn: urn:x:framework:owasp-samm-2\n    requirement_mappings:\n    \
-                - {source_requirement_urn: 'urn:x:node:a.8.28', target_requirement_urn: 'urn:x:node:i-sb', relationship: superset}\n";
-    let file = SourceFile { path: "m.yaml", bytes: text.as_bytes() };
-    let found = read_crosswalks(&file).unwrap().unwrap().remove(0).crosswalk;
-    // A written crosswalk reads back the same.
-    let written = SourceFile { path: "written.json", bytes: &found.to_bytes() };
-    assert_eq!(read_crosswalks(&written).unwrap().unwrap()[0].crosswalk, found);
-    let [iso, samm] = shipped_pair(["iso-27001-2022", "owasp-samm-2"]);
-    assert_eq!(describe_links(&CrosswalkSet::default(), &iso, &samm), Vec::<String>::new());
-    let set = CrosswalkSet::new(&[], &[Arc::new(found)]);
-    assert_eq!(describe_links(&set, &iso, &samm), ["A.8.28 Superset I-SB"]);
-    assert_eq!(describe_links(&set, &samm, &iso), ["I-SB Subset A.8.28"]);
 }
 
 #[test]

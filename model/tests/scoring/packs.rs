@@ -3,12 +3,10 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
-use muster_model::{
-    framework::{
-        Framework, PackProblem,
-        parse::{json, tree},
-    },
-    import::{ImportOptions, SourceFile, export, import_framework},
+use muster_formats::{ImportOptions, SourceFile, export, import_framework};
+use muster_model::framework::{
+    Framework, PackProblem,
+    parse::{json, tree},
 };
 use proptest::prelude::*;
 

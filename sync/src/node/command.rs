@@ -7,8 +7,8 @@ use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, sync::Arc, time::Du
 
 use muster_model::{
     control::op::Role,
-    edit::Edit,
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    intent::EditPlan,
     time::{Date, Timestamp},
     workspace::{
         GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement, warning::Warning,
@@ -16,11 +16,12 @@ use muster_model::{
 };
 
 pub use crate::relay::{Relay, RelayError, RelayToken, RelayUrl};
+use muster_model::refusal::Refusal;
+
 use crate::{
     answer_opener::AnswerOpener,
     bundle::{BundleError, NeedFile, Passphrase},
     identity::{RecoverySecret, SignedStatement},
-    refusal::EditRefusal,
     replica::{BundleSummary, RestoreError, VerifyProblem, WriteError},
     request_book::{AskedMember, RequestBook},
     ticket::Ticket,
@@ -121,8 +122,8 @@ impl FromStr for DeviceAddress {
 pub enum NodeCommand {
     /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
     CreateWorkspace { name: String, me: String, device: String },
-    /// Changes a workspace.
-    Edit { workspace: WorkspaceId, edit: Edit },
+    /// Writes a plan in one transaction.
+    Commit { workspace: WorkspaceId, plan: EditPlan },
     /// Makes a ticket and the invitation behind it.
     MakeTicket { workspace: WorkspaceId, ticket: TicketOptions },
     /// Previews the workspace of a ticket, without joining.
@@ -216,6 +217,15 @@ pub enum NodeCommand {
     RemoveWorkspace { workspace: WorkspaceId },
     /// Closes connections and files; nothing is answered after this.
     Stop,
+}
+
+/// Outcome of a plan that is on disk.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Committed {
+    /// The envelopes written, in order; empty if nothing changed.
+    pub envelopes: Vec<EnvelopeId>,
+    /// The new recovery code, if the plan removed or demoted an owner. It has to be shown once.
+    pub recovery_code: Option<String>,
 }
 
 /// Request to restore a workspace on a new device.
@@ -482,7 +492,7 @@ pub enum CommandError {
     Unopened(String),
     /// `Display` leaves out the reason, whose sentence only the package `app` has.
     #[error("the edit was refused")]
-    Refused(EditRefusal),
+    Refused(Refusal),
     #[error("nobody answers at the addresses in the ticket")]
     Unreachable,
     /// A device was reached whose version has no protocol in common with this one.
@@ -525,8 +535,8 @@ pub enum CommandError {
     Stopped,
 }
 
-impl From<EditRefusal> for CommandError {
-    fn from(why: EditRefusal) -> Self {
+impl From<Refusal> for CommandError {
+    fn from(why: Refusal) -> Self {
         Self::Refused(why)
     }
 }
@@ -561,5 +571,5 @@ pub struct NodeOptions {
     /// Whether to start the network for workspaces whose mode allows it.
     pub network: bool,
     /// Returns the English sentence of a refusal. The node sends it to a device whose join request is refused.
-    pub describe_refusal: fn(&EditRefusal) -> String,
+    pub describe_refusal: fn(&Refusal) -> String,
 }

@@ -2,11 +2,12 @@
 
 use std::{fs, sync::Arc};
 
+use muster_model::refusal::Refusal;
+
 use super::{command::CommandError, workspace_dir::WorkspaceDir};
 use crate::{
     envelope::{SealedEnvelope, VerifiedEnvelope},
     identity::Identity,
-    refusal::EditRefusal,
     replica::{LazyLaneSource, Replica, SavedReviews},
     store::{self, EnvelopeStore as _, SqliteStore, StoreError, folder},
 };
@@ -114,7 +115,7 @@ pub(super) fn create_workspace(
     first: &[VerifiedEnvelope],
 ) -> Result<OpenedReplica, CommandError> {
     if dir.exists() {
-        return Err(CommandError::Refused(EditRefusal::HereAlready));
+        return Err(CommandError::Refused(Refusal::HereAlready));
     }
     let unusable = |source| CommandError::DataDir { path: dir.folder().to_owned(), source };
     let new = dir.unfinished();

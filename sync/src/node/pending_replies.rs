@@ -6,11 +6,13 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_model::{
+    ids::{DeviceId, WorkspaceId},
+    refusal::Refusal,
+};
 use tokio::sync::oneshot;
 
 use super::command::{CommandReply, CommandResult, SyncSummary};
-use crate::refusal::EditRefusal;
 
 pub(super) type ReplySender = oneshot::Sender<CommandResult>;
 
@@ -202,7 +204,7 @@ impl PendingReplies {
             if progress.is_admitted && progress.idle {
                 send_reply(wait.reply_sender, Ok(CommandReply::Joined { workspace }));
             } else if now >= wait.deadline {
-                send_reply(wait.reply_sender, Err(EditRefusal::JoinIncomplete.into()));
+                send_reply(wait.reply_sender, Err(Refusal::JoinIncomplete.into()));
             } else {
                 self.admission_waits.push(wait);
             }

@@ -4,6 +4,7 @@ use muster_model::{
     control::{fold::RejectReason, op::ControlOp},
     edit::GuestEdit,
     ids::{MemberId, ReviewId},
+    refusal::Refusal,
     time::Timestamp,
 };
 
@@ -11,7 +12,6 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::refusal::EditRefusal;
 
 impl Replica {
     /// Accepts the late submission of `member`. A guest can't submit, so their late answers are submitted first.
@@ -22,7 +22,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let snapshot = self.snapshot();
-        let shown = snapshot.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
+        let shown = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
         let is_guest =
             snapshot.members.get(&member).is_some_and(|it| it.guest && it.removed.is_none());
         let mut ids = Vec::new();
@@ -38,7 +38,7 @@ impl Replica {
         let snapshot = self.snapshot();
         let reviews = snapshot.reviews_to_exclude_from(member);
         if reviews.is_empty() {
-            return refuse_edit(EditRefusal::NothingToExclude);
+            return refuse_edit(Refusal::NothingToExclude);
         }
         if snapshot.me == Some(member) {
             return refuse_edit(RejectReason::StillMember);

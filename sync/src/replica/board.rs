@@ -9,6 +9,7 @@ use muster_model::{
     edit::Agreement,
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
     plan::{self, ActionAssignee, ActionEntry, ActionState, PlanError},
+    refusal::{LimitedText, Refusal},
     setting::Setting,
     time::Timestamp,
     workspace::ReviewState,
@@ -18,10 +19,7 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::{
-    envelope::EnvelopeKind,
-    refusal::{EditRefusal, LimitedText},
-};
+use crate::envelope::EnvelopeKind;
 
 impl Replica {
     pub(super) fn write_agreements(
@@ -37,7 +35,7 @@ impl Replica {
                 if let Some(value) = &it.value {
                     let answer = Answer::new(value.clone());
                     let framework = self.framework_of(review)?;
-                    framework.check_answer(&question, &answer).map_err(EditRefusal::from)?;
+                    framework.check_answer(&question, &answer).map_err(Refusal::from)?;
                 }
                 LimitedText::Reason.check_length(&it.reason, plan::MAX_TEXT)?;
                 for (_, text) in &it.dissent {
@@ -58,20 +56,20 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let control = self.control();
-        let review_record = control.review(review).ok_or(EditRefusal::NoReview)?;
+        let review_record = control.review(review).ok_or(Refusal::NoReview)?;
         let assessment = review_record.assessment;
         let has_agreements = edits.iter().any(|it| matches!(it, BoardEdit::Agree { .. }));
         let role = self.my_role();
         if has_agreements && role < Some(Role::Facilitator) {
-            return refuse_edit(EditRefusal::OnlyFacilitatorsAgree);
+            return refuse_edit(Refusal::OnlyFacilitatorsAgree);
         }
         if has_agreements && review_record.state == ReviewState::Closed {
-            return refuse_edit(EditRefusal::ReviewClosed);
+            return refuse_edit(Refusal::ReviewClosed);
         }
         let sets_agreement =
             |it: &BoardEdit| matches!(it, BoardEdit::Agree { agreed: Some(_), .. });
         if review_record.is_secret() && edits.iter().any(sets_agreement) {
-            return refuse_edit(EditRefusal::AgreedBeforeReveal);
+            return refuse_edit(Refusal::AgreedBeforeReveal);
         }
         self.write_board(assessment, edits, now)
     }
@@ -86,12 +84,12 @@ impl Replica {
     ) -> WriteResult {
         let control = self.control();
         if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(EditRefusal::OnlyFacilitatorsSet);
+            return refuse_edit(Refusal::OnlyFacilitatorsSet);
         }
         let belongs =
             |it: &ReviewId| control.review(*it).is_some_and(|it| it.assessment == assessment);
         if review.as_ref().is_some_and(|it| !belongs(it)) {
-            return refuse_edit(EditRefusal::NoReviewInAssessment);
+            return refuse_edit(Refusal::NoReviewInAssessment);
         }
         let review_record = review.and_then(|it| control.reviews.get(&it));
         let is_closed = review_record.is_some_and(|it| it.state == ReviewState::Closed);
@@ -100,10 +98,10 @@ impl Replica {
         let may_change =
             |it: &Setting| matches!(it, Setting::Target { .. }) && !framework.counts_targets();
         if is_closed && !settings.iter().all(may_change) {
-            return refuse_edit(EditRefusal::ClosedToSettings);
+            return refuse_edit(Refusal::ClosedToSettings);
         }
         for setting in settings {
-            framework.check_setting(setting, review).map_err(EditRefusal::from)?;
+            framework.check_setting(setting, review).map_err(Refusal::from)?;
         }
         let edits: Vec<BoardEdit> =
             settings.iter().map(|it| BoardEdit::Set { review, setting: it.clone() }).collect();
@@ -124,7 +122,7 @@ impl Replica {
             let edits = self.as_status_updates(assessment, entries);
             return match edits {
                 Some(edits) => self.write_board(assessment, &edits, now),
-                None => refuse_edit(EditRefusal::OnlyFacilitatorsPlan),
+                None => refuse_edit(Refusal::OnlyFacilitatorsPlan),
             };
         }
         let board = self.state.views.board(assessment);
@@ -136,16 +134,16 @@ impl Replica {
             if !titled_actions.contains(action) {
                 return refuse_edit(PlanError::NoTitle);
             }
-            entry.check_entry(&framework).map_err(EditRefusal::from)?;
+            entry.check_entry(&framework).map_err(Refusal::from)?;
             if let ActionEntry::Owner(Some(ActionAssignee::Member(id))) = entry
                 && !control.members.contains_key(id)
             {
-                return refuse_edit(EditRefusal::ActionOwnerUnknown);
+                return refuse_edit(Refusal::ActionOwnerUnknown);
             }
             if let ActionEntry::Review(Some(id)) = entry
                 && control.review(*id).is_none()
             {
-                return refuse_edit(EditRefusal::NoReview);
+                return refuse_edit(Refusal::NoReview);
             }
         }
         let edit = |(action, entry): &(ActionId, ActionEntry)| BoardEdit::Plan {
@@ -183,7 +181,7 @@ impl Replica {
         text: String,
         now: Timestamp,
     ) -> WriteResult {
-        plan::check_comment(&text).map_err(EditRefusal::from)?;
+        plan::check_comment(&text).map_err(Refusal::from)?;
         let board = self.state.views.board(assessment);
         if !board.is_some_and(|it| it.actions().contains(&action)) {
             return refuse_edit(PlanError::NoAction);
@@ -201,7 +199,7 @@ impl Replica {
         let (stream, author) = (StreamId::board(assessment), self.identity.device_id());
         let empty = SharedDocument::new(DocumentKind::Board);
         let board = self.state.views.board(assessment).unwrap_or(Board(&empty));
-        let payload = board.prepare_edit(author, now, edits).map_err(EditRefusal::from)?;
+        let payload = board.prepare_edit(author, now, edits).map_err(Refusal::from)?;
         Ok(vec![self.write_envelope(EnvelopeKind::Board, stream, key, &payload)?])
     }
 }

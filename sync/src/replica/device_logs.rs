@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     ids::{DeviceId, EnvelopeId, StreamId, WorkspaceId},
+    refusal::Refusal,
     workspace::views::{LogLink, WorkspaceViews},
 };
 
@@ -19,7 +20,6 @@ use crate::{
     },
     identity::Identity,
     keys::ContentKey,
-    refusal::EditRefusal,
 };
 
 /// The end of a log: the number and id of its last envelope.
@@ -57,7 +57,7 @@ impl LogWriter<'_> {
         let nonce = self.crypto.random_bytes()?;
         let draft = EnvelopeDraft { seq, prev, stream, kind, nonce };
         let sealed = seal_envelope(self.identity.signer(), self.workspace, &draft, key, payload);
-        let envelope = sealed.map_err(|flaw| WriteError::Refused(EditRefusal::Envelope(flaw)))?;
+        let envelope = sealed.map_err(|flaw| WriteError::Refused(Refusal::Envelope(flaw)))?;
         self.head = LogHead { seq, id: envelope.id() };
         Ok(envelope)
     }

@@ -6,6 +6,7 @@
 use muster_model::{
     control::op::{ControlBody, ControlOp},
     ids::{StreamId, WorkspaceId},
+    refusal::NamedItem,
     time::Timestamp,
 };
 
@@ -20,7 +21,6 @@ use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},
     identity::{Identity, RecoverySecret},
     keys::{ContentKey, KEYS_STREAM, KeysPayload, keys_stream_key},
-    refusal::NamedItem,
 };
 
 #[derive(Debug)]
@@ -34,7 +34,6 @@ pub struct WorkspaceFounding {
 #[derive(Debug, Clone, Copy)]
 pub struct FoundingNames<'a> {
     pub workspace: &'a str,
-    /// Founder.
     pub member: &'a str,
     /// Device of the founder.
     pub device: &'a str,

@@ -18,6 +18,7 @@ use muster_model::{
     },
     document::BoardEdit,
     ids::{AssessmentId, DeviceId, KeyId, ReviewId},
+    refusal::Refusal,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -27,7 +28,6 @@ use crate::{
     answer_opener::AnswerOpener,
     encoding::decode_exact,
     keys::{ContentKey, KeysPayload},
-    refusal::EditRefusal,
     request_book::{AskedMember, RequestBook, RequestExposure, SentRequest},
 };
 
@@ -80,7 +80,7 @@ impl Replica {
         if self.my_role() < Some(Role::Facilitator) {
             return refuse_edit(RejectReason::NotFacilitator);
         }
-        let assessment = self.control().review(review).ok_or(EditRefusal::NoReview)?.assessment;
+        let assessment = self.control().review(review).ok_or(Refusal::NoReview)?.assessment;
         let requests = self.missing_requests(review, asked)?;
         if requests.is_empty() {
             return Ok(());

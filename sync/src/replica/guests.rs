@@ -13,6 +13,7 @@ use muster_model::{
     edit::GuestEdit,
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
     names::is_same_name,
+    refusal::{NamedItem, Refusal},
     time::Timestamp,
     workspace::ReviewState,
 };
@@ -22,11 +23,7 @@ use super::{
     names::checked_name,
     write::{WriteResult, refuse_edit},
 };
-use crate::{
-    identity::Identity,
-    refusal::{EditRefusal, NamedItem},
-    ticket::Ticket,
-};
+use crate::{identity::Identity, ticket::Ticket};
 
 /// Validity of the invitation with which a stand-in device is admitted, in milliseconds.
 const ADMISSION_MS: u64 = 60_000;
@@ -70,7 +67,7 @@ impl Replica {
         match edit {
             GuestEdit::Add { name, dimensions } => self.add_guest(&name, &dimensions, now),
             GuestEdit::Answer { guest, review, answers, route, date } => {
-                let by = self.me().ok_or(EditRefusal::NotAdmitted)?;
+                let by = self.me().ok_or(Refusal::NotAdmitted)?;
                 let answers =
                     with_recording(answers, Some(Recording { route, by, date, sent: None }));
                 self.write_for_guest(guest, review, now, |it| {
@@ -90,13 +87,13 @@ impl Replica {
         let control = self.control();
         let mut members = control.members.values().filter(|it| it.removed.is_none());
         if members.any(|it| is_same_name(&it.name, &name)) {
-            return refuse_edit(EditRefusal::name_taken(NamedItem::Member, &name));
+            return refuse_edit(Refusal::name_taken(NamedItem::Member, &name));
         }
         let open_reviews = control.reviews.values().filter(|it| it.state == ReviewState::Open);
         let open_reviews: Vec<(ReviewId, Secrecy)> =
             open_reviews.map(|it| (it.id, it.secrecy)).collect();
         if !dimensions.is_empty() && open_reviews.iter().any(|it| it.1 == Secrecy::Strict) {
-            return refuse_edit(EditRefusal::StrictHasNoGuests);
+            return refuse_edit(Refusal::StrictHasNoGuests);
         }
         // No current member has this name, so every match is a removed guest.
         let former_guests =
@@ -176,7 +173,7 @@ impl Replica {
         }
         let name = guest.name.clone();
         if !guest.guest {
-            return refuse_edit(EditRefusal::NotAGuest { name });
+            return refuse_edit(Refusal::NotAGuest { name });
         }
         let is_theirs = |it: &&Identity| control.devices.get(&it.device_id()) == Some(&member);
         if let Some(known) = self.state.stand_ins.values().find(is_theirs) {
@@ -195,7 +192,7 @@ impl Replica {
     /// Refuses `member` if they are a guest: strict reviews have none.
     pub(super) fn refuse_guest(&self, member: MemberId) -> Result<(), WriteError> {
         let is_guest = self.control().members.get(&member).is_some_and(|it| it.guest);
-        if is_guest { refuse_edit(EditRefusal::StrictHasNoGuests) } else { Ok(()) }
+        if is_guest { refuse_edit(Refusal::StrictHasNoGuests) } else { Ok(()) }
     }
 
     /// Runs `work`, which writes in `review`, as the guest `member`.

@@ -7,6 +7,7 @@ use muster_model::{
         op::{ControlOp, DeviceCard},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
+    refusal::{NamedItem, Refusal},
     time::Timestamp,
     workspace::Invite,
 };
@@ -22,7 +23,6 @@ use crate::{
     encoding::decode_exact,
     identity::{Identity, RecoverySecret, Signer},
     node::command::InvitePreview,
-    refusal::{EditRefusal, NamedItem},
     ticket::{self, ProofPurpose, Ticket},
 };
 
@@ -273,8 +273,7 @@ impl Replica {
 
     /// Admits a device whose request was waiting for approval.
     pub(super) fn admit_waiting(&mut self, device: DeviceId, now: Timestamp) -> WriteResult {
-        let pending =
-            self.control().requests.get(&device).cloned().ok_or(EditRefusal::NotWaiting)?;
+        let pending = self.control().requests.get(&device).cloned().ok_or(Refusal::NotWaiting)?;
         let request = JoinRequest {
             workspace: self.workspace,
             invite: pending.invite,

@@ -5,6 +5,7 @@ use muster_model::{
     edit::Edit,
     framework::Framework,
     ids::AssessmentId,
+    refusal::Refusal,
     time::Timestamp,
 };
 
@@ -12,7 +13,6 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::refusal::EditRefusal;
 
 impl Replica {
     /// Creates a new assessment with the title and scope of `from`, and copies the settings and plan that still apply.
@@ -25,14 +25,14 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let workspace = self.snapshot();
-        let assessment = workspace.assessments.get(&from).ok_or(EditRefusal::NoAssessment)?;
+        let assessment = workspace.assessments.get(&from).ok_or(Refusal::NoAssessment)?;
         let (title, scope) = (assessment.title.clone(), assessment.scope.clone());
         let Some(old_framework) = workspace.frameworks.get(&assessment.framework) else {
-            return refuse_edit(EditRefusal::PackNotHere);
+            return refuse_edit(Refusal::PackNotHere);
         };
         let new_framework = Framework::parse(pack, "pack.json").ok();
         let new_framework = new_framework.filter(|it| is_version_of(old_framework, it));
-        let new_framework = new_framework.ok_or(EditRefusal::OtherFramework)?;
+        let new_framework = new_framework.ok_or(Refusal::OtherFramework)?;
         let settings = workspace.settings.get(&from).cloned().unwrap_or_default();
         let plan = workspace.plans.get(&from).map(AsRef::as_ref);
         let carried = carry_over(old_framework, &new_framework, &settings, plan);

@@ -4,6 +4,7 @@
 use muster_model::{
     control::op::{ControlOp, RenameTarget},
     ids::{AssessmentId, ReviewId},
+    refusal::{LONGEST_NAME, NamedItem, Refusal},
     time::Timestamp,
 };
 
@@ -11,7 +12,6 @@ use super::{
     Replica, WriteError,
     write::{WriteResult, refuse_edit},
 };
-use crate::refusal::{EditRefusal, LONGEST_NAME, NamedItem};
 
 /// Reserved names: in commands they refer to the user, so no member can have them.
 const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
@@ -21,10 +21,10 @@ pub(super) fn checked_name(name: &str, what: NamedItem) -> Result<String, WriteE
     let name = name.trim();
     if name.is_empty() || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control)
     {
-        return refuse_edit(EditRefusal::BadName { what, most: LONGEST_NAME });
+        return refuse_edit(Refusal::BadName { what, most: LONGEST_NAME });
     }
     if what == NamedItem::Member && RESERVED_NAMES.contains(&name) {
-        return refuse_edit(EditRefusal::OwnName { name: name.to_owned() });
+        return refuse_edit(Refusal::OwnName { name: name.to_owned() });
     }
     Ok(name.to_owned())
 }
@@ -53,7 +53,7 @@ impl Replica {
         };
         let workspace = self.snapshot();
         if workspace.is_taken(of, &to) {
-            return refuse_edit(EditRefusal::name_taken(what, &to));
+            return refuse_edit(Refusal::name_taken(what, &to));
         }
         let targets: Vec<RenameTarget> = match of {
             RenameTarget::Assessment(id) => {
@@ -70,7 +70,7 @@ impl Replica {
             }
         };
         if targets.is_empty() {
-            return refuse_edit(EditRefusal::NoAssessment);
+            return refuse_edit(Refusal::NoAssessment);
         }
         targets
             .into_iter()
@@ -92,7 +92,7 @@ impl Replica {
             scope => checked_name(scope, NamedItem::Scope)?,
         };
         if self.snapshot().has_assessment(&title) {
-            return refuse_edit(EditRefusal::name_taken(NamedItem::Assessment, &title));
+            return refuse_edit(Refusal::name_taken(NamedItem::Assessment, &title));
         }
         self.write_assessment(pack, title, scope, now)
     }
@@ -104,14 +104,14 @@ impl Replica {
         title: &str,
     ) -> Result<(), WriteError> {
         if self.snapshot().has_review(assessment, title) {
-            return refuse_edit(EditRefusal::name_taken(NamedItem::Review, title));
+            return refuse_edit(Refusal::name_taken(NamedItem::Review, title));
         }
         Ok(())
     }
 
     /// Brings a removed review back, unless another one took its title.
     pub(super) fn restore_review(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let record = self.control().reviews.get(&review).ok_or(EditRefusal::NoReview)?;
+        let record = self.control().reviews.get(&review).ok_or(Refusal::NoReview)?;
         let (assessment, title) = (record.assessment, record.title.clone());
         self.check_review_title(assessment, &title)?;
         self.write_one(ControlOp::RestoreReview { review }, now)

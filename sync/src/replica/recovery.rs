@@ -14,6 +14,7 @@ use muster_model::{
     },
     ids::{DeviceId, EnvelopeId, KeyId, MemberId, WorkspaceId},
     names::is_same_name,
+    refusal::Refusal,
     time::Timestamp,
     workspace::Member,
 };
@@ -29,7 +30,6 @@ use crate::{
     identity::RecoverySecret,
     keys::KeysPayload,
     node::command::CommandError,
-    refusal::EditRefusal,
     store::{EnvelopeStore as _, SqliteStore, StoreError},
     ticket,
 };
@@ -92,7 +92,7 @@ impl Replica {
         let copy = Self::open(workspace, identity, Box::new(store))?;
         match copy.control().recovery_code(code.device_id().as_bytes()) {
             Some(RecoveryCodeStatus::Current) => Ok(copy.restore_preview()),
-            Some(RecoveryCodeStatus::Replaced) => Err(EditRefusal::CodeReplaced.into()),
+            Some(RecoveryCodeStatus::Replaced) => Err(Refusal::CodeReplaced.into()),
             None => Err(RestoreError::WrongCode.into()),
         }
     }
@@ -125,8 +125,8 @@ impl Replica {
     fn check_code(&self, key: &[u8; 32]) -> Result<(), WriteError> {
         match self.control().recovery_code(key) {
             Some(RecoveryCodeStatus::Current) => Ok(()),
-            Some(RecoveryCodeStatus::Replaced) => refuse_edit(EditRefusal::CodeReplaced),
-            None => refuse_edit(EditRefusal::OtherCode),
+            Some(RecoveryCodeStatus::Replaced) => refuse_edit(Refusal::CodeReplaced),
+            None => refuse_edit(Refusal::OtherCode),
         }
     }
 
@@ -166,7 +166,7 @@ impl Replica {
         self.check_code(code.device_id().as_bytes())?;
         let control = self.control();
         let card = control.device_card(&self.identity.device_id()).cloned();
-        let (card, owner) = card.zip(self.me()).ok_or(EditRefusal::OtherDevice)?;
+        let (card, owner) = card.zip(self.me()).ok_or(Refusal::OtherDevice)?;
         let mut ids = Vec::new();
         if !control.is_owner(owner) {
             let JoinRequest { card, proof, .. } =

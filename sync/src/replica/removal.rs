@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use muster_model::{
     control::op::{ControlBody, ControlOp, DeviceCard, LogCutoff, Role},
     ids::{DeviceId, EnvelopeId, KeyId, MemberId},
+    refusal::Refusal,
     time::Timestamp,
     workspace::views::ReceivedHistory,
 };
@@ -30,7 +31,6 @@ use crate::{
     crypto_provider::CryptoProvider,
     envelope::{EnvelopeHeader, EnvelopeKind, SealedEnvelope},
     keys::{ContentKey, KEYS_STREAM, KeyRotationLink, KeysPayload, keys_stream_key},
-    refusal::EditRefusal,
 };
 
 /// Extent of the control history and the device logs at the last call of `write_due_operations`. When a removal
@@ -83,7 +83,7 @@ impl Replica {
         let control_keys = &self.control().control_keys;
         match control_keys.iter().rev().find(|it| self.state.keys.keyring.contains(it)) {
             Some(key) => Ok(*key),
-            None => refuse_edit(EditRefusal::NotAdmitted),
+            None => refuse_edit(Refusal::NotAdmitted),
         }
     }
 
@@ -93,7 +93,7 @@ impl Replica {
         }
         let is_guest = self.control().members.get(&member).is_some_and(|it| it.guest);
         if is_guest && role > Role::Respondent {
-            return refuse_edit(EditRefusal::GuestRole);
+            return refuse_edit(Refusal::GuestRole);
         }
         let mut ids =
             if role < Role::Owner { self.replace_code_of(member, now)? } else { Vec::new() };
@@ -141,7 +141,7 @@ impl Replica {
         if owners.any(|(member, card)| !loses_rights(member.id, card.device)) {
             Ok(())
         } else {
-            refuse_edit(EditRefusal::LastOwner)
+            refuse_edit(Refusal::LastOwner)
         }
     }
 
@@ -240,7 +240,7 @@ impl Replica {
         let wraps = keys.iter().flat_map(|key| wrap_key_with_id(&*self.crypto, key, [card]));
         let wraps: Vec<_> = wraps.collect();
         if wraps.is_empty() {
-            return refuse_edit(EditRefusal::NoUsableKey);
+            return refuse_edit(Refusal::NoUsableKey);
         }
         self.write_keys(&KeysPayload { wraps, links: Vec::new() })
     }

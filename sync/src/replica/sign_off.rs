@@ -4,6 +4,7 @@ use muster_model::{
     control::op::ControlOp,
     ids::ReviewId,
     names::printable_lines,
+    refusal::{LimitedText, Refusal},
     signing::{MAX_NOTE, SignatureClaim},
     time::Timestamp,
 };
@@ -12,10 +13,7 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::{
-    identity::SignedStatement,
-    refusal::{EditRefusal, LimitedText},
-};
+use crate::identity::SignedStatement;
 
 impl Replica {
     /// Signs the current state of `review`, if its fingerprint is still the one that the signer was shown.
@@ -27,17 +25,16 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let snapshot = self.snapshot();
-        let review_view = snapshot.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
+        let review_view = snapshot.reviews.get(&review).ok_or(Refusal::NoReview)?;
         if review_view.is_secret() {
-            return refuse_edit(EditRefusal::NotRevealed);
+            return refuse_edit(Refusal::NotRevealed);
         }
         if review_view.sealed {
-            return refuse_edit(EditRefusal::SealedToSign);
+            return refuse_edit(Refusal::SealedToSign);
         }
-        let state =
-            self.state.views.state_to_sign(review_view).ok_or(EditRefusal::NothingToSign)?;
+        let state = self.state.views.state_to_sign(review_view).ok_or(Refusal::NothingToSign)?;
         if review_view.fingerprint != fingerprint {
-            return refuse_edit(EditRefusal::ResultMoved {
+            return refuse_edit(Refusal::ResultMoved {
                 fingerprint: review_view.fingerprint.clone(),
             });
         }

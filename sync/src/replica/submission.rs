@@ -24,6 +24,7 @@ use muster_model::{
         op::{ControlOp as Op, Role},
     },
     ids::{EditId, KeyId, MemberId, ReviewId},
+    refusal::Refusal,
     time::Timestamp,
     workspace::{OwnAnswersAccess, ReviewState},
 };
@@ -32,13 +33,12 @@ use super::{
     Replica,
     write::{WriteResult, refuse_edit},
 };
-use crate::refusal::EditRefusal;
 
 impl Replica {
     pub(super) fn write_submission(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
-        let me = self.me().ok_or(EditRefusal::NotAdmitted)?;
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
         if self.state.views.lane(review, me).is_none() {
-            return refuse_edit(EditRefusal::NothingToSubmit);
+            return refuse_edit(Refusal::NothingToSubmit);
         }
         self.write_one(self.submission(review, me), now)
     }

@@ -10,6 +10,7 @@ use muster_model::{
     edit::Edit,
     framework,
     ids::{AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId},
+    refusal::Refusal,
     time::Timestamp,
     workspace::{
         HistoryLine, LaneAccess, ReviewState, Workspace,
@@ -20,7 +21,6 @@ use muster_model::{
 use super::{JoinAnswer, JoinRequest, Replica, WorkspaceFounding, WriteError};
 use crate::{
     identity::Identity,
-    refusal::EditRefusal,
     store::{EnvelopeStore as _, SqliteStore},
     ticket::Ticket,
 };
@@ -173,7 +173,7 @@ fn only_review(workspace: &Workspace) -> &muster_model::workspace::Review {
 }
 
 /// Returns the reason why an edit or a join request was refused.
-fn refusal<T: std::fmt::Debug>(result: Result<T, WriteError>) -> EditRefusal {
+fn refusal<T: std::fmt::Debug>(result: Result<T, WriteError>) -> Refusal {
     let Err(WriteError::Refused(why)) = result else { panic!("{result:?}") };
     why
 }
@@ -181,7 +181,7 @@ fn refusal<T: std::fmt::Debug>(result: Result<T, WriteError>) -> EditRefusal {
 /// Returns the reason of a refusal that exists as English text only.
 fn refusal_words(result: Result<JoinAnswer, WriteError>) -> String {
     let why = refusal(result);
-    let EditRefusal::Words(words) = why else { panic!("{why:?}") };
+    let Refusal::Words(words) = why else { panic!("{why:?}") };
     words
 }
 

@@ -19,6 +19,7 @@ use muster_model::{
         StreamId,
     },
     plan,
+    refusal::{LONGEST_NAME, LimitedText, NamedItem, Refusal},
     time::{Date, Timestamp},
     workspace::ReviewState,
 };
@@ -31,7 +32,6 @@ use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},
     keys::ContentKey,
     node::randomness::RandomnessError,
-    refusal::{EditRefusal, LONGEST_NAME, LimitedText, NamedItem},
     store::StoreError,
 };
 
@@ -40,7 +40,7 @@ use crate::{
 pub enum WriteError {
     /// The edit is invalid or not allowed.
     #[error("the edit was refused")]
-    Refused(EditRefusal),
+    Refused(Refusal),
     /// The log could not be written.
     #[error(transparent)]
     Store(#[from] StoreError),
@@ -49,8 +49,8 @@ pub enum WriteError {
     NoRandomness(#[from] RandomnessError),
 }
 
-impl From<EditRefusal> for WriteError {
-    fn from(why: EditRefusal) -> Self {
+impl From<Refusal> for WriteError {
+    fn from(why: Refusal) -> Self {
         Self::Refused(why)
     }
 }
@@ -58,12 +58,12 @@ impl From<EditRefusal> for WriteError {
 /// Ids of the envelopes that were written, in order, or the reason why there are none.
 pub(super) type WriteResult = Result<Vec<EnvelopeId>, WriteError>;
 
-pub(super) fn refuse_edit<T>(why: impl Into<EditRefusal>) -> Result<T, WriteError> {
+pub(super) fn refuse_edit<T>(why: impl Into<Refusal>) -> Result<T, WriteError> {
     Err(WriteError::Refused(why.into()))
 }
 
 /// Refuses team names and invitation notes that are too long.
-fn check_names(edit: &Edit) -> Result<(), EditRefusal> {
+fn check_names(edit: &Edit) -> Result<(), Refusal> {
     if let Edit::SetTeam { team, .. } = edit {
         LimitedText::Team.check_length(team, LONGEST_NAME)?;
     }
@@ -76,8 +76,19 @@ fn check_names(edit: &Edit) -> Result<(), EditRefusal> {
 impl Replica {
     /// Writes an edit of the user. Returns its envelopes, which are on disk then. After an error nothing has changed.
     pub fn commit_edit(&mut self, edit: Edit, now: Timestamp) -> WriteResult {
+        self.commit_edits(vec![edit], now)
+    }
+
+    /// Writes several edits like [`Self::commit_edit`], in one transaction. Each sees the effects of those before it.
+    pub fn commit_edits(&mut self, edits: Vec<Edit>, now: Timestamp) -> WriteResult {
         self.new_recovery_code = None;
-        self.in_transaction(|it| it.write_edit(edit, now))
+        self.in_transaction(|it| {
+            let mut envelopes = Vec::new();
+            for edit in edits {
+                envelopes.extend(it.write_edit(edit, now)?);
+            }
+            Ok(envelopes)
+        })
     }
 
     /// Writes one operation in a transaction of its own.
@@ -194,8 +205,8 @@ impl Replica {
         match member {
             // Not admitted yet: the individual write refuses that with its own reason.
             None => Ok(()),
-            Some(it) if it.removed.is_some() => refuse_edit(EditRefusal::MemberRemoved),
-            Some(_) => refuse_edit(EditRefusal::DeviceRevoked),
+            Some(it) if it.removed.is_some() => refuse_edit(Refusal::MemberRemoved),
+            Some(_) => refuse_edit(Refusal::DeviceRevoked),
         }
     }
 
@@ -207,7 +218,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         self.check_question(review, &question)?;
-        plan::check_comment(&text).map_err(EditRefusal::from)?;
+        plan::check_comment(&text).map_err(Refusal::from)?;
         self.write_review_edits(review, &[BoardEdit::Comment { review, question, text }], now)
     }
 
@@ -279,7 +290,7 @@ impl Replica {
         key: KeyId,
         payload: &[u8],
     ) -> Result<VerifiedEnvelope, WriteError> {
-        let key = self.state.keys.keyring.get(&key).ok_or(EditRefusal::NoKey)?;
+        let key = self.state.keys.keyring.get(&key).ok_or(Refusal::NoKey)?;
         let mut writer = LogWriter {
             crypto: &*self.crypto,
             identity: &self.identity,
@@ -303,13 +314,13 @@ impl Replica {
         answers: &[(NodeId, Option<Answer>)],
         now: Timestamp,
     ) -> WriteResult {
-        let me = self.me().ok_or(EditRefusal::NotAdmitted)?;
+        let me = self.me().ok_or(Refusal::NotAdmitted)?;
         let framework = self.framework_of(review)?;
         // `now` is in UTC, and the user's local date may be one day ahead.
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         for (question, answer) in answers {
             if let Some(answer) = answer {
-                framework.check_answer(question, answer).map_err(EditRefusal::from)?;
+                framework.check_answer(question, answer).map_err(Refusal::from)?;
                 if let Some(day) = answer.future_day(tomorrow) {
                     return refuse_edit(AnswerError::InFuture(question.clone(), day));
                 }
@@ -326,7 +337,7 @@ impl Replica {
         } else {
             lane.prepare_edit(now, answers)
         };
-        let payload = payload.map_err(EditRefusal::from)?;
+        let payload = payload.map_err(Refusal::from)?;
         let stream = StreamId::lane(review, me);
         ids.push(self.write_envelope(EnvelopeKind::Lane, stream, key, &payload)?);
         ids.extend(self.renew_submission(review, me, now)?);
@@ -343,12 +354,12 @@ impl Replica {
         ids: &mut Vec<EnvelopeId>,
     ) -> Result<KeyId, WriteError> {
         let control = self.control();
-        let review_record = control.review(review).ok_or(EditRefusal::NoReview)?;
+        let review_record = control.review(review).ok_or(Refusal::NoReview)?;
         if review_record.state == ReviewState::Closed {
-            return refuse_edit(EditRefusal::ReviewClosed);
+            return refuse_edit(Refusal::ReviewClosed);
         }
         if control.members.get(&me).is_some_and(|it| it.role == Role::Observer) {
-            return refuse_edit(EditRefusal::Observer);
+            return refuse_edit(Refusal::Observer);
         }
         let secrecy = review_record.secrecy;
         let is_secret = review_record.is_secret();
@@ -399,7 +410,7 @@ impl Replica {
     ) -> WriteResult {
         let framework = Framework::parse(pack, "pack.json").map_err(|problems| {
             let first = problems.first().map(ToString::to_string).unwrap_or_default();
-            WriteError::Refused(EditRefusal::BadPack { problems: problems.len(), first })
+            WriteError::Refused(Refusal::BadPack { problems: problems.len(), first })
         })?;
         let hash = framework.hash();
         let mut ids = Vec::new();
@@ -424,7 +435,7 @@ impl Replica {
         if let Op::Assign { review, member, add, .. } = &op {
             for node in add {
                 if self.framework_of(*review)?.node(node).is_none() {
-                    return refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() });
+                    return refuse_edit(Refusal::AssignedUnknown { node: node.clone() });
                 }
             }
             if !add.is_empty() && self.is_strict(*review) {
@@ -441,13 +452,13 @@ impl Replica {
             let framework = self.assessment_framework(*assessment)?;
             for (member, node) in assignments {
                 if !self.control().members.contains_key(member) {
-                    return refuse_edit(EditRefusal::AssignedStranger);
+                    return refuse_edit(Refusal::AssignedStranger);
                 }
                 if *secrecy == Secrecy::Strict {
                     self.refuse_guest(*member)?;
                 }
                 if framework.node(node).is_none() {
-                    return refuse_edit(EditRefusal::AssignedUnknown { node: node.clone() });
+                    return refuse_edit(Refusal::AssignedUnknown { node: node.clone() });
                 }
             }
         }
@@ -460,7 +471,7 @@ impl Replica {
     /// lane with several keys gets one entry per key.
     fn write_reveal(&mut self, review: ReviewId, now: Timestamp) -> WriteResult {
         let control = self.control();
-        let review_record = control.reviews.get(&review).ok_or(EditRefusal::NoReview)?;
+        let review_record = control.reviews.get(&review).ok_or(Refusal::NoReview)?;
         let is_strict = review_record.secrecy == Secrecy::Strict;
         let mut lanes = Vec::new();
         // The reveal pins the heads of each lane: the latest edits that count. A lane has none, and is left out, if its
@@ -496,7 +507,7 @@ impl Replica {
         &self,
         review: ReviewId,
     ) -> Result<std::sync::Arc<Framework>, WriteError> {
-        let review_record = self.control().review(review).ok_or(EditRefusal::NoReview)?;
+        let review_record = self.control().review(review).ok_or(Refusal::NoReview)?;
         self.assessment_framework(review_record.assessment)
     }
 
@@ -504,10 +515,9 @@ impl Replica {
         &self,
         assessment: AssessmentId,
     ) -> Result<std::sync::Arc<Framework>, WriteError> {
-        let record =
-            self.control().assessments.get(&assessment).ok_or(EditRefusal::NoAssessment)?;
+        let record = self.control().assessments.get(&assessment).ok_or(Refusal::NoAssessment)?;
         let pack = self.state.views.framework(record.framework);
-        pack.ok_or(WriteError::Refused(EditRefusal::PackNotHere))
+        pack.ok_or(WriteError::Refused(Refusal::PackNotHere))
     }
 
     pub(super) fn check_question(
@@ -519,7 +529,7 @@ impl Replica {
         if framework.node(question).is_some_and(muster_model::framework::Node::is_question) {
             Ok(())
         } else {
-            refuse_edit(EditRefusal::NoQuestion { question: question.clone() })
+            refuse_edit(Refusal::NoQuestion { question: question.clone() })
         }
     }
 }

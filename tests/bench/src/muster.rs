@@ -6,6 +6,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use muster_model::intent::EditPlan;
 use muster_model::{
     control::op::Role,
     edit::Edit,
@@ -237,7 +238,7 @@ impl Pair {
         let me = current_workspace(founder).unwrap().me.unwrap();
         let mut state = member.watch_state();
         let started_at = Instant::now();
-        founder.call(NodeCommand::Edit { workspace: *workspace, edit }).await.unwrap();
+        founder.call(NodeCommand::Commit { workspace: *workspace, plan: EditPlan::unchecked(vec![edit]) }).await.unwrap();
         let on_disk = started_at.elapsed();
         let is_shown = |it: &Arc<NodeState>| {
             let lane = &it.workspaces[workspace].workspace.reviews[review].lanes[&me];

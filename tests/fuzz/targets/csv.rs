@@ -4,10 +4,8 @@
 
 use std::sync::{Arc, LazyLock};
 
-use muster_model::{
-    framework::{self, Framework},
-    import::sheet,
-};
+use muster_model::framework::{self, Framework};
+use muster_formats::sheet;
 
 static FRAMEWORK: LazyLock<Arc<Framework>> =
     LazyLock::new(|| framework::shipped_frameworks().remove(0));

@@ -18,7 +18,6 @@ pub struct PackProblem {
     pub line: Option<u32>,
     /// Description of the problem.
     pub what: String,
-    /// Remedy.
     pub hint: String,
 }
 

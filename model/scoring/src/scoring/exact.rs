@@ -64,12 +64,10 @@ impl Exact {
         Self::from_rational(BigRational::from_integer(number.into()))
     }
 
-    /// Zero.
     pub const fn zero() -> Self {
         Self::whole(0)
     }
 
-    /// One.
     pub const fn one() -> Self {
         Self::whole(1)
     }

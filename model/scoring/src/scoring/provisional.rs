@@ -467,7 +467,6 @@ fn extreme_average(spans: &[InputSpan], end: RangeEnd, average: AverageKind) -> 
 /// Numbers of an average.
 #[derive(Default)]
 struct IncludedNumbers {
-    /// Sorted.
     numbers: Vec<Exact>,
     /// Weighted sum, and sum of the weights.
     sum: Option<(Exact, Exact)>,

@@ -11,14 +11,7 @@ use crate::{
     },
     framework::Framework,
     ids::{MemberId, Name},
-    import::{self, ImportOptions, SourceFile},
 };
-
-/// Imports a list.
-fn import_list(path: &str, text: &str) -> Framework {
-    let files = [SourceFile { path, bytes: text.as_bytes() }];
-    import::import_framework(&files, &ImportOptions::default()).unwrap().framework
-}
 
 /// Returns a pack of questions, one a line: `id|reference|text`.
 fn pack(id: &str, version: &str, questions: &str) -> Framework {
@@ -51,52 +44,6 @@ fn check_matches(before: &Framework, after: &Framework, expect: &Expect) {
             .unwrap();
     }
     expect.assert_eq(&out);
-}
-
-#[test]
-fn another_file_name_changes_nothing() {
-    let old = import_list(
-        "questionnaire 2026.csv",
-        "id,question\nA1,Is there a list?\nA2,Is it current?\n",
-    );
-    let new = import_list(
-        "questionnaire 2027.csv",
-        "id,question\nA1,Is there a list?\nA2,Is it current?\nA3,Who owns it?\n",
-    );
-    assert_ne!(old.pack().id, new.pack().id);
-    assert!(is_version_of(&old, &new) && is_version_of(&new, &old));
-    check_matches(
-        &old,
-        &new,
-        &expect![[r"
-            Same: A1 → A1  the same id
-            Same: A2 → A2  the same id
-            New:  → A3  
-        "]],
-    );
-}
-
-#[test]
-fn a_list_that_shares_few_questions_is_no_version() {
-    let before = import_list(
-        "q4.csv",
-        "Frage,Stufe 0,Stufe 1\nGibt es eine Leitlinie für Büros?,keine,gelebt\nGibt es Backups?,nein,täglich\n",
-    );
-    let another = import_list(
-        "q5.csv",
-        "Nr.,Frage\nA1,Gibt es eine Leitlinie?\nA2,Gibt es Backups?\nA3,Sind Türen verschlossen?\n",
-    );
-    let english = "Question\nIs there a policy?\nAre there backups?\n";
-    for after in [
-        another,
-        import_list("q6.csv", english),
-        import_list("q4.csv", "Question\nWho has a key?\n"),
-    ] {
-        assert!(!is_version_of(&before, &after), "{}", after.pack().id);
-        assert!(!is_version_of(&after, &before), "{}", after.pack().id);
-    }
-    let next = "Frage\nGibt es Backups?\nGibt es eine Leitlinie für Büros?\nWer hat Schlüssel?\n";
-    assert!(is_version_of(&before, &import_list("q7.csv", next)));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use muster_model::{
     edit::Edit,
     ids::{MemberId, WorkspaceId},
     names::is_same_name,
+    refusal::{NamedItem, Refusal},
 };
 
 use super::NodeActor;
@@ -28,7 +29,6 @@ use crate::{
         randomness,
         workspace_dir::WorkspaceDir,
     },
-    refusal::{EditRefusal, NamedItem},
     replica::{JoinRequest, WorkspaceFounding},
     ticket::Ticket,
 };
@@ -76,7 +76,9 @@ impl NodeActor {
             Command::CreateWorkspace { name, me, device } => {
                 return self.create_workspace(&name, &me, &device).await;
             }
-            Command::Edit { workspace, edit } => return self.apply_edit(workspace, edit),
+            Command::Commit { workspace, plan } => {
+                return self.apply_edits(workspace, plan.into_edits());
+            }
             Command::MakeTicket { workspace, ticket } => {
                 let me = self.open_workspace(workspace)?.workspace.me;
                 let me = me.ok_or(CommandError::NoWorkspace)?;
@@ -260,12 +262,14 @@ impl NodeActor {
         Ok(CommandReply::Created { workspace, recovery: founding.recovery })
     }
 
-    pub(super) fn apply_edit(&mut self, id: WorkspaceId, edit: Edit) -> CommandResult {
-        if let Edit::Rename { of: RenameTarget::Workspace, to } = &edit {
-            self.check_workspace_name(Some(id), to)?;
+    pub(super) fn apply_edits(&mut self, id: WorkspaceId, edits: Vec<Edit>) -> CommandResult {
+        for edit in &edits {
+            if let Edit::Rename { of: RenameTarget::Workspace, to } = edit {
+                self.check_workspace_name(Some(id), to)?;
+            }
         }
         let open = self.open_workspace(id)?;
-        let envelopes = open.write(|it| it.commit_edit(edit, clock::now()))?;
+        let envelopes = open.write(|it| it.commit_edits(edits, clock::now()))?;
         Ok(match open.replica.take_new_recovery_code() {
             Some(recovery) => CommandReply::Created { workspace: id, recovery },
             None => CommandReply::Saved { envelopes },
@@ -281,7 +285,7 @@ impl NodeActor {
     ) -> Result<(), CommandError> {
         let mut others = self.open_workspaces.iter().filter(|(id, _)| Some(**id) != renamed);
         if others.any(|(_, open)| is_same_name(&open.workspace.name, name)) {
-            return Err(CommandError::Refused(EditRefusal::name_taken(NamedItem::Workspace, name)));
+            return Err(CommandError::Refused(Refusal::name_taken(NamedItem::Workspace, name)));
         }
         Ok(())
     }
@@ -311,7 +315,7 @@ impl NodeActor {
             auto_admit,
             note: options.note,
         };
-        self.apply_edit(id, edit)?;
+        self.apply_edits(id, vec![edit])?;
         Ok(CommandReply::Ticket(ticket))
     }
 

@@ -12,7 +12,10 @@ use std::{
     time::Duration,
 };
 
-use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_model::{
+    ids::{DeviceId, WorkspaceId},
+    refusal::Refusal,
+};
 use n0_future::{FuturesUnordered, StreamExt as _};
 
 use super::{NodeActor, request_files::TICKET_EXTENSION};
@@ -31,7 +34,6 @@ use crate::{
         randomness,
         workspace_dir::WorkspaceDir,
     },
-    refusal::EditRefusal,
     replica::{JoinAnswer, JoinRequest, RestoreError},
     store::{FileLock, folder},
     ticket::Ticket,
@@ -101,8 +103,8 @@ impl NodeActor {
             return Err(CommandError::Ticket(format!("it expired on {expires}")));
         }
         match self.open_workspaces.get(&ticket.workspace) {
-            Some(it) if it.is_removed() => Err(EditRefusal::DeviceWasRemoved.into()),
-            Some(it) if it.workspace.me.is_some() => Err(EditRefusal::MemberAlready.into()),
+            Some(it) if it.is_removed() => Err(Refusal::DeviceWasRemoved.into()),
+            Some(it) if it.workspace.me.is_some() => Err(Refusal::MemberAlready.into()),
             Some(_) | None => Ok(()),
         }
     }

@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use muster_model::{control::op::Role, ids::WorkspaceId};
+use muster_model::{control::op::Role, ids::WorkspaceId, refusal::Refusal};
 
 use super::{NodeActor, join::JoinAttempt};
 use crate::{
@@ -24,7 +24,6 @@ use crate::{
         randomness,
         workspace_dir::WorkspaceDir,
     },
-    refusal::EditRefusal,
     replica::{BundleSummary, JoinRequest, Replica, RestoreError, RestorePreview},
     ticket::Ticket,
 };
@@ -84,7 +83,7 @@ impl WorkspaceCopy {
                     return Ok(Self { files: Box::new(stored), ..copy });
                 }
                 // This reason says more than those of other workspaces.
-                Err(err @ CommandError::Refused(EditRefusal::CodeReplaced)) => return Err(err),
+                Err(err @ CommandError::Refused(Refusal::CodeReplaced)) => return Err(err),
                 Err(err) => reason = err,
             }
         }
@@ -115,7 +114,7 @@ impl NodeActor {
     /// Returns whether this device is in `workspace` already. Fails if it was removed from it.
     fn is_member_of(&self, workspace: WorkspaceId) -> Result<bool, CommandError> {
         match self.open_workspaces.get(&workspace) {
-            Some(open) if open.is_removed() => Err(EditRefusal::DeviceWasRemoved.into()),
+            Some(open) if open.is_removed() => Err(Refusal::DeviceWasRemoved.into()),
             open => Ok(open.is_some_and(|it| it.workspace.me.is_some())),
         }
     }

@@ -5,6 +5,7 @@ use muster_model::{
     edit::Edit,
     evidence::{Evidence, FileRef},
     ids::{FileId, MemberId},
+    refusal::Refusal,
     workspace::ReviewState,
 };
 
@@ -18,7 +19,6 @@ use crate::{
         command::{AttachedFile, CommandError, CommandReply, CommandResult},
         randomness,
     },
-    refusal::EditRefusal,
     wire::SyncMessage,
 };
 
@@ -99,13 +99,13 @@ impl OpenWorkspace {
         respondent: MemberId,
         attached: &AttachedFile,
     ) -> Result<Answer, CommandError> {
-        let review = self.workspace.reviews.get(&attached.review).ok_or(EditRefusal::NoReview)?;
+        let review = self.workspace.reviews.get(&attached.review).ok_or(Refusal::NoReview)?;
         if review.state == ReviewState::Closed {
-            return Err(EditRefusal::ReviewClosed.into());
+            return Err(Refusal::ReviewClosed.into());
         }
         let lane = review.lanes.get(&respondent);
         let answer = lane.and_then(|it| it.answers.get(&attached.question)?.now.answer.as_deref());
-        Ok(answer.cloned().ok_or(EditRefusal::NoAnswerToProve)?)
+        Ok(answer.cloned().ok_or(Refusal::NoAnswerToProve)?)
     }
 
     /// Returns the file that `answer` already has with the same bytes, kind of evidence and date as `wanted`, if there
@@ -126,7 +126,7 @@ impl OpenWorkspace {
     pub(in crate::node) fn open_file(&mut self, file: FileId) -> CommandResult {
         self.files.refresh();
         self.has_changed = true;
-        let reference = self.files.referenced_files().get(&file).ok_or(EditRefusal::FileUnnamed)?;
+        let reference = self.files.referenced_files().get(&file).ok_or(Refusal::FileUnnamed)?;
         let FileRef { key, name, .. } = reference.file.clone();
         let bytes = self.files.read_file(file, &ContentKey::from_bytes(key))?;
         Ok(CommandReply::File { name, bytes })

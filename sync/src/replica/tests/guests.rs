@@ -204,7 +204,7 @@ fn a_guest_who_joins_takes_over_their_answers() {
     let devices: Vec<_> = joined.devices.iter().map(|it| it.device).collect();
     assert_eq!((joined.guest, devices), (false, vec![identity.device_id()]));
     let refused = record_answer(&mut ana, jana, review, &levels[2]).unwrap_err();
-    assert!(matches!(refused, WriteError::Refused(EditRefusal::NotAGuest { .. })), "{refused:?}");
+    assert!(matches!(refused, WriteError::Refused(Refusal::NotAGuest { .. })), "{refused:?}");
     answer_all(&mut own, review, 3);
     sync(&mut ana, &mut own);
     assert!(recorded_levels(&mut ana, jana).iter().all(|it| it.1.is_none()));
@@ -219,12 +219,14 @@ fn guests_are_rejected_where_they_are_not_allowed() {
     let levels = levels();
     assert_eq!(
         refusal(record_answer(&mut ana, jana, review, &levels[1])),
-        EditRefusal::StrictHasNoGuests
+        Refusal::StrictHasNoGuests
     );
     let promotion = Edit::SetRole { member: jana, role: Role::Owner };
-    assert_eq!(refusal(ana.commit_edit(promotion, NOW)), EditRefusal::GuestRole);
+    assert_eq!(refusal(ana.commit_edit(promotion, NOW)), Refusal::GuestRole);
     let namesake = Edit::Guest(GuestEdit::Add { name: "jana ".to_owned(), dimensions: Vec::new() });
-    let taken =
-        EditRefusal::NameTaken { what: crate::refusal::NamedItem::Member, name: "jana".to_owned() };
+    let taken = Refusal::NameTaken {
+        what: muster_model::refusal::NamedItem::Member,
+        name: "jana".to_owned(),
+    };
     assert_eq!(refusal(ana.commit_edit(namesake, NOW)), taken);
 }

@@ -102,7 +102,7 @@ fn a_removed_member_reads_nothing_new_and_their_answers_remain() {
         Edit::Answer { review: id, answers: vec![(question.clone(), None)] },
         Edit::Comment { review: id, question, text: "still here".to_owned() },
     ] {
-        assert_eq!(refusal(ben.commit_edit(edit, NOW)), EditRefusal::MemberRemoved);
+        assert_eq!(refusal(ben.commit_edit(edit, NOW)), Refusal::MemberRemoved);
     }
     for it in [&mut ana, &mut cleo] {
         assert_eq!(comments(it), ["hello", "without Ben"]);
@@ -470,7 +470,7 @@ fn an_owner_can_recover_through_any_member() {
     assert!(!devices(&mut back).contains(&lost));
 
     // A member's device can use the recovery code too.
-    assert_eq!(refusal(ben.recover_ownership(&other, NOW)), EditRefusal::OtherCode);
+    assert_eq!(refusal(ben.recover_ownership(&other, NOW)), Refusal::OtherCode);
     ben.recover_ownership(&code, NOW).unwrap();
     assert_eq!(ben.snapshot().my_role(), Some(Role::Owner));
 }
@@ -495,9 +495,9 @@ fn a_replaced_recovery_code_opens_nothing_and_the_new_one_does() {
         let ask = JoinRequest::with_code(founding.workspace, code, ana_id, card, identity.signer());
         ben.answer_join_request(&ask, NOW)
     };
-    assert_eq!(refusal(ask_to_join(&old)), EditRefusal::CodeReplaced);
+    assert_eq!(refusal(ask_to_join(&old)), Refusal::CodeReplaced);
     assert!(matches!(ask_to_join(&new), Ok(JoinAnswer::Admitted { .. })));
-    assert_eq!(refusal(ben.recover_ownership(&old, NOW)), EditRefusal::CodeReplaced);
+    assert_eq!(refusal(ben.recover_ownership(&old, NOW)), Refusal::CodeReplaced);
     ben.recover_ownership(&new, NOW).unwrap();
     assert_eq!(ben.snapshot().my_role(), Some(Role::Owner));
     // The next start reads the same.
@@ -514,7 +514,7 @@ fn the_last_owner_can_not_leave_or_be_demoted() {
         Edit::RevokeDevice(device),
         Edit::SetRole { member: ana_id, role: Role::Facilitator },
     ] {
-        assert_eq!(refusal(ana.commit_edit(edit, NOW)), EditRefusal::LastOwner);
+        assert_eq!(refusal(ana.commit_edit(edit, NOW)), Refusal::LastOwner);
     }
     let mut ben = join(&mut ana, "Ben", 2, JoinAs::NewMember);
     let ben_id = member_id(&mut ben);

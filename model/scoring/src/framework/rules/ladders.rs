@@ -18,7 +18,6 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ladder {
-    /// Id.
     pub id: LadderId,
     /// Title; the id is shown if it is empty.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -81,11 +80,9 @@ word_enum!(
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rung {
-    /// Id.
     pub id: RungId,
     /// Name shown to users.
     pub name: LocalizedText,
-    /// Meaning.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub text: LocalizedText,
     /// Conditions that must all hold. The lowest rung usually has none.
@@ -143,11 +140,7 @@ pub enum ConditionLimit {
     /// A number.
     Number(Exact),
     /// A multiple of another measure.
-    Measure {
-        measure: MeasureId,
-        /// Factor.
-        times: Exact,
-    },
+    Measure { measure: MeasureId, times: Exact },
 }
 
 /// `{each: {measure, min, except}}`.

@@ -26,7 +26,6 @@ word_enum!(
         Min,
         /// Highest value.
         Max,
-        /// Median.
         Median,
         /// Share of met questions, 0 to 1, or the mean of their credits.
         Share,
@@ -161,7 +160,6 @@ pub struct InputFilter {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Measure {
-    /// Id.
     pub id: MeasureId,
     /// Title; the id is shown if it is empty.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -235,7 +233,6 @@ pub struct DepthSelection {
 pub struct RoundingRule {
     /// Digits after the decimal point.
     pub digits: u32,
-    /// Direction.
     pub mode: RoundMode,
 }
 

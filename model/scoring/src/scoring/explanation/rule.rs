@@ -8,7 +8,6 @@ use crate::{
 /// Description of a measure's rule at a node.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MeasureRule {
-    /// Operator.
     pub op: Operator,
     /// Whether its inputs have weights.
     pub is_weighted: bool,

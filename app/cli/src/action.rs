@@ -1,0 +1,516 @@
+//! `muster action`: the plan, whose actions close gaps, settle disagreements and resolve findings.
+
+mod export;
+mod import;
+mod print;
+
+use std::path::PathBuf;
+
+use clap::{ArgGroup, Args, Subcommand, ValueEnum};
+use muster_model::{
+    edit::Edit,
+    framework::Node,
+    ids::{ActionId, NodeId},
+    plan::{
+        self, Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionPlan,
+        ActionState, Grade,
+    },
+    time::{Date, Timestamp},
+};
+use muster_sync::node::{clock, randomness::new_action_id};
+use muster_system::local_time;
+use muster_view::{
+    review::exercise::{self, Exercise},
+    text::{advice::headlines::plan_headline, i18n::tr},
+};
+use serde_json::json;
+
+use super::{
+    failure::Failure,
+    files, find,
+    out::CliOutput,
+    session::{CliSession, PlanningContext},
+    words,
+};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum ActionCommand {
+    Add(Box<AddAction>),
+    List(ListActions),
+    /// Show an action with its full history
+    Show {
+        /// Beginning of the id or title
+        action: String,
+    },
+    Set(Box<SetAction>),
+    Close(CloseAction),
+    /// Comment on an action; any member can comment
+    Comment {
+        /// Beginning of the id or title
+        action: String,
+        /// Text of the comment
+        words: String,
+    },
+    /// Remove an action that was added by mistake; its history stays
+    Remove {
+        /// Full title, or the id
+        action: String,
+    },
+    /// Import actions from a sheet (CSV or XLSX), as export and the Excel report write them; rows without id are new
+    Import {
+        /// The sheet, or - for standard input
+        #[arg(value_name = "FILE|-")]
+        file: PathBuf,
+        /// Only print what would change
+        #[arg(long)]
+        dry_run: bool,
+        /// Also restore actions and values that were removed or replaced since; otherwise they are only listed
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Write all actions to a file: CSV, XLSX, ICS (calendar), or OSCAL plan of action and milestones (JSON)
+    Export {
+        /// File to write; the extension sets the format: .csv, .xlsx, .ics or .json. Or - for standard output, with
+        /// --format
+        #[arg(value_name = "FILE|-")]
+        file: PathBuf,
+        /// Format [default: by the extension of the file]
+        #[arg(long, value_enum)]
+        format: Option<export::PlanFormatArgument>,
+        /// Overwrite the file if it exists
+        #[arg(long)]
+        force: bool,
+    },
+}
+
+/// Fields of an action.
+#[derive(Debug, Args)]
+struct ActionOptions {
+    /// Dimension, question or other part of the framework that the action is about
+    #[arg(long, value_name = "PLACE")]
+    about: Option<String>,
+    /// Owner: a member, or the name of another person
+    #[arg(long, value_name = "NAME")]
+    owner: Option<String>,
+    /// Due date
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    due: Option<Date>,
+    /// Effort
+    #[arg(long, value_enum)]
+    effort: Option<GradeArgument>,
+    /// Impact
+    #[arg(long, value_enum)]
+    impact: Option<GradeArgument>,
+    /// Status
+    #[arg(long, value_enum)]
+    status: Option<StatusArgument>,
+    /// Detailed description
+    #[arg(long, value_name = "TEXT")]
+    description: Option<String>,
+}
+
+/// Effort or impact, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum GradeArgument {
+    Low,
+    Medium,
+    High,
+}
+
+impl From<GradeArgument> for Grade {
+    fn from(grade: GradeArgument) -> Self {
+        match grade {
+            GradeArgument::Low => Self::Low,
+            GradeArgument::Medium => Self::Medium,
+            GradeArgument::High => Self::High,
+        }
+    }
+}
+
+/// Status of an action, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum StatusArgument {
+    /// Not started yet
+    Open,
+    /// Started
+    InProgress,
+    /// Done today
+    Done,
+    /// Dropped today
+    Dropped,
+}
+
+impl StatusArgument {
+    /// Converts the argument to a status. A done or dropped action gets `day` as its closing date.
+    fn on_day(self, day: Date) -> ActionState {
+        match self {
+            Self::Open => ActionState::Open,
+            Self::InProgress => ActionState::InProgress,
+            Self::Done => ActionState::Done(day),
+            Self::Dropped => ActionState::Dropped(day),
+        }
+    }
+
+    /// Returns whether an action has this status. The date of the status is ignored.
+    fn matches(self, status: ActionState) -> bool {
+        self.on_day(Date::of_days(0)).status_name() == status.status_name()
+    }
+}
+
+/// Add an action, optionally linked to a gap, a disagreement or a finding
+///
+/// An action for a gap or a disagreement needs no title.
+#[derive(Debug, Args)]
+#[command(group(ArgGroup::new("origin").args(["gap", "question", "finding"])))]
+pub(super) struct AddAction {
+    /// Title, on one line
+    #[arg(required_unless_present_any = ["gap", "question"])]
+    title: Option<String>,
+    /// Dimension or question with the gap that it closes
+    #[arg(long, value_name = "PLACE")]
+    gap: Option<String>,
+    /// Question with the disagreement that it settles
+    #[arg(long, value_name = "QUESTION")]
+    question: Option<String>,
+    /// Finding that it addresses, from the exercise that is in progress if there is one
+    #[arg(long, value_name = "TEXT")]
+    finding: Option<String>,
+    #[command(flatten)]
+    fields: ActionOptions,
+}
+
+/// List actions: open ones first, and of these the ones with the most impact for their effort
+///
+/// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title, description,
+/// origin {kind, of}, review, node, owner {kind, who}, owner_name, due, effort, impact, status, closed, overdue,
+/// helps_reach_tiers, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}],
+/// comments [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
+///
+/// For the origin `exercise-finding`, `of` is `{exercise, text}`.
+/// `all` is the number of actions before filtering. `node` is the part of the framework that the action is about.
+/// `conflicts` has the fields that were set to different values concurrently. `has_newer_content` is true if a newer
+/// version of Muster wrote something that this version can't show.
+#[derive(Debug, Args)]
+pub(super) struct ListActions {
+    /// Only your own actions
+    #[arg(long)]
+    mine: bool,
+    /// Only overdue actions
+    #[arg(long)]
+    overdue: bool,
+    /// Only actions with this status
+    #[arg(long, value_enum)]
+    status: Option<StatusArgument>,
+    /// Include actions that are done or dropped
+    #[arg(long)]
+    all: bool,
+    /// Reference date for overdue actions [default: today]
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    as_of: Option<Date>,
+}
+
+/// Change the given fields of an action
+///
+/// Facilitators and owners of the workspace can change every field; the owner of an action its status, whatever their
+/// role.
+#[derive(Debug, Args)]
+pub(super) struct SetAction {
+    /// Beginning of the id or title
+    action: String,
+    /// New title
+    #[arg(long)]
+    title: Option<String>,
+    #[command(flatten)]
+    fields: ActionOptions,
+    /// Clear a field: about, owner, due, effort, impact, description or origin; can be repeated
+    #[arg(long, value_name = "FIELD", value_delimiter = ',')]
+    clear: Vec<String>,
+}
+
+/// Close an action: it is done, or will not be done
+///
+/// The owner of an action can say that it is done, whatever their role.
+#[derive(Debug, Args)]
+pub(super) struct CloseAction {
+    /// Beginning of the id or title
+    action: String,
+    /// The action will not be done
+    #[arg(long)]
+    dropped: bool,
+    /// Day on which it was closed [default: today]
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    on: Option<Date>,
+}
+
+impl ActionCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let planning = session.planning()?;
+        let plan_session = PlanSession { session, planning: &planning, now: clock::now() };
+        match self {
+            Self::Add(it) => plan_session.add(*it, out).await,
+            Self::List(it) => {
+                print::list_actions(&planning, &it, local_time::local_day(plan_session.now), out)
+            }
+            Self::Show { action } => print::show_action(
+                &planning,
+                plan_session.find(&action)?,
+                local_time::local_day(plan_session.now),
+                out,
+            ),
+            Self::Set(it) => plan_session.set(*it, out).await,
+            Self::Close(it) => plan_session.close(&it, out).await,
+            Self::Comment { action, words } => plan_session.comment(&action, words, out).await,
+            Self::Remove { action } => plan_session.remove(&action, out).await,
+            Self::Import { file, dry_run, yes } => {
+                let options = import::PlanImport { mode: dry_run.into(), consent: yes.into() };
+                plan_session.import(&file, options, out).await
+            }
+            Self::Export { file, format, force } => {
+                let target = export::PlanFile { path: &file, format, overwrite: force.into() };
+                let today = local_time::local_day(plan_session.now);
+                export::export_actions(&planning.context()?, &target, today, out)
+            }
+        }
+    }
+}
+
+/// Runs the commands that change the actions of an assessment.
+struct PlanSession<'a> {
+    session: &'a CliSession,
+    planning: &'a PlanningContext,
+    /// Time of the command.
+    now: Timestamp,
+}
+
+impl PlanSession<'_> {
+    fn plan(&self) -> Option<&ActionPlan> {
+        current_plan(self.planning)
+    }
+
+    fn find(&self, wanted: &str) -> Result<&Action, Failure> {
+        find::action(self.plan(), wanted)
+    }
+
+    async fn add(&self, args: AddAction, out: &mut CliOutput) -> Result<(), Failure> {
+        let framework = &self.planning.framework;
+        // At most one of these options is given.
+        let (origin, node, default_title) = match (&args.gap, &args.question, &args.finding) {
+            (Some(it), _, _) => {
+                let node = find::node(framework, it)?;
+                let title = print::default_title(framework, tr!("plan-close-gap"), node);
+                (Some(ActionOrigin::Gap(node.id.clone())), Some(node), title)
+            }
+            (None, Some(it), _) => {
+                let node = find::question(framework, it)?;
+                let title = print::default_title(framework, tr!("plan-settle"), node);
+                (Some(ActionOrigin::Disagreement(node.id.clone())), Some(node), title)
+            }
+            (None, None, Some(it)) => (Some(self.finding_origin(it)), None, String::new()),
+            (None, None, None) => (None, None, String::new()),
+        };
+        let title = args.title.unwrap_or(default_title);
+        let id = new_action_id()?;
+        let mut entries =
+            vec![ActionEntry::Title(title), ActionEntry::Review(self.planning.review_id())];
+        entries.extend(origin.map(|it| ActionEntry::Origin(Some(it))));
+        // `--about` overrides the node of the gap or the disagreement.
+        let node = node.filter(|_| args.fields.about.is_none());
+        entries.extend(node.map(|it: &Node| ActionEntry::Node(Some(it.id.clone()))));
+        entries.extend(self.option_entries(&args.fields)?);
+        self.save(id, entries, "added", out).await?;
+        self.print_notes(&args.fields, out)
+    }
+
+    /// Returns the origin for a finding, which is linked to the exercise in progress if there is one.
+    fn finding_origin(&self, text: &str) -> ActionOrigin {
+        let running = Exercise::all(self.plan()).into_iter().find(|it| it.is_running());
+        match running {
+            Some(it) => exercise::finding_origin(it, text),
+            None => ActionOrigin::Finding(text.to_owned()),
+        }
+    }
+
+    /// Prints the owner, and notes that a name is similar to a member's or that the due date has passed.
+    fn print_notes(&self, fields: &ActionOptions, out: &mut CliOutput) -> Result<(), Failure> {
+        if let Some(name) = &fields.owner {
+            out.line(match self.owner(name) {
+                ActionAssignee::Member(id) => {
+                    format!("Owner: {}", words::member(self.planning.workspace(), id))
+                }
+                ActionAssignee::Named(name) => {
+                    format!("Owner: {}", self.describe_non_member(&name))
+                }
+            })?;
+        }
+        words::note_past_due(fields.due, out)
+    }
+
+    /// Explains that `name` is no member, and suggests members with similar names.
+    fn describe_non_member(&self, name: &str) -> String {
+        let similar = find::members_like(self.planning.workspace(), name);
+        let similar: Vec<&str> = similar.iter().map(|it| it.name.as_str()).collect();
+        match similar.as_slice() {
+            [] => format!("{name}, who is not a member"),
+            names => format!("{name}, who is not a member; did you mean {}?", names.join(" or ")),
+        }
+    }
+
+    async fn comment(
+        &self,
+        action: &str,
+        text: String,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let action = self.find(action)?;
+        plan::check_comment(&text).map_err(|err| Failure::usage(plan_headline(&err), ""))?;
+        let assessment = self.planning.assessment;
+        let edit = Edit::CommentAction { assessment, action: action.id, text };
+        let saved = self.session.edit(self.planning.workspace().id, edit).await?;
+        out.line(format!("{} “{}”: comment saved here", action.id.short(), action.title))?;
+        out.json(json!({ "id": action.id, "saved": saved }))
+    }
+
+    async fn set(&self, args: SetAction, out: &mut CliOutput) -> Result<(), Failure> {
+        let id = self.find(&args.action)?.id;
+        let mut entries: Vec<ActionEntry> =
+            args.title.map(ActionEntry::Title).into_iter().collect();
+        entries.extend(self.option_entries(&args.fields)?);
+        for name in &args.clear {
+            let name = name.trim();
+            let name = if name == "about" { "node" } else { name };
+            let cleared =
+                ActionField::from_name(name).and_then(Action::cleared_entry).ok_or_else(|| {
+                    let remedy =
+                        "You can clear about, owner, due, effort, impact, description, origin";
+                    Failure::usage(format!("There is no “{name}” to clear"), remedy)
+                })?;
+            if entries.iter().any(|it| it.field() == cleared.field()) {
+                let headline = format!("{} is both set and cleared", cleared.field());
+                return Err(Failure::usage(headline, "Use one of them"));
+            }
+            entries.push(cleared);
+        }
+        if entries.is_empty() {
+            let remedy = "Give the new values: --owner, --due, --effort, --impact, --status, --title, --clear …";
+            return Err(Failure::usage("Nothing to change", remedy));
+        }
+        let is_done =
+            entries.iter().any(|it| matches!(it, ActionEntry::Status(ActionState::Done(_))));
+        self.save(id, entries, "changed", out).await?;
+        self.print_notes(&args.fields, out)?;
+        if is_done { self.suggest_new_answer(id, out) } else { Ok(()) }
+    }
+
+    async fn close(&self, args: &CloseAction, out: &mut CliOutput) -> Result<(), Failure> {
+        let id = self.find(&args.action)?.id;
+        let day = args.on.unwrap_or_else(|| local_time::local_day(self.now));
+        let (status, verb) = if args.dropped {
+            (ActionState::Dropped(day), "dropped")
+        } else {
+            (ActionState::Done(day), "done")
+        };
+        self.save(id, vec![ActionEntry::Status(status)], verb, out).await?;
+        if args.dropped { Ok(()) } else { self.suggest_new_answer(id, out) }
+    }
+
+    async fn remove(&self, wanted: &str, out: &mut CliOutput) -> Result<(), Failure> {
+        let action = self.find(wanted)?;
+        let id = action.id;
+        find::check_full_name("action", wanted, &action.title, &id.short())?;
+        self.save(id, vec![ActionEntry::Removed], "taken back", out).await
+    }
+
+    /// Suggests to update the answers that the completed action affects, and prints the command for it.
+    fn suggest_new_answer(&self, id: ActionId, out: &mut CliOutput) -> Result<(), Failure> {
+        let action = self.plan().and_then(|it| it.actions.get(&id));
+        let Some(node) = action.and_then(|it| it.node.as_ref()) else { return Ok(()) };
+        for line in new_answer_advice(self.planning, node) {
+            out.line(line)?;
+        }
+        Ok(())
+    }
+
+    /// Returns an entry for each field that the options set.
+    fn option_entries(&self, fields: &ActionOptions) -> Result<Vec<ActionEntry>, Failure> {
+        let mut out = Vec::new();
+        if let Some(it) = &fields.about {
+            let node = find::node(&self.planning.framework, it)?;
+            out.push(ActionEntry::Node(Some(node.id.clone())));
+        }
+        out.extend(fields.owner.as_ref().map(|it| ActionEntry::Owner(Some(self.owner(it)))));
+        out.extend(fields.due.map(|it| ActionEntry::Due(Some(it))));
+        out.extend(fields.effort.map(|it| ActionEntry::Effort(Some(it.into()))));
+        out.extend(fields.impact.map(|it| ActionEntry::Impact(Some(it.into()))));
+        out.extend(
+            fields.status.map(|it| ActionEntry::Status(it.on_day(local_time::local_day(self.now)))),
+        );
+        out.extend(fields.description.clone().map(ActionEntry::Description));
+        Ok(out)
+    }
+
+    /// Returns the member with this name, or an owner who isn't a member.
+    fn owner(&self, name: &str) -> ActionAssignee {
+        let member = find::member(self.planning.workspace(), name);
+        member.map_or_else(
+            |_nobody| ActionAssignee::Named(name.trim().to_owned()),
+            |it| ActionAssignee::Member(it.id),
+        )
+    }
+
+    /// Saves the entries of an action, and prints what happened to it: `verb`, such as “added”.
+    async fn save(
+        &self,
+        id: ActionId,
+        entries: Vec<ActionEntry>,
+        verb: &str,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let assessment = self.planning.assessment;
+        let old_title = self.plan().and_then(|it| it.actions.get(&id)).map(|it| it.title.clone());
+        let entries: Vec<(ActionId, ActionEntry)> =
+            entries.into_iter().map(|it| (id, it)).collect();
+        let workspace = self.planning.workspace().id;
+        let saved = self.session.edit(workspace, Edit::Plan { assessment, entries }).await?;
+        let synced = self.session.synced_workspace()?;
+        // `None` if the action was removed.
+        let action = synced.workspace.plans.get(&assessment).and_then(|it| it.actions.get(&id));
+        let title = action.map(|it| it.title.clone()).or(old_title).unwrap_or_default();
+        out.line(format!("{} “{title}” is {verb}", id.short()))?;
+        let today = local_time::local_day(self.now);
+        let json = action.map(|it| print::action_json(self.planning, it, today));
+        out.json(json!({ "id": id, "action": json, "saved": saved }))
+    }
+}
+
+/// Returns the plan of the assessment.
+fn current_plan(planning: &PlanningContext) -> Option<&ActionPlan> {
+    planning.workspace().plans.get(&planning.assessment).map(AsRef::as_ref)
+}
+
+/// Returns a question to the user: whether a completed action changes the answers at `node`, with the command for it.
+fn new_answer_advice(planning: &PlanningContext, node: &NodeId) -> Vec<String> {
+    let node = planning.framework.node(node).filter(|_| planning.review.is_some());
+    let Some(node) = node else { return Vec::new() };
+    let name = words::node(&planning.framework, node);
+    if node.is_question() {
+        vec![
+            format!(
+                "Does this change the answer to {name}? {}",
+                words::title(&planning.framework, node)
+            ),
+            format!("If so: muster answer {name} LEVEL --note \"what changed\""),
+        ]
+    } else {
+        vec![
+            format!("Does this change answers in {name}?"),
+            format!(
+                "If so: muster framework questions {} lists them",
+                planning.framework.pack().id
+            ),
+        ]
+    }
+}

@@ -1,0 +1,282 @@
+//! Output of actions: a list, or one action with all details.
+
+use muster_model::{
+    framework::{Framework, Node},
+    gaps::NextRung,
+    plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry, Grade},
+    scoring::{self, Lift},
+    time::Date,
+};
+use muster_system::local_time;
+use muster_view::{
+    review,
+    text::{i18n::tr, labels},
+};
+use serde_json::{Value, json};
+
+use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan, words};
+
+/// Next tiers, and the answers that would lead to them. They show which tiers an action helps to reach.
+struct ActionOutlook {
+    lift: Option<Lift>,
+    next_rungs: Vec<NextRung>,
+}
+
+impl ActionOutlook {
+    fn new(planning: &PlanningContext) -> Self {
+        let review = planning.review.as_ref().filter(|it| !it.is_secret());
+        let Some(review) = review else { return Self { lift: None, next_rungs: Vec::new() } };
+        let inputs = review.inputs.as_deref();
+        Self {
+            lift: inputs.and_then(|it| scoring::find_lift(&planning.framework, it).ok()),
+            next_rungs: review::gaps(&planning.framework, review).next_rungs,
+        }
+    }
+
+    fn tiers_helped(&self, planning: &PlanningContext, action: &Action) -> Vec<String> {
+        let all =
+            plan::rungs_helped(action, &planning.framework, self.lift.as_ref(), &self.next_rungs);
+        let mut names: Vec<String> = all.into_iter().map(|it| it.name).collect();
+        names.dedup();
+        names
+    }
+}
+
+/// Returns a title for an action about `node`: the verb and the label of the node, shortened to one line.
+pub(super) fn default_title(framework: &Framework, verb: &str, node: &Node) -> String {
+    let (name, title) = (words::node(framework, node), words::title(framework, node));
+    let label = if name == title { name } else { format!("{name} {title}") };
+    let text = format!("{verb}: {}", label.split_whitespace().collect::<Vec<_>>().join(" "));
+    if text.chars().count() <= plan::MAX_TITLE {
+        return text;
+    }
+    let beginning: String = text.chars().take(plan::MAX_TITLE.saturating_sub(1)).collect();
+    format!("{}…", beginning.trim_end())
+}
+
+/// Returns the value of a field on one line.
+fn one_line_value(planning: &PlanningContext, entry: &ActionEntry) -> String {
+    let value = labels::describe_entry(planning.workspace(), &planning.framework, entry);
+    value.lines().collect::<Vec<_>>().join(" / ")
+}
+
+/// Returns the name of a field, as the options of the command call it.
+fn field_name(field: ActionField) -> &'static str {
+    match field {
+        ActionField::Node => "about",
+        ActionField::Title
+        | ActionField::Description
+        | ActionField::Origin
+        | ActionField::Review
+        | ActionField::Owner
+        | ActionField::Due
+        | ActionField::Effort
+        | ActionField::Impact
+        | ActionField::Status => field.name(),
+    }
+}
+
+/// Prints the actions that the arguments select.
+pub(super) fn list_actions(
+    planning: &PlanningContext,
+    args: &ListActions,
+    today: Date,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let as_of = args.as_of.unwrap_or(today);
+    let is_listed = |it: &&Action| {
+        (args.all || args.status.is_some() || !it.is_closed())
+            && (!args.mine || it.is_assigned_to(planning.workspace().me))
+            && (!args.overdue || it.is_overdue(as_of))
+            && args.status.is_none_or(|status| status.matches(it.status))
+    };
+    let all = current_plan(planning).map(plan::ActionPlan::ranked_actions).unwrap_or_default();
+    let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
+    let outlook = ActionOutlook::new(planning);
+    let header = ["id", "action", "owner", "due", "impact", "effort", "status", "leads to"];
+    let mut rows = vec![header.map(str::to_owned).to_vec()];
+    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of, &outlook)));
+    if all.is_empty() {
+        out.line(
+            "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
+        )?;
+    } else if shown.is_empty() {
+        let n = words::count(all.len(), "action", "actions");
+        out.line(format!("None of {n} matches. `muster action list --all` shows them."))?;
+    } else {
+        out.table(&rows)?;
+        let closed = all.iter().filter(|it| it.is_closed()).count();
+        let overdue = shown.iter().filter(|it| it.is_overdue(as_of)).count();
+        if overdue > 0 {
+            let n = words::count(overdue, "action is", "actions are");
+            out.line(format!("{n} overdue on {as_of}"))?;
+        }
+        if closed > 0 && !args.all && args.status.is_none() {
+            let n = words::count(closed, "action is", "actions are");
+            out.line(format!("{n} done or dropped: `muster action list --all`"))?;
+        }
+    }
+    print_conflicts(planning, &shown, out)?;
+    let json: Vec<Value> =
+        shown.iter().map(|it| action_json_with(planning, it, as_of, &outlook)).collect();
+    out.json(json!({ "as_of": as_of, "actions": json, "all": all.len() }))
+}
+
+fn action_row(
+    planning: &PlanningContext,
+    action: &Action,
+    today: Date,
+    outlook: &ActionOutlook,
+) -> Vec<String> {
+    let grade = |it: Option<Grade>| it.map_or("-", Grade::grade_name).to_owned();
+    let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
+    let overdue_mark = if action.is_overdue(today) { " late" } else { "" };
+    let conflicts = if action.conflicts.is_empty() { "" } else { " (set twice)" };
+    vec![
+        action.id.short(),
+        format!("{}{conflicts}", action.title),
+        action
+            .owner
+            .as_ref()
+            .map_or_else(|| "-".to_owned(), |it| labels::action_owner(planning.workspace(), it)),
+        or_dash(action.due.map(|it| format!("{it}{overdue_mark}")).unwrap_or_default()),
+        grade(action.impact),
+        grade(action.effort),
+        action.status.status_name().to_owned(),
+        or_dash(outlook.tiers_helped(planning, action).join(", ")),
+    ]
+}
+
+/// Prints fields that were changed concurrently on two devices, and the command that resolves them.
+fn print_conflicts(
+    planning: &PlanningContext,
+    shown: &[&Action],
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    for it in shown.iter().filter(|it| !it.conflicts.is_empty()) {
+        for (field, values) in &it.conflicts {
+            let all: Vec<String> = values.iter().map(|it| describe_value(planning, it)).collect();
+            out.line(format!(
+                "{} “{}”: its {} was set differently at the same time: {}",
+                it.id.short(),
+                it.title,
+                field_name(*field),
+                all.join(" · ")
+            ))?;
+        }
+        out.line(format!("The first counts. `muster action set {} …` settles it.", it.id.short()))?;
+    }
+    Ok(())
+}
+
+fn describe_value(planning: &PlanningContext, authored: &AuthoredEntry) -> String {
+    let by = words::author(planning.workspace(), authored.by);
+    let value = one_line_value(planning, &authored.entry);
+    format!("{value} by {by}, {}", local_time::format_minute(authored.at))
+}
+
+/// Shows one action.
+pub(super) fn show_action(
+    planning: &PlanningContext,
+    action: &Action,
+    today: Date,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let outlook = ActionOutlook::new(planning);
+    out.line(&action.title)?;
+    out.line("")?;
+    let mut rows = vec![vec!["id".to_owned(), action.id.to_string()]];
+    for field in ActionField::ALL.into_iter().filter(|it| *it != ActionField::Title) {
+        let value = one_line_value(planning, &action.current_entry(field));
+        let overdue_mark =
+            if field == ActionField::Due && action.is_overdue(today) { " (overdue)" } else { "" };
+        // Fields without a value are left out.
+        if value != tr!("words-nothing") {
+            rows.push(vec![field_name(field).to_owned(), format!("{value}{overdue_mark}")]);
+        }
+    }
+    let tiers_helped = outlook.tiers_helped(planning, action).join(", ");
+    if !tiers_helped.is_empty() {
+        rows.push(vec!["leads to".to_owned(), tiers_helped]);
+    }
+    out.table(&rows)?;
+    print_conflicts(planning, &[action], out)?;
+    if action.has_newer_content {
+        out.line("A newer version of Muster wrote something here that this one can't show.")?;
+    }
+    out.line("\nHistory")?;
+    let rows: Vec<Vec<String>> =
+        action.history.iter().map(|it| history_row(planning, it)).collect();
+    out.table(&rows)?;
+    if !action.comments.is_empty() {
+        out.line("\nComments")?;
+    }
+    for comment in &action.comments {
+        let by = comment.by.map_or_else(String::new, |it| words::member(planning.workspace(), it));
+        out.line(format!("{} {by}: {}", local_time::format_minute(comment.at), comment.text))?;
+    }
+    out.json(action_json_with(planning, action, today, &outlook))
+}
+
+fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
+    let AuthoredEntry { entry, by, at } = &step.written;
+    let replaced: Vec<String> = step.before.iter().map(|it| one_line_value(planning, it)).collect();
+    let replaced = if replaced.is_empty() {
+        String::new()
+    } else {
+        format!("before: {}", replaced.join("; "))
+    };
+    vec![
+        local_time::format_minute(*at),
+        by.map_or_else(String::new, |it| words::member(planning.workspace(), it)),
+        field_name(entry.field()).to_owned(),
+        one_line_value(planning, entry),
+        replaced,
+    ]
+}
+
+/// Returns an action as JSON. The help text of [`ListActions`] documents the keys.
+pub(super) fn action_json(planning: &PlanningContext, action: &Action, today: Date) -> Value {
+    action_json_with(planning, action, today, &ActionOutlook::new(planning))
+}
+
+fn action_json_with(
+    planning: &PlanningContext,
+    action: &Action,
+    today: Date,
+    outlook: &ActionOutlook,
+) -> Value {
+    let value =
+        |it: &ActionEntry| labels::describe_entry(planning.workspace(), &planning.framework, it);
+    let entry_json =
+        |it: &AuthoredEntry| json!({ "value": value(&it.entry), "by": it.by, "at": it.at });
+    let conflicts = action.conflicts.iter().map(|(field, all)| {
+        let all: Vec<Value> = all.iter().map(entry_json).collect();
+        (field.name().to_owned(), all.into())
+    });
+    let history: Vec<Value> = action
+        .history
+        .iter()
+        .map(|it| {
+            json!({
+                "field": it.written.entry.field(), "value": value(&it.written.entry), "by": it.written.by,
+                "at": it.written.at, "replaced": it.before.iter().map(value).collect::<Vec<_>>(),
+                "is_current": it.is_current,
+            })
+        })
+        .collect();
+    let comments: Vec<Value> = action
+        .comments
+        .iter()
+        .map(|it| json!({ "text": it.text, "by": it.by, "at": it.at }))
+        .collect();
+    json!({
+        "id": action.id, "title": action.title, "description": action.description, "origin": action.origin,
+        "review": action.review, "node": action.node, "owner": action.owner,
+        "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
+        "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
+        "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
+        "helps_reach_tiers": outlook.tiers_helped(planning, action), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
+        "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
+    })
+}

@@ -1,0 +1,547 @@
+//! `muster answer`: shows or answers one question.
+
+mod confirm;
+pub(super) mod import;
+mod replies;
+pub(super) mod sheet;
+
+use std::collections::BTreeMap;
+
+use clap::{ArgGroup, ValueEnum};
+use muster_formats::sheet::{number_in_words, parse_number_answer};
+use muster_model::{
+    answer::{Answer, AnswerBasis, AnswerRoute, AnswerState, AnswerValue, AnswerVersion},
+    compare::{succession::PreviousAnswer, versions::QuestionChange},
+    evidence::Evidence,
+    framework::{Framework, Node, OpenAnswerKind, Permission},
+    ids::NodeId,
+    time::Date,
+    workspace::ReviewState,
+};
+use muster_system::local_time;
+use muster_view::text::i18n::tr;
+use serde_json::{Value, json};
+
+use super::{
+    conflicts::nothing_to_choose,
+    failure::Failure,
+    find,
+    guest::ForGuest,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Basis of an answer, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum BasisArgument {
+    Claimed,
+    Documented,
+    Tested,
+}
+
+/// Maximum number of characters that are printed of a level's text.
+const MAX_LEVEL_TEXT_CHARS: usize = 80;
+
+/// Answer a question, or see what you answered
+///
+/// With the question alone it shows your answer. A new answer keeps the earlier note unless you give another one, and
+/// adds its evidence to the earlier evidence. The basis belongs to the level: with another level, give it again.
+#[derive(Debug, clap::Args)]
+#[command(group(ArgGroup::new("said").args(["level", "na", "dont_know", "text", "number", "keep", "clear", "confirm"])))]
+pub(super) struct AnswerCommand {
+    /// Question, by id or reference, or by a unique suffix of either
+    question: String,
+    /// Level, by number, label or id
+    level: Option<String>,
+    /// Reason why the question doesn't apply
+    #[arg(long, value_name = "REASON")]
+    na: Option<String>,
+    /// Answer “don't know”
+    #[arg(long)]
+    dont_know: bool,
+    /// Text, for an open question
+    #[arg(long)]
+    text: Option<String>,
+    /// Number, for an open question
+    #[arg(long, allow_hyphen_values = true)]
+    number: Option<String>,
+    /// Two devices recorded different answers: keep the one with this number
+    #[arg(long, value_name = "N")]
+    keep: Option<usize>,
+    /// Withdraw your answer
+    #[arg(long)]
+    clear: bool,
+    /// Repeat the answer of the previous review
+    #[arg(long)]
+    confirm: bool,
+    /// Note that explains the answer
+    #[arg(long)]
+    note: Option<String>,
+    /// Basis of the answer
+    #[arg(long, value_enum)]
+    basis: Option<BasisArgument>,
+    /// Day of the test, with --basis tested
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    date: Option<Date>,
+    /// Link or text to add as evidence; can be repeated. `muster evidence remove` removes an item
+    #[arg(long)]
+    evidence: Vec<String>,
+    #[command(flatten)]
+    guest: ForGuest,
+}
+
+/// Action that the arguments ask for.
+enum AnswerRequest {
+    /// Print the current answer.
+    Show,
+    /// Save this answer.
+    Set(Answer),
+    /// Take the answer back.
+    Clear,
+}
+
+impl AnswerCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.context()?.for_guest(&self.guest, AnswerRoute::Interview)?;
+        let question = find::question(&context.framework, &self.question)?;
+        let state = current_answer(&context, question);
+        let previous = previous_answer(&context, question);
+        if self.keep.is_some() && context.review.state != ReviewState::Open {
+            return Err(nothing_to_choose(context.review.state));
+        }
+        let request = if self.confirm {
+            AnswerRequest::Set(self.confirm_previous(question, previous.as_ref())?)
+        } else {
+            self.read_request(&context.framework, question, state)?
+        };
+        let answer = match request {
+            AnswerRequest::Show => {
+                return show_answer(&context, question, state, previous.as_ref(), out);
+            }
+            AnswerRequest::Set(answer) => Some(answer),
+            AnswerRequest::Clear => None,
+        };
+        if let Some(day) = answer.as_ref().and_then(|it| it.future_day(local_time::today())) {
+            return Err(in_future(day));
+        }
+        let answers = vec![(question.id.clone(), answer.clone())];
+        let saved = session.edit(context.workspace().id, context.answer_edit(answers)).await?;
+        let (name, saved_here) = (words::name(question), context.saved_notice());
+        let name = match &context.guest {
+            Some(guest) => format!("{}, {name}", guest.name),
+            None => name,
+        };
+        match &answer {
+            Some(answer) => {
+                let text = words::answer(&context.framework, Some(question), answer);
+                out.line(format!("{name}: {}. {saved_here}", text.trim_end_matches('.')))?;
+                if let Some(meaning) = level_text_excerpt(&context.framework, question, answer) {
+                    out.line(format!("  {meaning}"))?;
+                }
+                let old_answer = state.and_then(|it| it.now.answer.as_deref());
+                if let Some(note) = old_answer.and_then(|it| self.dropped_basis(it, answer)) {
+                    out.note(note)?;
+                }
+                if let Some(note) = missing_record(&context, question, answer) {
+                    out.note(note)?;
+                }
+                if let Some(note) = context.unassigned_note(&[&question.id]) {
+                    out.line(note)?;
+                }
+            }
+            None => out.line(format!("{name}: taken back. {saved_here}"))?,
+        }
+        out.json(json!({ "question": question.id, "answer": answer, "saved": saved }))
+    }
+
+    /// Returns the answer of the previous review, with the given note, basis and evidence in place of the old ones.
+    fn confirm_previous(
+        &self,
+        question: &Node,
+        previous: Option<&PreviousAnswer>,
+    ) -> Result<Answer, Failure> {
+        let Some(PreviousAnswer { answer, .. }) = previous else {
+            let headline = format!("“{}” has no answer of yours to confirm", words::name(question));
+            return Err(Failure::usage(headline, "Answer it with a level"));
+        };
+        Ok(Answer {
+            value: answer.value.clone(),
+            note: self.note.clone().unwrap_or_else(|| answer.note.clone()),
+            basis: self.basis()?.unwrap_or(answer.basis),
+            evidence: self.with_evidence(answer.evidence.clone()),
+            recording: None,
+        })
+    }
+
+    fn basis(&self) -> Result<Option<AnswerBasis>, Failure> {
+        match (self.basis, self.date) {
+            (Some(BasisArgument::Tested), Some(day)) => Ok(Some(AnswerBasis::Tested(day))),
+            (Some(BasisArgument::Tested), None) => {
+                Err(Failure::usage("When was it tested?", "Add --date YYYY-MM-DD"))
+            }
+            (_, Some(_)) => Err(Failure::usage("A date goes with --basis tested only", "")),
+            (Some(BasisArgument::Claimed), None) => Ok(Some(AnswerBasis::Claimed)),
+            (Some(BasisArgument::Documented), None) => Ok(Some(AnswerBasis::Documented)),
+            (None, None) => Ok(None),
+        }
+    }
+
+    /// Returns a note if the level changed, so that the `new` answer loses the basis (documented or tested) of the
+    /// `old` one.
+    fn dropped_basis(&self, old: &Answer, new: &Answer) -> Option<String> {
+        let option = match old.basis {
+            AnswerBasis::Documented => "--basis documented".to_owned(),
+            AnswerBasis::Tested(day) => format!("--basis tested --date {day}"),
+            AnswerBasis::Claimed => return None,
+        };
+        let sentence = former_basis(old, new).filter(|_| self.basis.is_none())?;
+        Some(format!("{sentence} If it holds for this one too, add {option}."))
+    }
+
+    /// Appends the pieces from `--evidence` to `evidence`, skipping blank ones and duplicates. Existing pieces are
+    /// kept.
+    fn with_evidence(&self, mut evidence: Vec<Evidence>) -> Vec<Evidence> {
+        for piece in self.evidence.iter().map(|it| Evidence::new(it.as_str())) {
+            if !piece.is_blank() && !evidence.contains(&piece) {
+                evidence.push(piece);
+            }
+        }
+        evidence
+    }
+
+    /// Returns the action that the arguments ask for. Fields that they leave out are taken from the current answer in
+    /// `state`.
+    fn read_request(
+        &self,
+        framework: &Framework,
+        question: &Node,
+        state: Option<&AnswerState>,
+    ) -> Result<AnswerRequest, Failure> {
+        if self.clear {
+            return Ok(AnswerRequest::Clear);
+        }
+        if let Some(number) = self.keep {
+            return keep_version(state, number);
+        }
+        let current = state.and_then(|it| it.now.answer.as_deref().cloned());
+        let value = match self.value(framework, question)? {
+            Some(value) => value,
+            None if !self.has_details() => return Ok(AnswerRequest::Show),
+            None => current.as_ref().map(|it| it.value.clone()).ok_or_else(|| {
+                Failure::usage("There is no answer yet to add this to", "Give a level too")
+            })?,
+        };
+        let old = current.unwrap_or_else(|| Answer::new(value.clone()));
+        Ok(AnswerRequest::Set(Answer {
+            note: self.note.clone().unwrap_or_else(|| old.note.clone()),
+            basis: self.basis()?.unwrap_or_else(|| old.basis_for(&value)),
+            value,
+            evidence: self.with_evidence(old.evidence),
+            recording: None,
+        }))
+    }
+
+    fn has_details(&self) -> bool {
+        self.note.is_some()
+            || self.basis.is_some()
+            || self.date.is_some()
+            || !self.evidence.is_empty()
+    }
+
+    /// Returns the value that the arguments give; `None` if they give none.
+    fn value(
+        &self,
+        framework: &Framework,
+        question: &Node,
+    ) -> Result<Option<AnswerValue>, Failure> {
+        if let Some(given) = &self.level {
+            return read_level(framework, question, given).map(Some);
+        }
+        if let Some(reason) = &self.na {
+            if reason.trim().is_empty() {
+                return Err(Failure::usage("Why does it not apply?", "Give a reason with --na"));
+            }
+            if framework.scale_of(question).is_some_and(|it| it.na == Permission::Deny) {
+                let headline = format!("“{}” always applies", words::name(question));
+                return Err(Failure::usage(headline, "Answer it, or use --dont-know"));
+            }
+            return Ok(Some(AnswerValue::NotApplicable { reason: reason.clone() }));
+        }
+        if self.dont_know {
+            return Ok(Some(AnswerValue::DontKnow));
+        }
+        self.open_value(framework, question)
+    }
+
+    /// Returns the value of `--text` or `--number`, which answer open questions.
+    fn open_value(
+        &self,
+        framework: &Framework,
+        question: &Node,
+    ) -> Result<Option<AnswerValue>, Failure> {
+        let Some(given) = self.text.as_ref().or(self.number.as_ref()) else { return Ok(None) };
+        let name = words::name(question);
+        let refuse =
+            |headline: String| Err(Failure::usage(headline, "See `muster framework questions`"));
+        if framework.scale_of(question).is_some() {
+            return refuse(format!("“{name}” is answered with a level"));
+        }
+        match &question.answer {
+            Some(kind @ (OpenAnswerKind::Percent | OpenAnswerKind::Number)) => {
+                read_number(question, given, kind).map(Some)
+            }
+            Some(OpenAnswerKind::Text) | None if self.text.is_some() => {
+                Ok(Some(AnswerValue::Text(given.clone())))
+            }
+            Some(OpenAnswerKind::Text) | None => {
+                refuse(format!("“{name}” is answered with --text"))
+            }
+        }
+    }
+}
+
+/// Reads the argument after the question: a level, or the number that an open question takes.
+fn read_level(framework: &Framework, question: &Node, given: &str) -> Result<AnswerValue, Failure> {
+    let open_kind = question.answer.as_ref().filter(|_| framework.scale_of(question).is_none());
+    match open_kind {
+        Some(kind @ (OpenAnswerKind::Percent | OpenAnswerKind::Number)) => {
+            read_number(question, given, kind)
+        }
+        Some(OpenAnswerKind::Text) => {
+            let headline = format!("“{}” is answered in words", words::name(question));
+            Err(Failure::usage(headline, "Give them with --text \"WORDS\""))
+        }
+        None => Ok(AnswerValue::Option(find::level(framework, question, given)?.id.clone())),
+    }
+}
+
+/// Reads the number that an open question of this kind takes.
+fn read_number(
+    question: &Node,
+    given: &str,
+    kind: &OpenAnswerKind,
+) -> Result<AnswerValue, Failure> {
+    parse_number_answer(kind, given).map(AnswerValue::Number).ok_or_else(|| {
+        let (name, expected) = (words::name(question), number_in_words(kind));
+        let headline = format!("“{given}” is not {expected}");
+        Failure::usage(headline, format!("“{name}” takes {expected}"))
+    })
+}
+
+/// Returns a sentence that names the basis of the `old` answer, if it doesn't carry over to the `new` one.
+fn former_basis(old: &Answer, new: &Answer) -> Option<String> {
+    let basis = match old.basis {
+        AnswerBasis::Documented => "documented".to_owned(),
+        AnswerBasis::Tested(day) => format!("tested {day}"),
+        AnswerBasis::Claimed => return None,
+    };
+    let is_lost = old.basis_for(&new.value) == AnswerBasis::Claimed;
+    is_lost.then(|| format!("{}.", tr!("answer-basis-dropped", basis = basis)))
+}
+
+/// Returns a note if `answer` is marked as tested, but lacks the kind of evidence that the question asks for, such as
+/// the record of an exercise.
+fn missing_record(context: &ReviewContext, question: &Node, answer: &Answer) -> Option<String> {
+    let kind = &question.evidence.as_ref()?.kind;
+    let is_tested = matches!(answer.basis, AnswerBasis::Tested(_));
+    (is_tested && answer.record_days(kind).is_empty()).then(|| {
+        let (name, whose) = (words::name(question), context.respondent_option());
+        let command = format!("muster evidence add {name} FILE{whose}");
+        format!("{name} asks for a record ({kind}), and there is none yet. Attach it: `{command}`")
+    })
+}
+
+/// Returns the error for a test or evidence with a date in the future.
+pub(super) fn in_future(day: Date) -> Failure {
+    let remedy = "Give the day on which it took place, or leave the date out";
+    Failure::usage(format!("{day} is in the future, so it can't serve as proof yet"), remedy)
+}
+
+/// Returns the respondent's answer to a question.
+fn current_answer<'a>(context: &'a ReviewContext, question: &Node) -> Option<&'a AnswerState> {
+    own_answers(context)?.get(&question.id)
+}
+
+/// Returns the respondent's answer to a question in the previous review.
+fn previous_answer(context: &ReviewContext, question: &Node) -> Option<PreviousAnswer> {
+    let workspace = context.workspace();
+    workspace.previous_answer(&context.review, context.respondent()?, &question.id)
+}
+
+/// Returns the answers of the respondent in the review.
+fn own_answers(context: &ReviewContext) -> Option<&BTreeMap<NodeId, AnswerState>> {
+    Some(context.review.lanes.get(&context.respondent()?)?.answers.as_ref())
+}
+
+/// Returns the current versions of an answer: several if two devices wrote it concurrently.
+fn answer_versions(state: Option<&AnswerState>) -> Vec<&AnswerVersion> {
+    let Some(state) = state else { return Vec::new() };
+    let others = state.conflicting_values.iter().filter(|_| state.is_conflict());
+    std::iter::once(&state.now).chain(others).collect()
+}
+
+/// Returns the request that settles a conflict with the value `number`, counted from 1.
+fn keep_version(state: Option<&AnswerState>, number: usize) -> Result<AnswerRequest, Failure> {
+    let versions = answer_versions(state);
+    let Some(chosen) = number.checked_sub(1).and_then(|it| versions.get(it)) else {
+        return Err(match versions.len() {
+            0 => Failure::usage("There is no answer to keep", "Answer with a level"),
+            1 => Failure::usage("There is only one answer: nothing has to be chosen", ""),
+            n => Failure::usage(format!("There is no value {number}"), format!("{n} are listed")),
+        });
+    };
+    // One of the devices may have taken the answer back.
+    Ok(chosen.answer.as_deref().cloned().map_or(AnswerRequest::Clear, AnswerRequest::Set))
+}
+
+/// Returns the beginning of the chosen level's text, so that the user notices a mistyped level.
+fn level_text_excerpt(framework: &Framework, question: &Node, answer: &Answer) -> Option<String> {
+    let AnswerValue::Option(option) = &answer.value else { return None };
+    let text = framework.pack().in_english(question.anchors.get(option)?);
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if text.chars().count() <= MAX_LEVEL_TEXT_CHARS {
+        return Some(text);
+    }
+    let start: String = text.chars().take(MAX_LEVEL_TEXT_CHARS).collect();
+    let whole_words = start.rsplit_once(' ').map_or(start.as_str(), |(before, _)| before);
+    Some(format!("{} …", whole_words.trim_end_matches([',', ';', '.'])))
+}
+
+/// Prints a question with its levels.
+fn show_question(
+    framework: &Framework,
+    question: &Node,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    out.line(format!("{}  {}", words::name(question), words::title(framework, question)))?;
+    if let Some(scale) = framework.scale_of(question) {
+        for (number, level) in scale.numbered_levels() {
+            let anchor = question.anchors.get(&level.id).map(|it| framework.pack().in_english(it));
+            let parts = [framework.pack().in_english(&level.label), anchor.unwrap_or_default()];
+            let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+            out.line(format!("  {number}  {}", parts.join(": ")))?;
+        }
+    }
+    Ok(())
+}
+
+fn show_evidence(version: &AnswerVersion, out: &mut CliOutput) -> Result<(), Failure> {
+    let evidence = version.answer.iter().flat_map(|it| &it.evidence);
+    for (number, piece) in (1..).zip(evidence) {
+        out.line(format!("  Evidence {number}: {piece}"))?;
+    }
+    Ok(())
+}
+
+fn show_previous_answer(
+    framework: &Framework,
+    question: &Node,
+    previous: &PreviousAnswer,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let text = words::answer(framework, Some(question), &previous.answer);
+    let changed =
+        if previous.change == QuestionChange::Same { "" } else { "; the question is not the same" };
+    out.line(format!("Last time: {text}{changed}"))
+}
+
+fn show_answer(
+    context: &ReviewContext,
+    question: &Node,
+    state: Option<&AnswerState>,
+    previous: Option<&PreviousAnswer>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    show_question(&context.framework, question, out)?;
+    let versions = answer_versions(state);
+    if versions.iter().all(|it| it.answer.is_none()) && versions.len() < 2 {
+        out.line(match (&context.guest, context.sealed_note()) {
+            (Some(_), Some(note)) => note.to_owned(),
+            (Some(guest), None) => format!("There is no answer of {} yet.", guest.name),
+            (None, Some(note)) => format!("Not answered on this device. {note}"),
+            (None, None) => "You have not answered this yet.".to_owned(),
+        })?;
+    }
+    let mut json: Vec<Value> = Vec::new();
+    for (number, version) in (1..).zip(&versions) {
+        let text = match &version.answer {
+            Some(answer) => words::answer(&context.framework, Some(question), answer),
+            None => "taken back".to_owned(),
+        };
+        let device = version.device.and_then(|device| {
+            let respondent = context.workspace().members.get(&context.respondent()?)?;
+            respondent.devices.iter().find(|it| it.device == device).map(|it| it.name.clone())
+        });
+        if versions.len() > 1 {
+            let device = device.clone().unwrap_or_else(|| "unknown device".to_owned());
+            let minute = local_time::format_minute(version.at);
+            out.line(format!("{number}: {text} ({device}, {minute})"))?;
+        } else if version.answer.is_some() {
+            let who = match &context.guest {
+                Some(it) => {
+                    words::respondent(context.workspace(), it.id, version.answer.as_deref())
+                }
+                None => "You".to_owned(),
+            };
+            out.line(format!("{who}: {text}"))?;
+        }
+        show_evidence(version, out)?;
+        json.push(json!({ "number": number, "answer": version.answer, "device": device, "at": version.at }));
+    }
+    note_late_answer(context, question, out)?;
+    if let Some(previous) = previous {
+        show_previous_answer(&context.framework, question, previous, out)?;
+        if versions.iter().all(|it| it.answer.is_none()) {
+            let option = context.respondent_option();
+            out.note(format!("`muster answer {} --confirm{option}` repeats it.", question.id))?;
+        }
+    }
+    let is_open = context.review.state == ReviewState::Open;
+    let conflict = is_open && state.is_some_and(AnswerState::is_conflict);
+    if !is_open && versions.len() > 1 {
+        out.line(
+            "These were written in two places at once. It is too late to choose between them",
+        )?;
+    }
+    out.json(json!({
+        "question": question.id, "values": json, "conflict": conflict,
+        "last_time": previous.map(|it| json!({ "answer": it.answer, "question": it.change })),
+    }))?;
+    if conflict {
+        return Err(conflict_failure(context, question));
+    }
+    Ok(())
+}
+
+fn conflict_failure(context: &ReviewContext, question: &Node) -> Failure {
+    let name = words::name(question);
+    let headline = match &context.guest {
+        Some(guest) => format!("Two answers of {} to “{name}” were recorded", guest.name),
+        None => format!("Your devices have different answers to “{name}”"),
+    };
+    let option = context.respondent_option();
+    let keep = format!("muster answer {} --keep N{option}", question.id);
+    Failure::decision(headline, format!("Choose with `{keep}`, or answer again"))
+}
+
+/// Prints a note if the answer came too late to count, with the answer that counts.
+fn note_late_answer(
+    context: &ReviewContext,
+    question: &Node,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
+    let Some(lane) = lane.filter(|it| it.late.contains(&question.id)) else { return Ok(()) };
+    let counted = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_deref());
+    let counted = counted.map_or_else(
+        || "no answer".to_owned(),
+        |it| words::answer(&context.framework, Some(question), it),
+    );
+    out.line(format!("This came too late to count. What counts: {counted}"))?;
+    super::review::late::late_advice(context, lane.member).map_or(Ok(()), |it| out.line(it))
+}

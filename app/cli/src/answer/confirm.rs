@@ -1,0 +1,116 @@
+//! `muster answers confirm`: copies answers of the previous review into this one.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    answer::Answer,
+    compare::{succession::PreviousAnswer, versions::QuestionChange},
+    framework::Node,
+    ids::NodeId,
+    workspace::Review,
+};
+use muster_view::review::questions_below;
+use serde_json::json;
+
+use super::{own_answers, previous_answer, sheet};
+use crate::{
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Copies the respondent's answers from the previous review to the unanswered questions in `places`, which name
+/// dimensions or questions, or are `all`.
+pub(super) async fn confirm_answers(
+    session: &CliSession,
+    context: &ReviewContext,
+    places: &[String],
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let selected = selected_questions(context, places)?;
+    let answered = own_answers(context);
+    let is_unanswered = |it: &&Node| {
+        selected.contains(&it.id) && answered.is_none_or(|answers| !answers.contains_key(&it.id))
+    };
+    let mut answers: Vec<(NodeId, Option<Answer>)> = Vec::new();
+    let (mut changed, mut never_answered): (Vec<&Node>, Vec<&Node>) = (Vec::new(), Vec::new());
+    for question in sheet::own_questions(context).into_iter().filter(is_unanswered) {
+        match previous_answer(context, question) {
+            Some(PreviousAnswer { answer, change: QuestionChange::Same }) => {
+                answers.push((question.id.clone(), Some(Answer { recording: None, ..answer })));
+            }
+            Some(_) => changed.push(question),
+            None => never_answered.push(question),
+        }
+    }
+    let n = answers.len();
+    let saved = match n {
+        0 => Vec::new(),
+        _ => session.edit(context.workspace().id, context.answer_edit(answers)).await?,
+    };
+    out.line(match n {
+        0 => "No unanswered question has an answer from last time".to_owned(),
+        _ => format!(
+            "{} from last time confirmed. {}",
+            words::count(n, "answer", "answers"),
+            context.saved_notice()
+        ),
+    })?;
+    if !changed.is_empty() {
+        let names: Vec<String> = changed.iter().map(|it| words::name(it)).collect();
+        out.line(format!("The question changed, so please answer it again: {}", names.join(", ")))?;
+    }
+    if !never_answered.is_empty() {
+        let questions = words::count(never_answered.len(), "question has", "questions have");
+        out.line(format!("{questions} no counted answer from last time"))?;
+    }
+    // Goes from the previous review back to the first; `skip(1)` leaves out the current review.
+    for review in context.workspace().review_series(&context.review).into_iter().rev().skip(1) {
+        if let Some(advice) = describe_late_answers(context, review, &never_answered) {
+            out.line(advice)?;
+        }
+    }
+    let changed: Vec<&NodeId> = changed.iter().map(|it| &it.id).collect();
+    out.json(
+        json!({ "confirmed": n, "changed": changed, "without_answer": never_answered.len(), "saved": saved }),
+    )
+}
+
+/// Explains how to take over answers to `questions` that came too late to count in the `earlier` review; `None` if
+/// there are none.
+fn describe_late_answers(
+    context: &ReviewContext,
+    earlier: &Review,
+    questions: &[&Node],
+) -> Option<String> {
+    let lane = earlier.lanes.get(&context.respondent()?)?;
+    let n = questions.iter().filter(|it| lane.late.contains(&it.id)).count();
+    let (answers, title) = (words::count(n, "answer", "answers"), &earlier.title);
+    let option = context.respondent_option();
+    (n > 0).then(|| {
+        format!(
+            "{answers} came too late for “{title}”. To use them now: `muster answers export late.csv --review \
+             \"{title}\"{option}`, then `muster answers import late.csv{option}`"
+        )
+    })
+}
+
+fn selected_questions(
+    context: &ReviewContext,
+    places: &[String],
+) -> Result<BTreeSet<NodeId>, Failure> {
+    let framework = &context.framework;
+    let mut selected = BTreeSet::new();
+    for place in places {
+        let nodes: Vec<&Node> = if find::is_all(place) {
+            framework.dimensions().iter().collect()
+        } else {
+            vec![find::node(framework, place)?]
+        };
+        let below = nodes.into_iter().flat_map(questions_below);
+        selected.extend(below.map(|it| it.id.clone()));
+    }
+    Ok(selected)
+}

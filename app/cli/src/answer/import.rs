@@ -1,0 +1,361 @@
+//! `muster answers import` for a sheet: the user's own answers, or those of the guest whom `--for` names. Other
+//! replies of guests are in `replies`.
+
+use std::{collections::BTreeMap, path::Path};
+
+use muster_formats::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem};
+use muster_guests::intake::{describe, preview::AnswerChange};
+use muster_model::{control::op::Role, evidence::Evidence, ids::NodeId, names::is_same_name};
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels};
+use serde_json::{Value, json};
+
+use super::{
+    former_basis, own_answers,
+    sheet::{current_answers, respondent_name},
+};
+use crate::{
+    UserConsent,
+    failure::Failure,
+    files,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Effect of an import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SheetImportMode {
+    /// The changes are only printed.
+    Preview,
+    /// The changes are saved.
+    Apply,
+}
+
+impl From<bool> for SheetImportMode {
+    fn from(dry_run: bool) -> Self {
+        if dry_run { Self::Preview } else { Self::Apply }
+    }
+}
+
+/// Source of imported answers.
+#[derive(Clone, Copy)]
+pub(super) struct AnswerSource<'a> {
+    pub(super) file: &'a Path,
+    /// Respondent, if the file has answers of several people.
+    pub(super) respondent: Option<&'a str>,
+    /// Whether the user said that the answers are their own (`--for me`).
+    pub(super) is_for_me: bool,
+    /// Consent (`--yes`) to replace answers that may be newer, and to import those of another review. With `--for`, also
+    /// those of another person.
+    pub(super) consent: UserConsent,
+}
+
+/// Imports a sheet, or only prints its changes. Every answer that it replaces is listed.
+pub(super) async fn import_answers(
+    session: &CliSession,
+    context: &ReviewContext,
+    source: AnswerSource<'_>,
+    mode: SheetImportMode,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let bytes = read_sheet_file(source.file)?;
+    let sheet = match sheet::read_answers_of(&bytes, &context.framework, source.respondent) {
+        Ok(sheet) => sheet,
+        Err(problems) => return Err(refuse_sheet(&problems, out)?),
+    };
+    if context.guest.is_none() && !source.is_for_me {
+        check_own_sheet(context, sheet.respondent.as_deref())?;
+    }
+    let comparison = match SheetComparison::new(context, &sheet, source.respondent) {
+        Ok(comparison) => comparison,
+        Err(problems) => return Err(refuse_sheet(&problems, out)?),
+    };
+    comparison.check_dates(&sheet)?;
+    for note in sheet.notes.iter().chain(&comparison.notes) {
+        out.note(format!("Note: {note}"))?;
+    }
+    comparison.print(context, out)?;
+    if source.consent == UserConsent::Missing
+        && let Some(decision) = comparison.needed_decision(context, &sheet, source.respondent)
+    {
+        if mode == SheetImportMode::Apply {
+            return Err(decision);
+        }
+        let headline = decision.advice().map(|it| it.headline).unwrap_or_default();
+        out.note(format!("Note: {headline}"))?;
+    }
+    let json = comparison.to_json(mode);
+    let summary = comparison.summarize(mode, &context.saved_notice());
+    let questions: Vec<NodeId> = comparison.changes.iter().map(|it| it.question.clone()).collect();
+    if mode == SheetImportMode::Apply && !questions.is_empty() {
+        let edits = comparison.changes.into_iter().map(|it| (it.question, Some(it.after)));
+        session.edit(context.workspace().id, context.answer_edit(edits.collect())).await?;
+    }
+    out.line(format!("“{}”: {summary}", context.review.title))?;
+    if let Some(note) = context.unassigned_note(&questions.iter().collect::<Vec<_>>()) {
+        out.line(note)?;
+    }
+    out.json(json)
+}
+
+/// Reads a sheet from a file, or from standard input if `file` is `-`.
+pub(crate) fn read_sheet_file(file: &Path) -> Result<Vec<u8>, Failure> {
+    let limit = u64::try_from(sheet::MAX_BYTES).unwrap_or(u64::MAX);
+    if file.as_os_str() == "-" { files::read_stdin(limit) } else { files::read_file(file, limit) }
+}
+
+/// Asks whether to import a sheet that was made for another respondent or another review; `None` if it wasn't.
+/// `requested` is the respondent whose rows the user chose.
+fn ask_about_origin(
+    context: &ReviewContext,
+    sheet: &AnswerSheet,
+    requested: Option<&str>,
+) -> Option<Failure> {
+    let name = respondent_name(context).filter(|_| requested.is_none());
+    if let (Some(name), Some(other)) = (name, &sheet.respondent)
+        && !is_same_name(other, name)
+    {
+        let headline = format!("These are the answers of “{other}”, not of {name}");
+        let remedy = format!("Use --yes to take them as the answers of {name}");
+        return Some(Failure::decision(headline, remedy));
+    }
+    let title = &context.review.title;
+    let other = sheet.review.as_ref().filter(|it| *it != title)?;
+    let headline = format!("These answers were given in “{other}”, not in “{title}”");
+    let remedy =
+        format!("Use --yes to import them into “{title}”, or --review to name another review");
+    Some(Failure::decision(headline, remedy))
+}
+
+/// Asks whose answers a sheet contains, unless they can only be the user's own. `named` is the respondent in the sheet.
+///
+/// A guest's sheet without its code looks like one that the user made, so a facilitator is asked about both.
+fn check_own_sheet(context: &ReviewContext, named: Option<&str>) -> Result<(), Failure> {
+    let (workspace, me) = (context.workspace(), respondent_name(context).unwrap_or_default());
+    let mut guests = workspace.members.values().filter(|it| it.guest);
+    let Some(name) = named else {
+        if workspace.my_role() < Some(Role::Facilitator) || guests.next().is_none() {
+            return Ok(());
+        }
+        return Err(Failure::decision(
+            "Whose answers are these? The sheet has neither a code nor a name",
+            "Nothing was changed. Use --for NAME if they are a guest's, or --for me if they are your own",
+        ));
+    };
+    if is_same_name(name, me) {
+        return Ok(());
+    }
+    Err(if guests.any(|it| is_same_name(&it.name, name)) {
+        Failure::decision(
+            format!("Whose answers are these? The sheet names “{name}”, but has no personal code"),
+            format!("Nothing was changed. If it is from {name}, use --for \"{name}\""),
+        )
+    } else {
+        Failure::decision(
+            format!("These are the answers of “{name}”, not of {me}"),
+            "Nothing was changed. To take them as your own, use --for me --yes",
+        )
+    })
+}
+
+/// Returns the error that ends the import of a sheet with problems. A single problem becomes its headline; several are
+/// printed as notes.
+///
+/// `Err` means that printing failed.
+pub(crate) fn refuse_sheet(
+    problems: &[SheetProblem],
+    out: &mut CliOutput,
+) -> Result<Failure, Failure> {
+    out.json(json!({ "ok": false, "problems": problems, "changed": 0 }))?;
+    if let [problem] = problems {
+        let place = SheetProblem { hint: String::new(), ..problem.clone() };
+        let headline = labels::capitalize(&place.to_string());
+        let remedy =
+            if problem.hint.is_empty() { tr!("advice-nothing-changed") } else { &problem.hint };
+        return Ok(Failure::failed(headline, labels::capitalize(remedy)));
+    }
+    for problem in problems {
+        out.note(problem)?;
+    }
+    let n = words::count(problems.len(), "problem", "problems");
+    let headline = format!("The sheet has {n}; nothing was changed");
+    Ok(Failure::failed(headline, "Correct the lines named above, then import again"))
+}
+
+/// Returns the attached files of all reviews that this device can read. A sheet refers to them by their
+/// description.
+fn attached_files(context: &ReviewContext) -> Vec<Evidence> {
+    let lanes = context.workspace().reviews.values().flat_map(|it| it.lanes.values());
+    let answer_states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
+    let answers = answer_states.filter_map(|it| it.now.answer.as_deref());
+    let pieces = answers.flat_map(|it| &it.evidence).filter(|it| it.file_ref().is_some());
+    let mut files: Vec<Evidence> = pieces.cloned().collect();
+    files.sort();
+    files.dedup();
+    files
+}
+
+/// Returns whether the respondent has answered a question in this review, also if they took the answer back.
+fn was_answered(context: &ReviewContext, question: &NodeId) -> bool {
+    own_answers(context).is_some_and(|it| it.contains_key(question))
+}
+
+/// Changes that a sheet would make to the answers of a respondent.
+#[derive(Default)]
+struct SheetComparison {
+    /// Answers that are new or differ.
+    changes: Vec<AnswerChange>,
+    /// Rows that weren't edited since the export, although the answer changed. The answer is kept.
+    outdated: Vec<AnswerChange>,
+    /// Number of answers that would be replaced and may be newer than the sheet.
+    newer: usize,
+    /// Number of rows that are equal to the current answer.
+    same: usize,
+    /// Number of rows without an answer.
+    blank: usize,
+    /// Notes about a basis that belonged to the replaced level, and about attached files.
+    notes: Vec<String>,
+}
+
+impl SheetComparison {
+    /// Compares a sheet with the current answers. `requested` is the respondent whose rows the user chose. If the sheet
+    /// is from another review or respondent, all its rows count as edited.
+    fn new(
+        context: &ReviewContext,
+        sheet: &AnswerSheet,
+        requested: Option<&str>,
+    ) -> Result<Self, Vec<SheetProblem>> {
+        let mut current = current_answers(context);
+        let answers = sheet.applied_to(&current)?;
+        let attached = attached_files(context);
+        let entries: BTreeMap<&NodeId, &AnswerEntry> =
+            sheet.entries.iter().map(|(question, entry)| (question, entry)).collect();
+        let without_answer = entries.len().saturating_sub(answers.len());
+        let is_foreign = ask_about_origin(context, sheet, requested).is_some();
+        let mut comparison =
+            Self { blank: sheet.blank.saturating_add(without_answer), ..Self::default() };
+        for (question, mut after) in answers {
+            let Some(entry) = entries.get(&question) else { continue };
+            Evidence::restore_keys(&mut after.evidence, &attached);
+            let has_answered = was_answered(context, &question);
+            let before = current.remove(&question);
+            if before.as_ref() == Some(&after) {
+                comparison.same += 1;
+                continue;
+            }
+            let is_newer = has_answered && (is_foreign || !entry.is_based_on(before.as_ref()));
+            let change = AnswerChange { question, before, after };
+            if has_answered && !is_foreign && entry.is_unedited() {
+                comparison.outdated.push(change);
+            } else {
+                comparison.newer += usize::from(is_newer);
+                comparison.notes.extend(import_notes(&change, entry));
+                comparison.changes.push(change);
+            }
+        }
+        Ok(comparison)
+    }
+
+    /// Returns the decision that the user has to take before the import, if there is one.
+    fn needed_decision(
+        &self,
+        context: &ReviewContext,
+        sheet: &AnswerSheet,
+        requested: Option<&str>,
+    ) -> Option<Failure> {
+        ask_about_origin(context, sheet, requested).or_else(|| self.ask_to_replace())
+    }
+
+    /// Checks that no answer was tested, and no evidence is dated, in the future.
+    fn check_dates(&self, sheet: &AnswerSheet) -> Result<(), Failure> {
+        let today = local_time::today();
+        let future_day =
+            |it: &AnswerChange| Some((it.question.clone(), it.after.future_day(today)?));
+        let Some((question, day)) = self.changes.iter().find_map(future_day) else { return Ok(()) };
+        let row = sheet.entries.iter().find(|(id, _)| *id == question);
+        let line = row.map_or(0, |(_, entry)| entry.line);
+        let headline =
+            format!("Line {line}: {day} is in the future, so it can't serve as proof yet");
+        Err(Failure::failed(headline, "Nothing was changed; correct the date"))
+    }
+
+    /// Lists the answers that would be replaced, and those that are kept although the sheet differs.
+    fn print(&self, context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+        let framework = &context.framework;
+        for change in self.changes.iter().filter(|it| was_answered(context, &it.question)) {
+            out.line(format!("  {}", describe::replaced_answer(framework, change)))?;
+        }
+        for change in &self.outdated {
+            out.line(format!("  {}", describe::kept_answer(framework, change)))?;
+        }
+        Ok(())
+    }
+
+    /// Asks whether to replace answers that may be newer than the sheet; `None` if there are none.
+    fn ask_to_replace(&self) -> Option<Failure> {
+        let n = words::count(self.newer, "answer", "answers");
+        let headline = format!("This replaces {n} that may be newer than the sheet");
+        let remedy = "To go on, use --yes. To keep an answer, delete its row from the sheet";
+        (self.newer > 0).then(|| Failure::decision(headline, remedy))
+    }
+
+    fn count_new_answers(&self) -> usize {
+        self.changes.iter().filter(|it| it.before.is_none()).count()
+    }
+
+    fn to_json(&self, mode: SheetImportMode) -> Value {
+        let to_json = |it: &AnswerChange| json!({ "question": it.question, "before": it.before, "after": it.after });
+        let list = |it: &[AnswerChange]| it.iter().map(to_json).collect::<Vec<_>>();
+        let new = self.count_new_answers();
+        json!({
+            "ok": true, "dry_run": mode == SheetImportMode::Preview, "new": new,
+            "changed": self.changes.len().saturating_sub(new), "same": self.same, "blank": self.blank,
+            "changes": list(&self.changes), "outdated": list(&self.outdated),
+        })
+    }
+
+    fn summarize(&self, mode: SheetImportMode, saved: &str) -> String {
+        let Self { same, blank, .. } = self;
+        let new = self.count_new_answers();
+        let changed = self.changes.len().saturating_sub(new);
+        let end = match mode {
+            SheetImportMode::Preview => tr!("advice-nothing-changed"),
+            SheetImportMode::Apply if self.changes.is_empty() => "There is nothing to change",
+            SheetImportMode::Apply => saved,
+        };
+        let kept = match self.outdated.len() {
+            0 => String::new(),
+            n => format!(", {n} older than the answer here"),
+        };
+        format!("{new} new, {changed} changed, {same} the same{kept}, {blank} left blank. {end}")
+    }
+}
+
+/// Returns notes about a basis that belonged to the replaced level, and about attached files that an import removes or
+/// can't attach.
+fn import_notes(change: &AnswerChange, entry: &AnswerEntry) -> Vec<String> {
+    let AnswerChange { question, before, after } = change;
+    let mut notes = Vec::new();
+    if let Some(old) = before
+        && let Some(sentence) = former_basis(old, after)
+    {
+        if entry.basis.is_none() {
+            let remedy = "If it holds for this one too, add a column “basis”";
+            notes.push(format!("{question}: {sentence} {remedy}"));
+        } else if old.basis == after.basis {
+            let remedy = "If it doesn't hold for this one, correct the column “basis”";
+            notes.push(format!("{question}: {sentence} {remedy}"));
+        }
+    }
+    let old_evidence = before.as_ref().map(|it| it.evidence.as_slice()).unwrap_or_default();
+    let removed =
+        old_evidence.iter().filter(|it| it.file_ref().is_some() && !after.evidence.contains(it));
+    notes.extend(removed.map(|it| format!("{question}: {it} is taken out of your answer")));
+    let unknown = after.evidence.iter().filter(|it| it.names_file() && !old_evidence.contains(it));
+    notes.extend(
+        unknown
+            .map(|it| format!("{question}: {it} is not in this workspace; only its name is kept")),
+    );
+    notes
+}

@@ -1,0 +1,251 @@
+//! Import of guests' replies: mails, texts and sheets, from files and folders.
+
+use std::path::{Path, PathBuf};
+
+use muster_guests::intake::{
+    self, IntakeContext, ReceivedFiles, ReceivedResponse, describe,
+    preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
+    read_files,
+};
+use muster_model::workspace::Workspace;
+use muster_sync::node::{
+    clock,
+    command::{CommandReply, NodeCommand},
+};
+use muster_system::local_time;
+use muster_view::text::labels;
+use serde_json::{Value, json};
+
+use super::import::SheetImportMode;
+use crate::{
+    UserConsent,
+    failure::Failure,
+    guest::RecordedGuest,
+    out::CliOutput,
+    session::{CliSession, ReviewContext, unexpected_reply},
+    words,
+};
+
+/// Returns whether `path` is imported as replies of guests: a folder, or a file that [`intake::is_reply`] recognises.
+pub(super) fn is_reply(path: &Path) -> bool {
+    path.is_dir() || intake::is_reply(path)
+}
+
+/// Options of an import of replies.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct ReplyImport {
+    pub(super) mode: SheetImportMode,
+    /// Consent to both exceptions: answers that may be newer are replaced, and replies are recorded for the guest whom
+    /// `--for` names although they are from another person, or from several.
+    pub(super) consent: UserConsent,
+    /// Whether each reply is attached as evidence.
+    pub(super) attach_original: bool,
+}
+
+/// Imports replies, or only prints them.
+pub(super) async fn import(
+    session: &CliSession,
+    context: &ReviewContext,
+    paths: &[PathBuf],
+    options: ReplyImport,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let ReplyImport { mode, consent, attach_original } = options;
+    let workspace = context.workspace();
+    let ReceivedFiles { mut responses, problems } = read_replies(session, context, paths).await?;
+    let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
+    if responses.is_empty() && !problems.is_empty() {
+        let remedy = "No reply could be read. Nothing was changed";
+        return Err(Failure::failed(problems.join("\n"), remedy));
+    }
+    if let Some(guest) = &context.guest {
+        if consent == UserConsent::Missing {
+            check_respondent(workspace, guest, &responses)?;
+        }
+        for response in &mut responses {
+            response.assign_to(guest.id);
+        }
+    }
+    let reply = session.call_node(NodeCommand::GuestHistory { workspace: workspace.id }).await?;
+    let CommandReply::GuestHistory(history) = reply else { return Err(unexpected_reply(&reply)) };
+    let mut preview = IntakePreview::with_history(workspace, &history, responses);
+    if consent == UserConsent::Given {
+        preview.replace_newer();
+    }
+    for it in &preview.responses {
+        print_response(workspace, it, out)?;
+    }
+    for problem in &problems {
+        out.line(problem)?;
+    }
+    let changed = preview.count_changes();
+    if mode == SheetImportMode::Apply {
+        for edit in preview.edits().into_iter().chain(preview.submissions()) {
+            session.edit(workspace.id, edit).await?;
+        }
+        let originals = if attach_original { preview.originals() } else { Vec::new() };
+        for attached in originals {
+            let name = attached.name.clone();
+            session.call_node(NodeCommand::Attach { workspace: workspace.id, attached }).await?;
+            out.line(format!("{name} is attached: `muster evidence list` shows it"))?;
+        }
+    }
+    let undecided = preview.responses.iter().find_map(|it| ask_about(workspace, it));
+    let n = words::count(changed, "answer", "answers");
+    out.line(match (mode, changed) {
+        (_, 0) if undecided.is_some() => "Nothing was changed".to_owned(),
+        (_, 0) => "There is nothing to change".to_owned(),
+        (SheetImportMode::Preview, _) => format!("{n} would be imported. Nothing was changed"),
+        (SheetImportMode::Apply, _) => format!("{n} taken over. {}", context.saved_notice()),
+    })?;
+    if preview.count_outdated() > 0 {
+        out.note("Recorded answers that may be newer stay. To replace them too, use --yes.")?;
+    }
+    let json: Vec<Value> =
+        preview.responses.iter().map(|it| response_json(workspace, it)).collect();
+    out.json(json!({
+        "ok": undecided.is_none(), "dry_run": mode == SheetImportMode::Preview, "responses": json, "problems": problems, "changed": changed,
+    }))?;
+    undecided.map_or(Ok(()), Err)
+}
+
+/// Reads the replies in files and folders.
+async fn read_replies(
+    session: &CliSession,
+    context: &ReviewContext,
+    paths: &[PathBuf],
+) -> Result<ReceivedFiles, Failure> {
+    let workspace = context.workspace();
+    let reply = session.call_node(NodeCommand::RequestBook { workspace: workspace.id }).await?;
+    let CommandReply::RequestBook(requests) = reply else { return Err(unexpected_reply(&reply)) };
+    let intake_context = IntakeContext {
+        workspace,
+        requests: &requests,
+        review: context.review.id,
+        is_review_chosen: session.review_name().is_some(),
+        today: local_time::today(),
+        now: clock::now(),
+    };
+    Ok(read_files(intake_context, paths))
+}
+
+/// Checks that `responses` may be recorded for `guest` without consent. Fails if one is proven to be another person's
+/// or answers an unknown request, and if they have several senders: the user may have meant only one of them.
+fn check_respondent(
+    workspace: &Workspace,
+    guest: &RecordedGuest,
+    responses: &[ReceivedResponse],
+) -> Result<(), Failure> {
+    let name = &guest.name;
+    for response in responses {
+        let source = &response.source;
+        let headline = match response.respondent.filter(|it| *it != guest.id) {
+            Some(other) => {
+                let other = labels::member_label(workspace, other).name;
+                format!("{source} is a reply of {other}, not of {name}")
+            }
+            None if response.is_foreign => describe_foreign(source),
+            None => continue,
+        };
+        let remedy = format!("Use --yes to record it as the answers of {name}");
+        return Err(Failure::decision(headline, remedy));
+    }
+    let mut answering = responses.iter().filter(|it| it.has_answers());
+    let Some(first) = answering.next() else { return Ok(()) };
+    let Some(other) = answering.find(|it| !have_same_sender(first, it)) else { return Ok(()) };
+    let [first, other] = [first, other].map(describe::origin);
+    Err(Failure::decision(
+        format!("These replies may be from different people: {first}; {other}"),
+        format!("Import them one by one, or use --yes to record all as the answers of {name}"),
+    ))
+}
+
+/// Returns whether two responses are proven to be from one person, or have the same address or file.
+fn have_same_sender(one: &ReceivedResponse, other: &ReceivedResponse) -> bool {
+    let is_same_origin = one.address.eq_ignore_ascii_case(&other.address)
+        && (!one.address.is_empty() || one.source == other.source);
+    one.respondent == other.respondent && (one.respondent.is_some() || is_same_origin)
+}
+
+fn describe_foreign(source: &str) -> String {
+    format!("{source} answers a request from another workspace, or one that hasn't been synced yet")
+}
+
+/// Returns the question to the user if a reply isn't imported because its respondent, workspace or review is unclear.
+/// The other replies are imported nevertheless.
+fn ask_about(workspace: &Workspace, previewed: &PreviewedResponse) -> Option<Failure> {
+    let response = &previewed.response;
+    let source = &response.source;
+    let (headline, remedy) = match previewed.obstacle? {
+        // An automatic reply, for example, has nothing to record for anyone.
+        IntakeObstacle::UnknownRespondent
+            if !response.has_answers() && previewed.unread.is_empty() =>
+        {
+            return None;
+        }
+        IntakeObstacle::UnknownRespondent => {
+            let doubt = describe::obstacle(workspace, previewed)?;
+            (
+                format!("Whose answers are in {}? {doubt}", describe::origin(response)),
+                "It wasn't imported. Import it alone and say whose it is: add --for NAME",
+            )
+        }
+        IntakeObstacle::OtherWorkspace => {
+            (describe_foreign(source), "To use it anyway, import it alone with --for NAME --yes")
+        }
+        IntakeObstacle::UnclearReview => (
+            format!("Several reviews are open, and {source} doesn't say which one it answers"),
+            "Name the review: add --review TITLE",
+        ),
+        IntakeObstacle::NotAGuest
+        | IntakeObstacle::Removed
+        | IntakeObstacle::Strict
+        | IntakeObstacle::NotOpen => return None,
+    };
+    Some(Failure::decision(headline, remedy))
+}
+
+/// Prints the summary of a reply, its new and replacing answers, and the lines that the user has to check by hand.
+fn print_response(
+    workspace: &Workspace,
+    previewed: &PreviewedResponse,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    out.line(describe::summarize(workspace, previewed))?;
+    out.line(format!("  {}", describe::origin(&previewed.response)))?;
+    for line in describe::new_answers(workspace, previewed) {
+        out.line(format!("  {line}"))?;
+    }
+    for line in describe::replaced_answers(workspace, previewed) {
+        out.line(format!("  {line}"))?;
+    }
+    for line in describe::lines_to_read(workspace, previewed) {
+        out.line(format!("  ? {line}"))?;
+    }
+    if let Some(title) = describe::remarks_title(previewed) {
+        out.line(format!("  {title}"))?;
+    }
+    if let Some(obstacle) = describe::obstacle(workspace, previewed) {
+        out.line(format!("  Not taken over: {obstacle}"))?;
+    }
+    Ok(())
+}
+
+fn response_json(workspace: &Workspace, previewed: &PreviewedResponse) -> Value {
+    let response = &previewed.response;
+    let unread = previewed.unread.iter().map(|line| {
+        json!({ "question": line.question, "text": line.text, "why": describe::reason(line.reason) })
+    });
+    let changes = previewed
+        .changes
+        .iter()
+        .map(|it| json!({ "question": it.question, "before": it.before, "after": it.after }));
+    json!({
+        "source": response.source, "respondent": response.respondent, "sender": response.sender,
+        "address": response.address, "doubt": describe::doubt(workspace, response),
+        "review": response.review, "route": response.route, "on": response.on,
+        "changes": changes.collect::<Vec<Value>>(), "differing": previewed.differing(), "same": previewed.same,
+        "outdated": previewed.outdated.len(), "complete": previewed.is_complete, "unread": unread.collect::<Vec<Value>>(), "imported": previewed.obstacle.is_none(),
+        "repeated": previewed.repeated, "remarks": response.remarks,
+    })
+}

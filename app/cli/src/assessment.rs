@@ -1,0 +1,190 @@
+//! `muster assessment`: one framework applied to one scope.
+
+mod destroy;
+mod migrate;
+mod set;
+
+use clap::Subcommand;
+use muster_model::{
+    control::fold::{ReviewRecord, SignatureRecord},
+    edit::Edit,
+    ids::AssessmentId,
+};
+use muster_system::local_time;
+use serde_json::{Value, json};
+
+use super::{correct, failure::Failure, framework, out::CliOutput, session::CliSession, words};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum AssessmentCommand {
+    /// Apply a framework to a scope
+    Create {
+        /// A framework by id, or a pack on disk
+        #[arg(long, value_name = "ID|FILE", default_value = "five-dimensions")]
+        framework: String,
+        /// Title [default: that of the framework]
+        #[arg(long)]
+        title: Option<String>,
+        /// Scope: the assessed unit, site or programme
+        #[arg(long, default_value = "")]
+        scope: String,
+    },
+    /// Correct the title or the scope of an assessment
+    ///
+    /// Only facilitators and owners can do this. Future reports use the new title; `muster history` keeps the previous
+    /// one.
+    Rename {
+        /// New title
+        #[arg(required_unless_present = "scope")]
+        title: Option<String>,
+        /// New scope: the assessed unit, site or programme; an empty text removes it
+        #[arg(long)]
+        scope: Option<String>,
+        /// Assessment, by its current title or id [default: the only one]
+        #[arg(long, value_name = "TITLE|ID")]
+        assessment: Option<String>,
+    },
+    Migrate(migrate::MigrateCommand),
+    /// List the assessments
+    List,
+    /// Show the settings of an assessment: baseline, numbers counted outside the questions, targets
+    Show {
+        #[command(flatten)]
+        assessment: AssessmentArgument,
+    },
+    Set(set::SetAssessment),
+    Destroy(destroy::DestroyCommand),
+}
+
+/// The assessment that a command is about.
+#[derive(Debug, clap::Args)]
+pub(super) struct AssessmentArgument {
+    /// Title or id of the assessment [default: the only one]
+    #[arg(value_name = "TITLE|ID")]
+    assessment: Option<String>,
+    /// Alternative to the positional argument, for consistency with commands that take --assessment
+    #[arg(
+        long = "assessment",
+        value_name = "TITLE|ID",
+        hide = true,
+        conflicts_with = "assessment"
+    )]
+    named: Option<String>,
+}
+
+impl AssessmentArgument {
+    fn name(&self) -> Option<&str> {
+        self.assessment.as_deref().or(self.named.as_deref())
+    }
+}
+
+impl AssessmentCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::Create { framework, title, scope } => {
+                let synced = session.synced_workspace()?;
+                let framework = framework::find_framework(Some(session), &framework)?;
+                let pack = framework.canonical_bytes();
+                let name = framework.pack().in_english(&framework.pack().title);
+                let title = title.unwrap_or_else(|| name.to_owned());
+                let edit = Edit::CreateAssessment { pack, title: title.clone(), scope };
+                let saved = session.edit(synced.workspace.id, edit).await?;
+                let synced = session.synced_workspace()?;
+                // An assessment has the id of the operation that created it, which is one of the saved ones.
+                let mut created = saved.into_iter().map(AssessmentId::of_op);
+                let created = created.rfind(|it| synced.workspace.assessments.contains_key(it));
+                let questions = framework.questions();
+                let scored = questions.iter().filter(|it| framework.scale_of(it).is_some()).count();
+                let n = words::count(scored, "question", "questions");
+                out.line(format!("“{title}” began with {name}: {n}"))?;
+                if let Some(note) = words::open_questions(&framework, &questions) {
+                    out.line(note)?;
+                }
+                out.json(json!({ "assessment": created, "framework": framework.hash() }))
+            }
+            Self::Rename { title, scope, assessment } => {
+                let (title, scope) = (title.as_deref(), scope.as_deref());
+                correct::rename_assessment(session, assessment.as_deref(), title, scope, out).await
+            }
+            Self::Migrate(migrate) => migrate.run(session, out).await,
+            Self::List => list_assessments(session, out),
+            Self::Show { assessment } => set::show_settings(session, assessment.name(), out),
+            Self::Set(set) => set.run(session, out).await,
+            Self::Destroy(destroy) => destroy.run(session, out).await,
+        }
+    }
+}
+
+fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let header = ["title", "id", "scope", "framework", "reviews", ""];
+    let mut rows = vec![header.map(str::to_owned).into()];
+    let mut json: Vec<Value> = Vec::new();
+    for assessment in workspace.assessments.values() {
+        let framework = workspace.frameworks.get(&assessment.framework);
+        let name = framework.map_or_else(
+            || format!("{} (not here yet)", assessment.framework.short()),
+            |it| it.pack().in_english(&it.pack().title).to_owned(),
+        );
+        let version = framework.map_or("", |it| it.pack().version.as_str());
+        let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
+        let reviews = reviews.count();
+        let successor = workspace.successor(assessment);
+        rows.push(vec![
+            assessment.title.clone(),
+            assessment.id.short(),
+            assessment.scope.clone(),
+            format!("{name} {version}").trim_end().to_owned(),
+            reviews.to_string(),
+            successor.map_or_else(String::new, |it| format!("goes on as {}", it.id.short())),
+        ]);
+        let mut assessment_json = json!({
+            "id": assessment.id, "title": assessment.title, "scope": assessment.scope,
+            "framework": { "hash": assessment.framework, "title": name }, "reviews": reviews,
+            "created": assessment.created,
+        });
+        if let (Some(next), Some(fields)) = (successor, assessment_json.as_object_mut()) {
+            fields.insert("successor".to_owned(), json!(next.id));
+        }
+        json.push(assessment_json);
+    }
+    if json.is_empty() {
+        out.line("There is no assessment yet.")?;
+    } else {
+        out.table(&rows)?;
+    }
+    let mut destroyed: Vec<Value> = Vec::new();
+    for it in workspace.destroyed.values() {
+        let by = words::member(workspace, it.by);
+        let (title, id) = (&it.assessment.title, it.assessment.id);
+        let n = words::count(it.remaining_reviews().len(), "review", "reviews");
+        out.line(format!(
+            "Destroyed: {title} ({}) with {n}, by {by}, {}",
+            id.short(),
+            local_time::local_day(it.at)
+        ))?;
+        destroyed.push(json!({
+            "id": id, "title": title, "scope": it.assessment.scope, "by": it.by, "at": it.at,
+            "reviews": it.remaining_reviews().into_iter().map(destroyed_review_json).collect::<Vec<_>>(),
+        }));
+    }
+    let mut output = json!({ "assessments": json });
+    if let (false, Some(fields)) = (destroyed.is_empty(), output.as_object_mut()) {
+        fields.insert("destroyed".to_owned(), destroyed.into());
+    }
+    out.json(output)
+}
+
+/// Returns a review of a destroyed assessment as JSON.
+fn destroyed_review_json(review: &ReviewRecord) -> Value {
+    let signed = |it: &SignatureRecord| json!({ "by": it.by, "at": it.at, "tier": it.state.tier });
+    json!({
+        "id": review.id, "title": review.title, "as_of": review.as_of,
+        "signed": review.signed.iter().map(signed).collect::<Vec<_>>(),
+    })
+}

@@ -1,0 +1,408 @@
+//! `muster assessment migrate`: continues an assessment with another version of its framework.
+//!
+//! Migration creates a second assessment, the successor of the first; such a chain of assessments is a *series*.
+//! Targets, the baseline and open actions are copied to it. The answers of the last review aren't copied: they are
+//! offered to each person in the next review.
+
+use std::sync::Arc;
+
+use muster_model::{
+    compare::{
+        carry_over::{CarryOver, carry_over},
+        succession::{MigratedAssignments, migrate_assignments},
+        versions::{self, AnswerMigration, MigrationRow, QuestionChange, SkippedAnswer},
+    },
+    control::op::Secrecy,
+    edit::Edit,
+    framework::Framework,
+    ids::{AssessmentId, MemberId, ReviewId},
+    scoring::ScoringInputs,
+    setting::Setting,
+    time::Date,
+    workspace::{Assessment, Review, Workspace},
+};
+use muster_view::text::{
+    i18n::tr,
+    labels,
+    migration::{changed_rule_names, skip_reason},
+};
+use serde_json::{Value, json};
+
+use super::AssessmentArgument;
+use crate::{
+    failure::Failure,
+    find,
+    framework::{
+        self,
+        diff::{self, MatchCounts},
+    },
+    out::CliOutput,
+    session::CliSession,
+    words,
+};
+
+/// Continue an assessment with another version of its framework, and show the effect on questions and answers
+///
+/// Earlier reviews keep their answers and their version of the framework. The next review offers each person's last
+/// answers, to be confirmed with `muster answer QUESTION --confirm`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct MigrateCommand {
+    #[command(flatten)]
+    assessment: AssessmentArgument,
+    /// New version: a framework by id or hash, or a pack on disk
+    #[arg(long, value_name = "ID|FILE")]
+    to: String,
+    /// Only print how questions and answers would be affected
+    #[arg(long)]
+    dry_run: bool,
+    /// Also open the next review, with the assignments of the last one
+    #[arg(long, value_name = "TITLE")]
+    open: Option<String>,
+    /// Next review: only facilitators and owners see other people's answers before the reveal
+    #[arg(long, conflicts_with = "strict", requires = "open")]
+    blind: bool,
+    /// Next review: no member, not even a facilitator or owner, sees other people's answers before the reveal
+    #[arg(long, requires = "open")]
+    strict: bool,
+    /// Next review: due date of the answers
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day, requires = "open")]
+    due: Option<Date>,
+}
+
+/// Assessment to migrate, and the new version.
+struct MigrationPlan<'a> {
+    workspace: &'a Workspace,
+    assessment: &'a Assessment,
+    /// Framework version that the assessment uses.
+    before: &'a Framework,
+    /// Framework version to migrate to.
+    after: Arc<Framework>,
+    last_review: Option<&'a Review>,
+}
+
+impl MigrateCommand {
+    pub(crate) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let synced = session.synced_workspace()?;
+        let workspace = synced.workspace.as_ref();
+        let assessment = find::assessment(workspace, self.assessment.name())?;
+        let plan = MigrationPlan::new(
+            workspace,
+            assessment,
+            framework::find_framework(Some(session), &self.to)?,
+        )?;
+        if let Some(title) = &self.open {
+            check_title(workspace, assessment, title)?;
+        }
+        let answers = plan.answer_migration();
+        let assignments = plan.assignments(self.secrecy());
+        let carried_over = plan.carried_over();
+        plan.print_plan(&answers, &assignments, out)?;
+        let mut created = json!({ "assessment": null, "review": null });
+        if self.dry_run {
+            out.note(tr!("bundles-nothing-changed"))?;
+        } else {
+            created = self.migrate(session, &plan, &assignments, out).await?;
+        }
+        out.json(json!({
+            "from": framework::framework_json(plan.before), "to": framework::framework_json(&plan.after),
+            "counts": diff::counts_json(&diff::count_changes(&question_matches(&answers))),
+            "answers": answers.rows.iter().map(|it| it.answers).sum::<usize>(),
+            "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
+            "rows": answers.rows, "skipped_answers": answers.skipped_answers.iter().map(skipped_json).collect::<Vec<_>>(),
+            "rules_changed": changed_rule_names(plan.before, &plan.after),
+            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.dropped_settings.len() },
+            "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
+            "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
+        }))
+    }
+
+    /// Returns the secrecy of the next review.
+    fn secrecy(&self) -> Secrecy {
+        match (self.blind, self.strict) {
+            (_, true) => Secrecy::Strict,
+            (true, false) => Secrecy::Blind,
+            (false, false) => Secrecy::Open,
+        }
+    }
+
+    /// Creates the assessment with the other version, unless it exists, and opens its review.
+    async fn migrate(
+        &self,
+        session: &CliSession,
+        plan: &MigrationPlan<'_>,
+        assignments: &MigratedAssignments,
+        out: &mut CliOutput,
+    ) -> Result<Value, Failure> {
+        let next = match plan.successor() {
+            Some(existing) => Some(existing.id),
+            None => plan.create_successor(session).await?,
+        };
+        let Some(next) = next else {
+            let headline = "The assessment was written, but does not count";
+            return Err(Failure::failed(
+                headline,
+                "Only facilitators and owners can create assessments",
+            ));
+        };
+        let (title, pack) = (&plan.assessment.title, plan.after.pack());
+        if plan.before.pack().id == pack.id {
+            out.line(format!("“{title}” continues with version {}", pack.version))?;
+        } else {
+            out.line(format!("“{title}” continues with {} {}", pack.id, pack.version))?;
+        }
+        let mut review = None;
+        if let Some(title) = &self.open {
+            let secrecy = self.secrecy();
+            let edit = Edit::OpenReview {
+                assessment: next,
+                title: title.clone(),
+                secrecy,
+                due: self.due,
+                assignments: assignments.assigned.iter().cloned().collect(),
+            };
+            let saved = session.edit(plan.workspace.id, edit).await?;
+            review = saved.last().copied().map(ReviewId::of_op);
+            let n = words::count(assignments.assigned.len(), "assignment", "assignments");
+            let secrecy = words::secrecy(secrecy);
+            out.line(format!("Opened “{title}” ({secrecy}), {n} taken over"))?;
+            out.note("Previous answers count once they are confirmed.")?;
+            words::note_past_due(self.due, out)?;
+        } else {
+            let synced = session.synced_workspace()?;
+            let next_assessment = synced.workspace.assessments.get(&next);
+            let is_latest =
+                next_assessment.is_some_and(|it| synced.workspace.successor(it).is_none());
+            let option =
+                if is_latest { String::new() } else { format!(" --assessment {}", next.short()) };
+            out.note(format!("`muster review open TITLE{option}` opens its next review."))?;
+        }
+        Ok(json!({ "assessment": next, "review": review }))
+    }
+}
+
+/// Refuses the title of a review that could not be opened, before anything is written.
+fn check_title(workspace: &Workspace, assessment: &Assessment, title: &str) -> Result<(), Failure> {
+    if title.trim().is_empty() {
+        return Err(Failure::usage("A review needs a title", "Give one with --open"));
+    }
+    if workspace.has_review(assessment.id, title) {
+        let headline = labels::capitalize(&tr!("explain-taken-review", name = title.trim()));
+        return Err(Failure::failed(headline, "Nothing was changed; choose another title"));
+    }
+    Ok(())
+}
+
+impl<'a> MigrationPlan<'a> {
+    fn new(
+        workspace: &'a Workspace,
+        assessment: &'a Assessment,
+        after: Arc<Framework>,
+    ) -> Result<Self, Failure> {
+        let before = workspace.frameworks.get(&assessment.framework).ok_or_else(|| {
+            Failure::failed("The framework of this assessment is not here yet", "Sync first")
+        })?;
+        let (old_pack, new_pack) = (before.pack(), after.pack());
+        if before.hash() == after.hash() {
+            let headline = format!("“{}” already uses this version", assessment.title);
+            return Err(Failure::usage(headline, "Name another with --to"));
+        }
+        if !versions::is_version_of(before, &after) {
+            let headline = format!(
+                "{} asks other questions than {}: no more than half are the same",
+                new_pack.id, old_pack.id
+            );
+            let remedy = "Create another assessment with `muster assessment create`";
+            return Err(Failure::usage(headline, remedy));
+        }
+        let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
+        let last_review = reviews.max_by_key(|it| it.ordinal).map(AsRef::as_ref);
+        Ok(Self { workspace, assessment, before, after, last_review })
+    }
+
+    /// Returns the assessment that continues this one with the other version, if it exists already.
+    fn successor(&self) -> Option<&'a Assessment> {
+        let hash = self.after.hash();
+        let all = self.workspace.assessments.values();
+        let mut series = all.filter(|it| self.workspace.is_same_series(self.assessment, it));
+        series.find(|it| it.framework == hash)
+    }
+
+    async fn create_successor(
+        &self,
+        session: &CliSession,
+    ) -> Result<Option<AssessmentId>, Failure> {
+        let edit = Edit::Migrate { from: self.assessment.id, pack: self.after.canonical_bytes() };
+        let saved = session.edit(self.workspace.id, edit).await?;
+        let synced = session.synced_workspace()?;
+        let mut created = saved.into_iter().map(AssessmentId::of_op);
+        Ok(created.rfind(|it| synced.workspace.assessments.contains_key(it)))
+    }
+
+    /// Returns the questions of both versions with their matches, and what becomes of the answers of the last review.
+    fn answer_migration(&self) -> AnswerMigration {
+        let inputs = self.last_review.and_then(|it| it.inputs.as_deref()).cloned();
+        // Without a review there are no answers, so the date doesn't matter.
+        let empty = || ScoringInputs::new(Date::of_days(0));
+        versions::migrate_answers(self.before, &self.after, &inputs.unwrap_or_else(empty))
+    }
+
+    /// Returns the targets, the baseline and the actions that the next assessment takes over; none if it
+    /// exists already.
+    fn carried_over(&self) -> CarryOver {
+        if self.successor().is_some() {
+            return CarryOver::default();
+        }
+        let settings = self.workspace.settings.get(&self.assessment.id).cloned();
+        let plan = self.workspace.plans.get(&self.assessment.id).map(AsRef::as_ref);
+        carry_over(self.before, &self.after, &settings.unwrap_or_default(), plan)
+    }
+
+    fn print_carried_over(&self, out: &mut CliOutput) -> Result<(), Failure> {
+        let carried_over = self.carried_over();
+        if !carried_over.is_empty() {
+            let settings = carried_over.settings.len();
+            let targets = words::count(settings, "target or baseline", "targets and baselines");
+            let actions = words::count(carried_over.actions, "open action", "open actions");
+            out.line(format!("\n{targets} and {actions} go along"))?;
+        }
+        for it in &carried_over.dropped_settings {
+            out.line(format!(
+                "  {} stays behind: there is no such place or level",
+                setting_name(self.before, it)
+            ))?;
+        }
+        match carried_over.actions_without_node.len() {
+            0 => Ok(()),
+            n => {
+                let n = words::count(n, "action goes", "actions go");
+                out.line(format!("  {n} along without a place: the new version has none like it"))
+            }
+        }
+    }
+
+    /// Returns the assignments of the next review. A strict review has no guests.
+    fn assignments(&self, secrecy: Secrecy) -> MigratedAssignments {
+        let migrated = self
+            .last_review
+            .map(|it| migrate_assignments(self.before, &self.after, &it.assignments));
+        let mut migrated = migrated.unwrap_or_default();
+        let may_answer = |it: &MemberId| {
+            let member = self.workspace.members.get(it).filter(|it| it.removed.is_none());
+            member.is_some_and(|it| !it.guest || secrecy != Secrecy::Strict)
+        };
+        migrated.assigned.retain(|(member, _)| may_answer(member));
+        migrated.gone.retain(|(member, _)| may_answer(member));
+        migrated
+    }
+
+    /// Prints what becomes of questions, answers, assignments, settings and actions.
+    fn print_plan(
+        &self,
+        answers: &AnswerMigration,
+        assignments: &MigratedAssignments,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let (old_pack, new_pack) = (self.before.pack(), self.after.pack());
+        let version = if old_pack.id == new_pack.id {
+            format!("version {} → {}", old_pack.version, new_pack.version)
+        } else {
+            format!("{} {} → {} {}", old_pack.id, old_pack.version, new_pack.id, new_pack.version)
+        };
+        out.line(format!("“{}”: {version}\n", self.assessment.title))?;
+        if let Some(note) = framework::same_version_note(self.before, &self.after) {
+            out.line(format!("{note}\n"))?;
+        }
+        let counts = diff::count_changes(&question_matches(answers));
+        let header = ["", "questions", "answers last time", "offered again"];
+        let mut rows = vec![header.map(str::to_owned).into()];
+        for change in QuestionChange::ALL {
+            let Some(&MatchCounts { before, after, .. }) = counts.get(&change) else { continue };
+            let matching: Vec<&MigrationRow> = answers.rows_with(change).collect();
+            let questions =
+                if before == after { before.to_string() } else { format!("{before} → {after}") };
+            let offered = matching.iter().map(|it| it.taken_over).sum::<usize>();
+            let suffix = if change == QuestionChange::Same || offered == 0 {
+                ""
+            } else {
+                ", to be looked at"
+            };
+            rows.push(vec![
+                change.change_name().to_owned(),
+                questions,
+                matching.iter().map(|it| it.answers).sum::<usize>().to_string(),
+                format!("{offered}{suffix}"),
+            ]);
+        }
+        out.table(&rows)?;
+        if let Some(matched) = diff::describe_matching(&question_matches(answers)) {
+            out.line(matched)?;
+        }
+        for row in answers.rows.iter().filter(|it| it.found.change != QuestionChange::Same) {
+            let change = row.found.change.change_name();
+            let description = diff::describe_match(self.before, &self.after, &row.found);
+            out.line(format!("  {change:<9}  {description}"))?;
+        }
+        self.print_left_behind(answers, assignments, out)?;
+        self.print_carried_over(out)?;
+        let rules = changed_rule_names(self.before, &self.after);
+        if !rules.is_empty() {
+            let rules = rules.join(", ");
+            out.line(tr!("new-review-rules-changed", rules = rules))?;
+        }
+        Ok(())
+    }
+
+    /// Prints the answers that aren't offered again, and the assignments to questions that don't exist any more.
+    fn print_left_behind(
+        &self,
+        answers: &AnswerMigration,
+        assignments: &MigratedAssignments,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        if let (Some(last_review), false) = (self.last_review, answers.skipped_answers.is_empty()) {
+            let n = words::count(answers.skipped_answers.len(), "answer stays", "answers stay");
+            out.line(format!("\n{n} in {} only:", last_review.title))?;
+            for it in &answers.skipped_answers {
+                let who = it.member.map(|id| words::member(self.workspace, id));
+                let who = who.unwrap_or_else(|| "agreed".to_owned());
+                let question =
+                    diff::question_names(self.before, std::slice::from_ref(&it.question));
+                out.line(format!("  {question} ({who}): {}", skip_reason(it.why)))?;
+            }
+        }
+        for (member, node) in &assignments.gone {
+            let who = words::member(self.workspace, *member);
+            let what = self.before.node(node).map_or_else(|| node.to_string(), words::name);
+            out.line(format!("  {who} was asked {what}, of which nothing is left"))?;
+        }
+        if self.last_review.is_some_and(|it| it.sealed) {
+            out.line(
+                "Answers that are sealed here are not counted; their own devices offer them.",
+            )?;
+        }
+        Ok(())
+    }
+}
+
+fn setting_name(before: &Framework, setting: &Setting) -> String {
+    match setting {
+        Setting::Target { node, .. } => {
+            let name = before.node(node).map_or_else(|| node.to_string(), words::name);
+            tr!("targets-the-target-of", place = name)
+        }
+        Setting::Baselines(_) => "The baseline".to_owned(),
+        Setting::Fact { id, .. } => format!("The number {id}"),
+    }
+}
+
+fn question_matches(answers: &AnswerMigration) -> Vec<versions::QuestionMatch> {
+    answers.rows.iter().map(|it| it.found.clone()).collect()
+}
+
+fn skipped_json(it: &SkippedAnswer) -> Value {
+    json!({ "question": it.question, "member": it.member, "answer": it.answer, "why": skip_reason(it.why) })
+}

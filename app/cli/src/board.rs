@@ -1,0 +1,225 @@
+//! `muster agree` and `muster comment`: agreed answers and comments, which the whole group shares.
+
+use clap::ValueEnum;
+use muster_model::{
+    answer::AnswerValue,
+    edit::{Agreement, Decision, Edit},
+    framework::{Node, Permission},
+    ids::MemberId,
+};
+use muster_system::local_time;
+use serde_json::json;
+
+use super::{
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Kind of decision, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum DecisionKind {
+    /// Everyone agrees
+    Agreed,
+    /// Most agree; the others' dissent is kept
+    Majority,
+    /// The facilitator decided
+    Facilitator,
+    /// The question is left open
+    LeftOpen,
+}
+
+impl From<DecisionKind> for Decision {
+    fn from(kind: DecisionKind) -> Self {
+        match kind {
+            DecisionKind::Agreed => Self::Agreed,
+            DecisionKind::Majority => Self::Majority,
+            DecisionKind::Facilitator => Self::Facilitator,
+            DecisionKind::LeftOpen => Self::LeftOpen,
+        }
+    }
+}
+
+/// Record what the group agreed on
+///
+/// Each person's own answer stays as it is.
+#[derive(Debug, clap::Args)]
+#[command(
+    override_usage = "muster agree <QUESTION> [LEVEL] --kind <KIND> [OPTIONS]\n       muster agree <QUESTION> --clear"
+)]
+pub(super) struct AgreeCommand {
+    /// The question
+    question: String,
+    /// The level agreed on; none if it is left open
+    #[arg(conflicts_with_all = ["na", "clear"])]
+    level: Option<String>,
+    /// Reason why the group agreed that the question doesn't apply
+    #[arg(long, value_name = "REASON", conflicts_with = "clear")]
+    na: Option<String>,
+    /// Kind of decision; needed unless you use --clear
+    #[arg(long, value_enum)]
+    kind: Option<DecisionKind>,
+    /// Reason for the decision
+    #[arg(long, default_value = "")]
+    reason: String,
+    /// Member who disagrees, with their reason; can be repeated
+    #[arg(long, value_name = "NAME: WORDS")]
+    dissent: Vec<String>,
+    /// Withdraw the agreed answer to this question
+    #[arg(long)]
+    clear: bool,
+}
+
+impl AgreeCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.unclosed_context()?;
+        let question = find::question(&context.framework, &self.question)?;
+        let name = words::name(question);
+        let agreed = self.outcome(&context, question)?;
+        let board = &context.review.board;
+        let has_agreed =
+            board.agreed.contains_key(&question.id) || board.conflicts.contains_key(&question.id);
+        if agreed.is_none() && !has_agreed {
+            out.line(format!("{name}: nothing is agreed on, so nothing changed"))?;
+            return out.json(json!({ "question": question.id, "agreed": agreed, "saved": [] }));
+        }
+        let (review, node) = (context.review.id, question.id.clone());
+        let edit = Edit::Agree { review, agreed: vec![(node, agreed.clone())] };
+        let saved = session.edit(context.workspace().id, edit).await?;
+        match &agreed {
+            None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
+            Some(it) => {
+                let value = it.value.as_ref();
+                let value = value.map(|it| words::value(&context.framework, Some(question), it));
+                let how = words::decision(it.decision);
+                out.line(match value {
+                    Some(value) => format!("{name}: {value}, {how}"),
+                    None => format!("{name}: {how}"),
+                })?;
+            }
+        }
+        out.json(json!({ "question": question.id, "agreed": agreed, "saved": saved }))
+    }
+
+    /// Returns the outcome to record; `None` to take it back.
+    fn outcome(
+        &self,
+        context: &ReviewContext,
+        question: &Node,
+    ) -> Result<Option<Agreement>, Failure> {
+        if self.clear {
+            return Ok(None);
+        }
+        let Some(kind) = self.kind else {
+            let kinds =
+                DecisionKind::value_variants().iter().filter_map(ValueEnum::to_possible_value);
+            let kinds: Vec<String> = kinds.map(|it| it.get_name().to_owned()).collect();
+            let remedy = format!("Add --kind with one of these: {}", kinds.join(", "));
+            return Err(Failure::usage("How did the group decide?", remedy));
+        };
+        self.agreement(context, kind, question).map(Some)
+    }
+
+    fn agreement(
+        &self,
+        context: &ReviewContext,
+        kind: DecisionKind,
+        question: &Node,
+    ) -> Result<Agreement, Failure> {
+        let value = match (&self.level, &self.na) {
+            (Some(level), _) => Some(AnswerValue::Option(
+                find::level(&context.framework, question, level)?.id.clone(),
+            )),
+            (None, Some(reason)) => {
+                let scale = context.framework.scale_of(question);
+                if scale.is_some_and(|it| it.na == Permission::Deny) || reason.trim().is_empty() {
+                    return Err(Failure::usage("That answer isn't valid for this question", ""));
+                }
+                Some(AnswerValue::NotApplicable { reason: reason.clone() })
+            }
+            (None, None) => None,
+        };
+        let is_left_open = kind == DecisionKind::LeftOpen;
+        if value.is_some() && is_left_open {
+            let headline = "`--kind left-open` doesn't take a level";
+            return Err(Failure::usage(headline, "Leave the level out"));
+        }
+        if value.is_none() && !is_left_open {
+            let headline = "An agreed answer needs a level";
+            return Err(Failure::usage(headline, "Add a level, or use --kind left-open"));
+        }
+        let dissent: Result<Vec<_>, _> =
+            self.dissent.iter().map(|it| parse_dissent(context, it)).collect();
+        Ok(Agreement {
+            value,
+            decision: kind.into(),
+            reason: self.reason.clone(),
+            dissent: dissent?,
+            based_on: context.review.current_answers(&question.id),
+        })
+    }
+}
+
+/// Parses `NAME: WORDS`.
+fn parse_dissent(context: &ReviewContext, text: &str) -> Result<(MemberId, String), Failure> {
+    let Some((name, reason)) = text.split_once(':') else {
+        let headline = format!("“{text}” does not say who disagrees");
+        return Err(Failure::usage(headline, "Write --dissent \"NAME: WORDS\""));
+    };
+    let member = find::member(context.workspace(), name.trim())?;
+    Ok((member.id, reason.trim().to_owned()))
+}
+
+/// Comment on a question
+///
+/// All members of the review can read the comment.
+#[derive(Debug, clap::Args)]
+pub(super) struct CommentCommand {
+    /// The question
+    question: String,
+    /// Text of the comment; without it the comments are shown
+    text: Option<String>,
+}
+
+impl CommentCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.context()?;
+        let question = find::question(&context.framework, &self.question)?;
+        let Some(text) = self.text else { return show_comments(&context, question, out) };
+        let (review, node) = (context.review.id, question.id.clone());
+        let edit = Edit::Comment { review, question: node, text: text.clone() };
+        let saved = session.edit(context.workspace().id, edit).await?;
+        out.line(format!("{}: comment saved here", words::name(question)))?;
+        out.json(json!({ "question": question.id, "text": text, "saved": saved }))
+    }
+}
+
+fn show_comments(
+    context: &ReviewContext,
+    question: &Node,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut json = Vec::new();
+    for (node, by, at, text) in &context.review.board.comments {
+        if *node != question.id {
+            continue;
+        }
+        let name = by.map_or_else(String::new, |it| words::member(context.workspace(), it));
+        out.line(format!("{name}, {}: {text}", local_time::format_minute(*at)))?;
+        json.push(json!({ "by": by, "name": name, "at": at, "text": text }));
+    }
+    if json.is_empty() {
+        out.line("There are no comments yet.")?;
+    }
+    out.json(json!({ "question": question.id, "comments": json }))
+}

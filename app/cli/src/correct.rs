@@ -1,0 +1,306 @@
+//! Subcommands that correct earlier input, from several command groups: `rename`, `review due`, `review remove` and
+//! `review restore`, `answers clear`.
+
+use muster_model::intent::SetDue;
+use muster_model::{
+    answer::Answer,
+    control::op::RenameTarget,
+    edit::Edit,
+    ids::{NodeId, WorkspaceId},
+    time::Date,
+    workspace::{LaneView, Review, ReviewState, Workspace},
+};
+use muster_view::review::participation::{self, AnswerCount};
+use serde_json::json;
+
+use super::{
+    UserConsent,
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Saves a new name, and returns it as members see it: without characters that can't be shown on a line.
+async fn write_name(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    target: RenameTarget,
+    to: &str,
+) -> Result<String, Failure> {
+    session.edit(workspace, Edit::Rename { of: target, to: to.to_owned() }).await?;
+    let node_state = session.node_state();
+    let stored =
+        node_state.workspaces.get(&workspace).and_then(|it| name_of(&it.workspace, target));
+    Ok(stored.unwrap_or(to.trim()).to_owned())
+}
+
+fn name_of(workspace: &Workspace, target: RenameTarget) -> Option<&str> {
+    let mut devices = workspace.members.values().flat_map(|it| &it.devices);
+    Some(match target {
+        RenameTarget::Workspace => &workspace.name,
+        RenameTarget::Member(id) => &workspace.members.get(&id)?.name,
+        RenameTarget::Device(id) => &devices.find(|it| it.device == id)?.name,
+        RenameTarget::Assessment(id) => &workspace.assessments.get(&id)?.title,
+        RenameTarget::Scope(id) => &workspace.assessments.get(&id)?.scope,
+        RenameTarget::Review(id) => &workspace.reviews.get(&id)?.title,
+    })
+}
+
+/// Renames a workspace for all members.
+pub(super) async fn rename_workspace(
+    session: &CliSession,
+    which: Option<&str>,
+    name: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.find_workspace(which)?;
+    let (id, old_name) = (synced.workspace.id, &synced.workspace.name);
+    let name = write_name(session, id, RenameTarget::Workspace, name).await?;
+    out.line(format!("Renamed the workspace “{old_name}” to “{name}”"))?;
+    out.json(json!({ "workspace": id, "name": name, "before": old_name }))
+}
+
+/// Renames a member.
+pub(super) async fn rename_member(
+    session: &CliSession,
+    who: &str,
+    name: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let member = find::member(&synced.workspace, who)?;
+    let (id, old_name) = (member.id, &member.name);
+    let name = write_name(session, synced.workspace.id, RenameTarget::Member(id), name).await?;
+    out.line(format!("Renamed {old_name} to {name}"))?;
+    if synced.workspace.reviews.values().any(|it| !it.can_be_amended()) {
+        out.note("Reviews that are signed or closed keep the names that they had then.")?;
+    }
+    let warnings = super::people::warn_of_namesakes(&session.synced_workspace()?.workspace);
+    warnings.iter().try_for_each(|it| out.note(it))?;
+    out.json(json!({ "member": id, "name": name, "before": old_name }))
+}
+
+/// Renames a device: this one, unless another one is named.
+pub(super) async fn rename_device(
+    session: &CliSession,
+    which: Option<&str>,
+    name: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let this_device = workspace.device.to_string();
+    let (_, card) = find::device(workspace, which.unwrap_or(&this_device))?;
+    let (id, old_name) = (card.device, &card.name);
+    let name = write_name(session, workspace.id, RenameTarget::Device(id), name).await?;
+    out.line(format!("Renamed the device “{old_name}” to “{name}”"))?;
+    out.json(json!({ "device": id, "name": name, "before": old_name }))
+}
+
+/// Corrects the title or the scope of an assessment.
+pub(super) async fn rename_assessment(
+    session: &CliSession,
+    which: Option<&str>,
+    title: Option<&str>,
+    scope: Option<&str>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let assessment = find::assessment(workspace, which)?;
+    let id = assessment.id;
+    let (mut new_title, mut new_scope) = (assessment.title.clone(), assessment.scope.clone());
+    // A refused command must change nothing. A title that is already taken is refused only when it is saved below, so
+    // in that case the scope must not be saved first.
+    let is_title_free =
+        title.is_none_or(|it| !workspace.is_taken(RenameTarget::Assessment(id), it));
+    if let (Some(scope), true) = (scope, is_title_free) {
+        new_scope = write_name(session, workspace.id, RenameTarget::Scope(id), scope).await?;
+    }
+    if let Some(title) = title {
+        new_title = write_name(session, workspace.id, RenameTarget::Assessment(id), title).await?;
+        out.line(format!("Renamed the assessment “{}” to “{new_title}”", assessment.title))?;
+    }
+    if scope.is_some() {
+        out.line(match new_scope.as_str() {
+            "" => format!("“{new_title}” has no scope any more"),
+            scope => format!("The scope of “{new_title}” is “{scope}”"),
+        })?;
+    }
+    out.json(json!({
+        "assessment": id, "title": new_title, "scope": new_scope,
+        "before": { "title": assessment.title, "scope": assessment.scope },
+    }))
+}
+
+/// Renames a review.
+pub(super) async fn rename_review(
+    session: &CliSession,
+    which: Option<&str>,
+    title: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let review = find::review(workspace, which.or(session.review_name()))?;
+    let title = write_name(session, workspace.id, RenameTarget::Review(review.id), title).await?;
+    out.line(format!("Renamed the review “{}” to “{title}”", review.title))?;
+    if workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty()) {
+        out.note("Signatures still hold: they cover the result, not the title.")?;
+    }
+    out.json(json!({ "review": review.id, "title": title, "before": review.title }))
+}
+
+/// Argument of `review due`: a day, or `none`.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct DueArgument(pub(super) Option<Date>);
+
+impl std::str::FromStr for DueArgument {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        if text.eq_ignore_ascii_case("none") {
+            return Ok(Self(None));
+        }
+        let date = words::parse_day(text).map_err(|err| format!("{err}; or write `none`"))?;
+        Ok(Self(Some(date)))
+    }
+}
+
+/// Moves or removes the due date of a review.
+pub(super) async fn set_due(
+    session: &CliSession,
+    due: Option<Date>,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let review = find::review(&synced.workspace, session.review_name())?;
+    session.commit(&synced.workspace, &SetDue { review: review.id, due }, consent).await?;
+    let title = words::review(&synced.workspace, &review);
+    out.line(match due {
+        Some(due) => format!("{title} is due on {due}"),
+        None => format!("{title} has no due date any more"),
+    })?;
+    out.json(json!({ "review": review.id, "due": due, "before": review.due }))
+}
+
+/// Removes a review that was opened by mistake.
+pub(super) async fn remove_review(
+    session: &CliSession,
+    which: Option<&str>,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let is_open = |it: &Review| it.state != ReviewState::Closed;
+    let wanted = which.or(session.review_name());
+    let review = find::review_for_step(workspace, wanted, is_open)?;
+    if wanted.is_none() && !is_open(&review) {
+        let headline = format!("No review is open; “{}” is closed", review.title);
+        return Err(Failure::usage(
+            headline,
+            "Name the review to remove: `muster review remove TITLE`",
+        ));
+    }
+    let signatures = workspace.sign_offs.get(&review.id).map_or(0, |it| it.signatures.len());
+    if signatures > 0 {
+        let headline = format!("“{}” is signed off: it can't be removed", review.title);
+        return Err(Failure::failed(headline, "`muster review rename` corrects its title"));
+    }
+    let respondents = participation::respondents(&review);
+    let has_other_answers = respondents.iter().any(|it| Some(it.member) != workspace.me);
+    let needs_consent = has_other_answers || review.state != ReviewState::Open;
+    if consent == UserConsent::Missing && needs_consent {
+        return Err(ask_to_remove(workspace, &review, &respondents));
+    }
+    session.edit(workspace.id, Edit::RemoveReview(review.id)).await?;
+    out.line(format!("Removed the review {}", words::review(workspace, &review)))?;
+    out.note("`muster review restore` brings it back. Targets and actions stay.")?;
+    out.json(json!({
+        "removed": review.id, "title": review.title, "respondents": respondents.len(),
+    }))
+}
+
+/// Asks whether to remove a review, and names the consequences.
+fn ask_to_remove(workspace: &Workspace, review: &Review, respondents: &[AnswerCount]) -> Failure {
+    let describe = |it: &AnswerCount| {
+        let answers = it.answers.map(|n| words::count(n, "answer", "answers"));
+        let answers = answers.unwrap_or_else(|| "sealed".to_owned());
+        format!("{} ({answers})", words::member(workspace, it.member))
+    };
+    let names: Vec<String> = respondents.iter().map(describe).collect();
+    let mut headline = format!("“{}” is {}", review.title, words::state(review.state));
+    let consequence = if names.is_empty() {
+        "Later reviews would be compared with the one before it"
+    } else {
+        headline = format!("{headline}, with answers of {}", names.join(", "));
+        "Removing it hides these answers on every device, with what was agreed and said about them"
+    };
+    Failure::decision(headline, format!("{consequence}. To go on, use --yes"))
+}
+
+/// Brings a removed review back.
+pub(super) async fn restore_review(
+    session: &CliSession,
+    which: Option<&str>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let (id, review) = find::removed_review(workspace, which.or(session.review_name()))?;
+    session.edit(workspace.id, Edit::RestoreReview(id)).await?;
+    out.line(format!("Restored the review “{}”", review.title))?;
+    out.json(json!({ "restored": id, "title": review.title }))
+}
+
+/// Takes back every answer that the respondent gave in a review: this device's member, or a guest.
+pub(super) async fn clear_answers(
+    session: &CliSession,
+    context: &ReviewContext,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (review, workspace) = (&context.review, context.workspace());
+    let lane = context.respondent().and_then(|it| review.lanes.get(&it));
+    let answers = lane.map(cleared_answers).unwrap_or_default();
+    let n = answers.len();
+    let guest = context.guest.as_ref().map(|it| it.name.as_str());
+    if n == 0 {
+        out.line(match (guest, context.sealed_note()) {
+            (Some(name), None) => format!("There are no answers of {name} in “{}”", review.title),
+            (_, Some(note)) => format!("Nothing can be withdrawn on this device. {note}"),
+            (None, None) => format!("You have no answers in “{}”", review.title),
+        })?;
+        return out.json(json!({ "review": review.id, "cleared": 0 }));
+    }
+    let count = words::count(n, "answer", "answers");
+    let whose = match guest {
+        Some(name) => format!("{count} of {name}"),
+        None => format!("your {count}"),
+    };
+    if consent == UserConsent::Missing {
+        let headline = format!("This would withdraw {whose} in “{}”", review.title);
+        let export = format!("muster answers export FILE{}", context.respondent_option());
+        let remedy = format!("`{export}` keeps a copy. To go on, use --yes");
+        return Err(Failure::decision(headline, remedy));
+    }
+    // In an open review, a change after the submission is submitted automatically.
+    let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
+    let is_resubmitted = is_submitted && review.state == ReviewState::Open;
+    session.edit(workspace.id, context.answer_edit(answers)).await?;
+    out.line(format!("Withdrew {whose} in “{}”", review.title))?;
+    if review.revealed.is_some() {
+        out.note("The result stays as it is: it counts what was said at the reveal.")?;
+    }
+    out.json(json!({ "review": review.id, "cleared": n, "resubmitted": is_resubmitted }))
+}
+
+/// Returns `(question, None)` for each answered question in `lane`. Saving these pairs takes the answers back.
+fn cleared_answers(lane: &LaneView) -> Vec<(NodeId, Option<Answer>)> {
+    let given = lane.answers.iter().filter(|(_, it)| it.now.answer.is_some() || it.is_conflict());
+    given.map(|(id, _)| (id.clone(), None)).collect()
+}

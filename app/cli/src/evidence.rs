@@ -1,0 +1,511 @@
+//! `muster evidence`: files and links that show why an answer holds.
+
+use std::{
+    collections::BTreeMap,
+    path::{Path, PathBuf},
+};
+
+use clap::Subcommand;
+use muster_model::{
+    answer::{Answer, AnswerRoute, AnswerState},
+    edit::Edit,
+    evidence::{Evidence, EvidenceContent, MAX_FILE},
+    framework::Node,
+    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId},
+    time::Date,
+    workspace::LaneView,
+};
+use muster_sync::node::command::{AttachedFile, CommandReply, NodeCommand};
+use muster_system::local_time;
+use muster_view::text::{file_status, i18n::tr};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::{
+    UserConsent,
+    answer::in_future,
+    failure::Failure,
+    files, find,
+    guest::ForGuest,
+    out::CliOutput,
+    session::{CliSession, ReviewContext, check_early_look, unexpected_reply},
+    words,
+};
+
+/// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
+const MIN_PREFIX_CHARS: usize = 4;
+
+#[derive(Debug, Subcommand)]
+pub(super) enum EvidenceCommand {
+    /// Add a file of up to 25 MiB, or a link, to an answer
+    Add {
+        /// The question, by id or reference
+        question: String,
+        /// The file, or an address that begins with https:// or http://
+        what: String,
+        /// Kind of evidence, like exercise-record [default: the kind that the question asks for]
+        #[arg(long)]
+        kind: Option<String>,
+        /// Date the evidence refers to [default: the day of the test, if the answer is marked as tested]
+        #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+        date: Option<Date>,
+        /// Add it to the answer of a guest, who doesn't use Muster
+        #[arg(long = "for", value_name = "NAME")]
+        guest: Option<String>,
+    },
+    /// List the evidence of all readable answers, which files are on this device, and changes that came too late
+    List {
+        /// Only evidence for this question
+        question: Option<String>,
+        /// Show other people's evidence even if this review is blind and you haven't submitted yours yet
+        #[arg(long)]
+        early: bool,
+    },
+    /// Decrypt an attached file and save it
+    Get {
+        /// The file's id as `muster evidence list` shows it, or a prefix of it
+        id: String,
+        /// The file to write; - writes to standard output
+        #[arg(long, value_name = "FILE")]
+        out: PathBuf,
+        /// Overwrite the file if it exists
+        #[arg(long)]
+        force: bool,
+        /// Open other people's evidence even if this review is blind and you haven't submitted yours yet
+        #[arg(long)]
+        early: bool,
+    },
+    /// Remove a piece of evidence from an answer; copies that others have received stay with them
+    Remove {
+        /// The question, by id or reference
+        question: String,
+        /// Its text, address, file name or file id, as `muster evidence list` shows it; the beginning is enough
+        which: String,
+        /// Remove it from the answer of a guest, who doesn't use Muster
+        #[arg(long = "for", value_name = "NAME")]
+        guest: Option<String>,
+    },
+}
+
+impl EvidenceCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.context()?;
+        match self {
+            Self::Add { question, what, kind, date, guest } => {
+                let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
+                let question = find::question(&context.framework, &question)?;
+                if let Some(day) = date.filter(|it| *it > local_time::today()) {
+                    return Err(in_future(day));
+                }
+                let wanted = question.evidence.as_ref().map(|it| it.kind.clone());
+                let kind = kind.or(wanted).unwrap_or_default();
+                if what.starts_with("https://") || what.starts_with("http://") {
+                    let piece = Evidence::of_text(&what, &kind, date);
+                    return add_link(session, &context, question, piece, out).await;
+                }
+                let path = Path::new(&what);
+                let file = read_evidence(&context, question, path, kind, date)?;
+                add_file(session, &context, question, file, out).await
+            }
+            Self::List { question, early } => {
+                let only =
+                    question.map(|it| find::question(&context.framework, &it)).transpose()?;
+                list_evidence(&context, only, early.into(), out)
+            }
+            Self::Get { id, out: to, force, early } => {
+                let evidence = find_file(&context, &id, early.into())?;
+                let (name, bytes) = open_file(session, &context, evidence).await?;
+                if to.as_os_str() == "-" {
+                    return out.raw(&bytes);
+                }
+                files::write_file(&to, &bytes, force.into())?;
+                out.line(format!("{} holds {name}, {} bytes", to.display(), bytes.len()))?;
+                out.json(json!({
+                    "file": evidence.file, "name": name, "bytes": bytes.len(), "out": to,
+                }))
+            }
+            Self::Remove { question, which, guest } => {
+                let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
+                let question = find::question(&context.framework, &question)?;
+                remove_evidence(session, &context, question, &which, out).await
+            }
+        }
+    }
+}
+
+/// Prints a note if the question asks for dated evidence of a certain kind, and the new `piece` for `answer` has
+/// another kind or no date.
+fn note_incomplete_record(
+    question: &Node,
+    answer: Answer,
+    piece: Evidence,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let Some(wanted) = &question.evidence else { return Ok(()) };
+    let missing = if !piece.is_of_kind(&wanted.kind) {
+        format!("--kind {}", wanted.kind)
+    } else if (Answer { evidence: vec![piece], ..answer }).record_days(&wanted.kind).is_empty() {
+        "--date YYYY-MM-DD".to_owned()
+    } else {
+        return Ok(());
+    };
+    let name = words::name(question);
+    out.note(format!(
+        "It doesn't count as a record yet: {name} asks for a dated {}.",
+        wanted.kind
+    ))?;
+    out.note(format!("Remove it with `muster evidence remove`, and add it again with {missing}."))
+}
+
+/// Returns the respondent's answer to `question`.
+fn current_answer(context: &ReviewContext, question: &NodeId) -> Result<Answer, Failure> {
+    let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
+    let answer = lane.and_then(|it| it.answers.get(question)?.now.answer.as_deref().cloned());
+    answer.ok_or_else(|| {
+        let whose = context.respondent_option();
+        let remedy = format!("Answer first: muster answer {question} LEVEL{whose}");
+        Failure::failed("Evidence belongs to an answer, and this has none yet", remedy)
+    })
+}
+
+async fn add_link(
+    session: &CliSession,
+    context: &ReviewContext,
+    question: &Node,
+    piece: Evidence,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut answer = current_answer(context, &question.id)?;
+    if answer.evidence.contains(&piece) {
+        out.line(format!("{}: {piece} is there already", words::name(question)))?;
+        return out.json(json!({ "question": question.id, "added": piece, "saved": [] }));
+    }
+    answer.evidence.push(piece.clone());
+    let saved = save_answer(session, context, &question.id, answer.clone()).await?;
+    out.line(format!("{}: {piece}. {}", words::name(question), context.saved_notice()))?;
+    note_incomplete_record(question, answer, piece.clone(), out)?;
+    out.json(json!({ "question": question.id, "added": piece, "saved": saved }))
+}
+
+async fn save_answer(
+    session: &CliSession,
+    context: &ReviewContext,
+    question: &NodeId,
+    answer: Answer,
+) -> Result<Vec<EnvelopeId>, Failure> {
+    let (guest, today) = (context.guest.as_ref().map(|it| it.id), local_time::today());
+    let edit = Edit::correct_answer(context.review.id, guest, question.clone(), answer, today);
+    session.edit(context.workspace().id, edit).await
+}
+
+/// Reads a file that is to be attached to the respondent's answer. Fails early if there is no answer.
+fn read_evidence(
+    context: &ReviewContext,
+    question: &Node,
+    path: &Path,
+    kind: String,
+    date: Option<Date>,
+) -> Result<AttachedFile, Failure> {
+    current_answer(context, &question.id)?;
+    if !path.exists() {
+        let headline = tr!("files-no-file", path = path.display().to_string());
+        let remedy =
+            "A link begins with https://; words go with `muster answer Q --evidence WORDS`";
+        return Err(Failure::failed(headline, remedy));
+    }
+    if !path.is_file() {
+        let headline = format!("{} is not a file", path.display());
+        return Err(Failure::failed(headline, "Pack a folder into one file first"));
+    }
+    let bytes = files::read_file(path, MAX_FILE)?;
+    let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let (review, question) = (context.review.id, question.id.clone());
+    let guest = context.guest.as_ref().map(|it| it.id);
+    Ok(AttachedFile { review, guest, question, name, bytes, kind, date })
+}
+
+async fn add_file(
+    session: &CliSession,
+    context: &ReviewContext,
+    question: &Node,
+    attached: AttachedFile,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let name = attached.name.clone();
+    // Only kind and date matter to `note_incomplete_record`, so a text can stand for the file.
+    let described = Evidence::of_text(&name, &attached.kind, attached.date);
+    let answer = current_answer(context, &question.id)?;
+    let reply = session
+        .call_node(NodeCommand::Attach { workspace: context.workspace().id, attached })
+        .await?;
+    let CommandReply::Attached { file, envelopes } = reply else {
+        return Err(unexpected_reply(&reply));
+    };
+    let short = file.short();
+    if envelopes.is_empty() {
+        out.line(format!("{}: {name} is there already (file {short})", words::name(question)))?;
+        return out
+            .json(json!({ "question": question.id, "file": file, "name": name, "saved": [] }));
+    }
+    out.line(format!(
+        "{}: {name} (file {short}). {}",
+        words::name(question),
+        context.saved_notice()
+    ))?;
+    note_incomplete_record(question, answer, described, out)?;
+    out.json(json!({ "question": question.id, "file": file, "name": name, "saved": envelopes }))
+}
+
+/// A piece of evidence in the list.
+struct ListedEvidence<'a> {
+    piece: &'a Evidence,
+    /// Position in the current answer, from 1; `None` if the piece was removed from it.
+    number: Option<usize>,
+    /// Change after the reveal or the closing, if there was one.
+    late: Option<LateEvidence>,
+}
+
+/// Change of evidence that came too late to count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum LateEvidence {
+    Added,
+    Removed,
+}
+
+impl LateEvidence {
+    fn remark(self) -> &'static str {
+        match self {
+            Self::Added => "added too late to count",
+            Self::Removed => "taken out too late: it still counts",
+        }
+    }
+}
+
+/// Returns the evidence of an answer: first the pieces that count, then those added too late. The lane has both the
+/// answers that count and the current ones, which may have changed after the reveal.
+fn listed_evidence<'a>(lane: &'a LaneView, question: &NodeId) -> Vec<ListedEvidence<'a>> {
+    fn pieces<'a>(answers: &'a BTreeMap<NodeId, AnswerState>, question: &NodeId) -> &'a [Evidence] {
+        let answer = answers.get(question).and_then(|it| it.now.answer.as_ref());
+        answer.map(|it| it.evidence.as_slice()).unwrap_or_default()
+    }
+    let (counted, current) = (pieces(&lane.counted, question), pieces(&lane.answers, question));
+    let number =
+        |piece: &Evidence| current.iter().position(|it| it == piece).map(|it| it.saturating_add(1));
+    let listed = counted.iter().map(|piece| {
+        let number = number(piece);
+        ListedEvidence { piece, number, late: number.is_none().then_some(LateEvidence::Removed) }
+    });
+    let added = current.iter().filter(|it| !counted.contains(it)).map(|piece| ListedEvidence {
+        piece,
+        number: number(piece),
+        late: Some(LateEvidence::Added),
+    });
+    listed.chain(added).collect()
+}
+
+fn list_evidence(
+    context: &ReviewContext,
+    only: Option<&Node>,
+    early: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let hides_others = context.check_early_look(early).is_err();
+    let is_shown = |it: &MemberId| !hides_others || context.workspace().me == Some(*it);
+    let mut rows = Vec::new();
+    let mut json: Vec<Value> = Vec::new();
+    for question in context.framework.questions() {
+        if only.is_some_and(|it| it.id != question.id) {
+            continue;
+        }
+        for (member, lane) in context.review.lanes.iter().filter(|it| is_shown(it.0)) {
+            for it in listed_evidence(lane, &question.id) {
+                let who = words::member(context.workspace(), *member);
+                let (status, mut piece_json) = describe_piece(context, *member, it.piece);
+                let remarks = [status.as_str(), it.late.map_or("", LateEvidence::remark)];
+                let remarks: Vec<&str> = remarks.into_iter().filter(|it| !it.is_empty()).collect();
+                let (name, piece) = (words::name(question), it.piece.to_string());
+                rows.push(vec![name, who.clone(), piece, remarks.join("; ")]);
+                if let Some(map) = piece_json.as_object_mut() {
+                    map.insert("question".to_owned(), json!(question.id));
+                    map.insert("member".to_owned(), json!(member));
+                    map.insert("name".to_owned(), json!(who));
+                    map.insert("number".to_owned(), json!(it.number));
+                    map.insert("late".to_owned(), json!(it.late));
+                }
+                json.push(piece_json);
+            }
+        }
+    }
+    if rows.is_empty() {
+        out.line("No answer that can be read here names evidence.")?;
+    }
+    out.table(&rows)?;
+    if hides_others {
+        out.note(
+            "Only your own evidence: this review is blind, and you haven't submitted your answers yet. --early shows all.",
+        )?;
+    }
+    out.json(json!({ "evidence": json }))
+}
+
+/// Returns the status of a piece of evidence as text, which is empty unless it is a file, and the piece as JSON.
+fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -> (String, Value) {
+    let base = |what: &str| json!({ "what": what, "text": piece, "kind": piece.kind(), "date": piece.date() });
+    match piece.content() {
+        EvidenceContent::Words(_) => (String::new(), base("words")),
+        EvidenceContent::Link(_) => (String::new(), base("link")),
+        EvidenceContent::Newer => (String::new(), base("newer")),
+        EvidenceContent::File(file) => {
+            let status = file_status::describe_file_status(&context.synced, file.id, member);
+            let mut json = base("file");
+            if let Some(map) = json.as_object_mut() {
+                map.insert("file".to_owned(), json!(file.id));
+                map.insert("file_name".to_owned(), json!(file.name));
+                map.insert("size".to_owned(), json!(file.size));
+                map.insert("status".to_owned(), json!(status.word));
+                map.insert("status_text".to_owned(), json!(status.sentence));
+            }
+            (status.sentence, json)
+        }
+    }
+}
+
+/// File that an answer refers to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct EvidenceFile {
+    file: FileId,
+    /// Whether it belongs to another member's answer in a blind review in which the user hasn't submitted yet.
+    is_hidden: bool,
+    /// Member who attached it.
+    owner: MemberId,
+    /// Review of the answer.
+    review: ReviewId,
+}
+
+/// Finds the file whose id begins with `id`. In a blind review, files of others are refused until the user has
+/// submitted, unless `--early` is given.
+fn find_file(
+    context: &ReviewContext,
+    id: &str,
+    early: UserConsent,
+) -> Result<EvidenceFile, Failure> {
+    let id = id.trim().to_lowercase();
+    let workspace = context.workspace();
+    let mut found: Vec<EvidenceFile> = Vec::new();
+    for review in workspace.reviews.values() {
+        let hides_others = check_early_look(workspace, review, early).is_err();
+        for (member, lane) in &review.lanes {
+            let is_hidden = hides_others && workspace.me != Some(*member);
+            let answer_states = lane.answers.values().chain(lane.counted.values());
+            let values =
+                answer_states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
+            let pieces = values.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
+            let files = pieces.filter_map(Evidence::file_ref);
+            let (owner, review) = (*member, review.id);
+            found.extend(files.map(|it| EvidenceFile { file: it.id, is_hidden, owner, review }));
+        }
+    }
+    found.retain(|it| id.len() >= MIN_PREFIX_CHARS && it.file.to_string().starts_with(&id));
+    // Several answers may refer to the same file. Visible ones are sorted before hidden ones, so that the file isn't
+    // hidden if any of them is visible.
+    found.sort();
+    found.dedup_by_key(|it| it.file);
+    match found.as_slice() {
+        [only] => {
+            if only.is_hidden
+                && let Some(review) = workspace.reviews.get(&only.review)
+            {
+                check_early_look(workspace, review, early)?;
+            }
+            Ok(*only)
+        }
+        [] => Err(Failure::failed(
+            format!("No answer that can be read here names a file {id}"),
+            "See `muster evidence list`",
+        )),
+        [_, _, ..] => Err(Failure::failed(
+            format!("Several files begin with {id}"),
+            "Give more of the id: `muster evidence list --json` has all of it",
+        )),
+    }
+}
+
+/// Returns the name and the content of a file.
+async fn open_file(
+    session: &CliSession,
+    context: &ReviewContext,
+    evidence: EvidenceFile,
+) -> Result<(String, Vec<u8>), Failure> {
+    let file = evidence.file;
+    let status = file_status::describe_file_status(&context.synced, file, evidence.owner);
+    let workspace = context.workspace().id;
+    let reply = match session.call_node(NodeCommand::OpenFile { workspace, file }).await {
+        Err(Failure::Command(err)) if !status.is_here => {
+            let remedy = muster_view::text::advice::on_command(&err).remedy;
+            return Err(Failure::failed(format!("The file is {}", status.sentence), remedy));
+        }
+        reply => reply?,
+    };
+    let CommandReply::File { name, bytes } = reply else { return Err(unexpected_reply(&reply)) };
+    Ok((name, bytes))
+}
+
+async fn remove_evidence(
+    session: &CliSession,
+    context: &ReviewContext,
+    question: &Node,
+    which: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut answer = current_answer(context, &question.id)?;
+    let index = find_piece(&answer.evidence, which)?;
+    let removed = answer.evidence.remove(index);
+    let saved = save_answer(session, context, &question.id, answer).await?;
+    out.line(format!(
+        "{}: {removed} is taken out. {}",
+        words::name(question),
+        context.saved_notice()
+    ))?;
+    out.json(json!({ "question": question.id, "removed": removed, "saved": saved }))
+}
+
+/// Returns the index of the piece that `which` names, by its printed text or its file id. A prefix is enough if no
+/// piece matches in full.
+fn find_piece(pieces: &[Evidence], which: &str) -> Result<usize, Failure> {
+    // Returns the rest of the name, if it begins with `which`.
+    let rest_of_name = |it: &Evidence| {
+        let file_id = it.file_ref().map(|it| it.id.to_string());
+        let mut names = std::iter::once(it.to_string()).chain(file_id);
+        names.find_map(|name| name.strip_prefix(which).map(str::to_owned))
+    };
+    // The printed text may end with details in brackets, such as kind and date. They needn't be given.
+    let has_full_name = |it: &Evidence| {
+        rest_of_name(it).is_some_and(|rest| rest.is_empty() || rest.starts_with(" ("))
+    };
+    let positions = |is_meant: &dyn Fn(&Evidence) -> bool| -> Vec<usize> {
+        let numbered = pieces.iter().enumerate();
+        numbered.filter(|(_, it)| is_meant(it)).map(|(position, _)| position).collect()
+    };
+    let mut found = positions(&has_full_name);
+    if found.is_empty() && which.chars().count() >= MIN_PREFIX_CHARS {
+        found = positions(&|it| rest_of_name(it).is_some());
+    }
+    if let [only] = found.as_slice() {
+        return Ok(*only);
+    }
+    let headline = match found.len() {
+        0 => format!("The answer has no evidence “{which}”"),
+        n => format!("{n} pieces of evidence begin with “{which}”"),
+    };
+    let names: Vec<String> = pieces.iter().map(ToString::to_string).collect();
+    let remedy = match names.as_slice() {
+        [] => "It has none".to_owned(),
+        names => format!("Name one of these: {}", names.join("; ")),
+    };
+    Err(Failure::usage(headline, remedy))
+}

@@ -1,0 +1,473 @@
+//! Examples at the end of each command's help, and in the manual page.
+
+use clap::Command;
+
+/// Commands without `muster`, each with its examples: a description and the command line.
+type CommandExamples = [(&'static str, &'static [(&'static str, &'static str)])];
+
+const EXAMPLES: &CommandExamples = &[
+    ("demo", &[("Try Muster with four people on this computer", "muster demo")]),
+    (
+        "guide",
+        &[
+            ("List the available guides", "muster guide"),
+            ("Read how to run a review", "muster guide facilitator"),
+        ],
+    ),
+    (
+        "workspace create",
+        &[(
+            "Start a workspace and keep its recovery code in a file",
+            "muster workspace create \"Harbour Logistics\" --me Ana --recovery-out code.txt",
+        )],
+    ),
+    (
+        "workspace rename",
+        &[("Correct the name of the workspace", "muster workspace rename \"Harbour Logistics\"")],
+    ),
+    (
+        "workspace new-recovery-code",
+        &[(
+            "Replace a lost recovery code",
+            "muster workspace new-recovery-code --recovery-out code.txt",
+        )],
+    ),
+    (
+        "workspace protect",
+        &[("Ask for a passphrase at every start", "muster workspace protect --passphrase -")],
+    ),
+    (
+        "invite",
+        &[
+            (
+                "Invite a colleague to answer one dimension",
+                "muster invite --dimensions staffing --note Ben --out ben.ticket",
+            ),
+            ("Connect your second computer", "muster invite --own-device --out laptop.ticket"),
+            ("See which invitations are open", "muster invite --list"),
+        ],
+    ),
+    (
+        "join",
+        &[
+            ("See what a ticket is for", "muster join ben.ticket --look"),
+            ("Join with it", "muster join ben.ticket --me Ben"),
+            ("Ask to join by file", "muster join ben.ticket --me Ben --out ben.request"),
+        ],
+    ),
+    (
+        "restore",
+        &[
+            (
+                "Restore a bundle on a new computer, and type the recovery code",
+                "muster restore harbour.bundle",
+            ),
+            ("Read the code from its file", "muster restore harbour.bundle --code code.txt"),
+        ],
+    ),
+    (
+        "members accept",
+        &[
+            ("Accept Ben's join request from the network", "muster members accept Ben"),
+            ("Answer his request file", "muster members accept ben.request"),
+        ],
+    ),
+    (
+        "members add",
+        &[(
+            "Add a guest to answer one dimension",
+            "muster members add \"Jana Novak\" --dimensions staffing",
+        )],
+    ),
+    (
+        "members rename",
+        &[
+            ("Correct your own name", "muster members rename me \"Dr. Ines Bülow\""),
+            ("Correct the name of another member", "muster members rename Jurgen \"Jürgen Weiß\""),
+        ],
+    ),
+    (
+        "members rename-device",
+        &[("Rename this device", "muster members rename-device \"Laptop in the office\"")],
+    ),
+    ("members role", &[("Let Ben run reviews", "muster members role Ben facilitator")]),
+    (
+        "members remove",
+        &[
+            ("Remove a person with all their devices", "muster members remove Ben --yes"),
+            ("Also take their answers out", "muster members remove Ben --with-answers --yes"),
+        ],
+    ),
+    (
+        "assign",
+        &[
+            ("Ben answers two dimensions", "muster assign Ben staffing processes"),
+            ("See who answers what", "muster assign --list"),
+        ],
+    ),
+    (
+        "framework show",
+        &[("Read about the default framework", "muster framework show five-dimensions")],
+    ),
+    (
+        "framework questions",
+        &[(
+            "List the questions of one dimension",
+            "muster framework questions five-dimensions --dimension staffing",
+        )],
+    ),
+    (
+        "framework import",
+        &[
+            ("Preview a catalog import", "muster framework import catalog.json --dry-run"),
+            (
+                "See how a list of your own is read",
+                "muster framework import questions.xlsx --preview",
+            ),
+            (
+                "Add a crosswalk between two frameworks",
+                "muster framework import mapping-nist-csf-2.0-to-iso27001-2022.yaml",
+            ),
+        ],
+    ),
+    (
+        "framework export",
+        &[("Edit a framework as a workbook", "muster framework export five-dimensions ours.xlsx")],
+    ),
+    (
+        "assessment create",
+        &[(
+            "Assess the whole organisation with the default framework",
+            "muster assessment create --framework five-dimensions --title \"Security programme\"",
+        )],
+    ),
+    (
+        "assessment rename",
+        &[(
+            "Correct the title and the scope",
+            "muster assessment rename \"Security programme\" --scope \"Plant Rostock\"",
+        )],
+    ),
+    (
+        "assessment migrate",
+        &[(
+            "See what a newer version changes",
+            "muster assessment migrate --to questionnaire-2027.csv --dry-run",
+        )],
+    ),
+    (
+        "assessment destroy",
+        &[(
+            "Write reports into a folder, then destroy the data",
+            "muster assessment destroy --export reports --yes",
+        )],
+    ),
+    (
+        "review open",
+        &[(
+            "Open a blind review in which everybody answers everything",
+            "muster review open \"2026 H2\" --blind --assign me=all --assign Ben=all",
+        )],
+    ),
+    (
+        "review rename",
+        &[
+            ("Rename the current review", "muster review rename \"2026 H2\""),
+            ("Rename another one", "muster review rename \"2025 H3\" \"2025 H2\""),
+        ],
+    ),
+    (
+        "review due",
+        &[
+            ("Move the due date", "muster review due 2027-01-31"),
+            ("Remove it", "muster review due none"),
+        ],
+    ),
+    (
+        "review remove",
+        &[("Remove a review that was opened by mistake", "muster review remove \"2026 H3\"")],
+    ),
+    ("review restore", &[("Restore it", "muster review restore \"2026 H3\"")]),
+    ("review status", &[("See who is done", "muster review status")]),
+    ("review reveal", &[("Show everybody's answers to everybody", "muster review reveal")]),
+    (
+        "review accept-late",
+        &[("Count answers that came after the reveal", "muster review accept-late Ben")],
+    ),
+    ("review close", &[("End the review", "muster review close")]),
+    (
+        "answer",
+        &[
+            ("See a question with its levels, and your answer", "muster answer S2"),
+            ("Answer it", "muster answer S2 3 --note \"two vacancies since May\""),
+            (
+                "Mark an answer as tested, with the date",
+                "muster answer S2 4 --basis tested --date 2026-11-11",
+            ),
+            ("It does not apply", "muster answer T7 --na \"no plants\""),
+            ("Record what a guest says in an interview", "muster answer S2 3 --for Jana"),
+        ],
+    ),
+    (
+        "ask",
+        &[
+            ("Write a mail to everybody who still has to answer", "muster ask"),
+            ("Ask one guest, and keep the address", "muster ask Jana --address jana@example.com"),
+            ("Write an Excel sheet for each guest", "muster ask --sheets sheets"),
+            ("Write a web page on which Jana can answer", "muster ask Jana --page jana.html"),
+        ],
+    ),
+    (
+        "answers import",
+        &[
+            (
+                "Import a folder of e-mail replies and returned sheets",
+                "muster answers import replies",
+            ),
+            (
+                "Say whose answers a mail from an unknown address contains",
+                "muster answers import reply.eml --for Jana",
+            ),
+            ("See what a sheet would change", "muster answers import answers.csv --dry-run"),
+        ],
+    ),
+    (
+        "answers clear",
+        &[("Withdraw all your answers after a trial run", "muster answers clear --yes")],
+    ),
+    (
+        "answers export",
+        &[
+            ("Write a sheet with all questions", "muster answers export answers.csv --all"),
+            ("Write a workbook in German", "muster answers export answers.xlsx --language de"),
+        ],
+    ),
+    (
+        "evidence add",
+        &[(
+            "Attach the minutes of an exercise",
+            "muster evidence add P7 minutes.pdf --kind exercise-record --date 2026-10-20",
+        )],
+    ),
+    ("submit", &[("Submit your answers", "muster submit")]),
+    (
+        "agree",
+        &[(
+            "Record a majority and who disagrees",
+            "muster agree S2 3 --kind majority --reason \"the rota is in place\" --dissent \"Ben: not at night\"",
+        )],
+    ),
+    (
+        "comment",
+        &[("Ask about a question", "muster comment S2 \"Does this include contractors?\"")],
+    ),
+    (
+        "result",
+        &[
+            ("See the result and the reasons", "muster result --explain"),
+            ("See it with other answers", "muster result --what-if S2=4,S6=3"),
+            ("See what was signed", "muster result --at signed"),
+            ("See which answers relate to ISO/IEC 27001", "muster result --as iso-27001-2022"),
+        ],
+    ),
+    (
+        "sign",
+        &[
+            ("Ask two people to sign", "muster sign --ask Ben me"),
+            ("Sign", "muster sign --note \"read and discussed\""),
+        ],
+    ),
+    (
+        "report",
+        &[
+            ("Write a PDF", "muster report --out review.pdf"),
+            ("Make slides for the board", "muster report --out board.pptx"),
+            (
+                "Write one page for the board, without names",
+                "muster report --summary --anonymous --out board.pdf",
+            ),
+        ],
+    ),
+    ("lift", &[("See the shortest way to the next tier", "muster lift")]),
+    ("compare", &[("Compare two reviews", "muster compare \"2026 H1\" \"2026 H2\"")]),
+    (
+        "sites export",
+        &[(
+            "Send the result of a site to headquarters",
+            "muster sites export rotterdam.card --for CODE --site Rotterdam",
+        )],
+    ),
+    ("sites import", &[("Import every card in a folder", "muster sites import cards")]),
+    ("target", &[("Set a target of level 4 for one dimension", "muster target staffing 4")]),
+    ("gaps", &[("See all gaps of one dimension", "muster gaps staffing --all")]),
+    (
+        "action add",
+        &[(
+            "Plan an action for a gap",
+            "muster action add \"Fill the rota\" --gap S2 --owner Ben --due 2027-03-01",
+        )],
+    ),
+    ("action list", &[("See your own open actions", "muster action list --mine")]),
+    ("action set", &[("Move a deadline", "muster action set \"Fill the rota\" --due 2027-06-01")]),
+    ("action close", &[("Mark an action as done", "muster action close \"Fill the rota\"")]),
+    ("action export", &[("Put the deadlines into a calendar", "muster action export plan.ics")]),
+    (
+        "exercise start",
+        &[(
+            "Start an exercise",
+            "muster exercise start ransomware --participants \"Ana, Ben, Eve (plant manager)\"",
+        )],
+    ),
+    (
+        "exercise decide",
+        &[("Note a decision in step 2", "muster exercise decide 2 \"Disconnect all sites\"")],
+    ),
+    (
+        "exercise confirm",
+        &[
+            ("Mark two answers as tested", "muster exercise confirm P6 P7"),
+            ("Mark a guest's answer as tested", "muster exercise confirm P7 --for Jana"),
+        ],
+    ),
+    ("exercise record", &[("Write the record", "muster exercise record exercise.pdf")]),
+    ("conflicts keep", &[("Keep the second value", "muster conflicts keep S2 2")]),
+    (
+        "sync",
+        &[
+            ("Exchange with everybody who is online", "muster sync"),
+            ("Wait up to a minute for others", "muster sync --for 1m"),
+        ],
+    ),
+    ("room", &[("Let phones in this network answer for an hour", "muster room --for 1h")]),
+    ("serve", &[("Stay online for an hour", "muster serve --for 1h")]),
+    (
+        "network",
+        &[
+            ("Exchange within this network only", "muster network lan"),
+            ("Stop all exchange", "muster network off"),
+        ],
+    ),
+    (
+        "bundle export",
+        &[(
+            "Export the changes a colleague is missing",
+            "muster bundle export for-ben.bundle --for ben.need",
+        )],
+    ),
+    (
+        "bundle need",
+        &[("List the changes on this device for a colleague", "muster bundle need ben.need")],
+    ),
+    (
+        "bundle import",
+        &[("Preview a bundle import", "muster bundle import for-ben.bundle --dry-run")],
+    ),
+    (
+        "export",
+        &[
+            (
+                "Open your answers with Automerge tools",
+                "muster export --automerge answers.automerge",
+            ),
+            (
+                "Export Ben's answers in an earlier review",
+                "muster export --automerge ben.automerge --respondent Ben --review \"2026 H1\"",
+            ),
+            (
+                "Export agreed answers, comments and the plan",
+                "muster export --automerge board.automerge --board",
+            ),
+        ],
+    ),
+    ("history", &[("See all answers ever given to a question", "muster history --question S2")]),
+    ("verify", &[("Check a signed report", "muster verify review.json")]),
+];
+
+/// Adds the examples to the help of each command.
+pub(super) fn add_examples(muster: Command) -> Command {
+    EXAMPLES.iter().fold(muster, |command, (path, examples)| {
+        let names: Vec<&str> = path.split(' ').collect();
+        let lines = examples.iter().map(|(purpose, line)| format!("  # {purpose}\n  {line}"));
+        let text = format!("Examples:\n{}", lines.collect::<Vec<_>>().join("\n"));
+        add_help(command, &names, text)
+    })
+}
+
+/// Sets `text` as the end of the help of the subcommand at `path`.
+fn add_help(command: Command, path: &[&str], text: String) -> Command {
+    let Some((name, rest)) = path.split_first() else { return command.after_help(text) };
+    command.mut_subcommand(name, |subcommand| add_help(subcommand, rest, text))
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{CommandFactory as _, Parser as _};
+    use muster_view::text::{guide::Guide, i18n::Locale};
+
+    use super::*;
+    use crate::CliArgs;
+
+    /// Splits a line as a shell does; the examples use double quotes only.
+    fn words(line: &str) -> Vec<String> {
+        let quoted = line.split('"').enumerate().map(|(index, part)| (index % 2 == 1, part));
+        let mut words = vec![String::new()];
+        for (is_quoted, part) in quoted {
+            for (index, piece) in part.split(' ').enumerate() {
+                if index > 0 && !is_quoted {
+                    words.push(String::new());
+                }
+                let last = words.last_mut().unwrap();
+                if index > 0 && is_quoted {
+                    last.push(' ');
+                }
+                last.push_str(piece);
+            }
+        }
+        words.retain(|it| !it.is_empty());
+        words
+    }
+
+    #[test]
+    fn every_example_is_a_valid_command_line() {
+        for (path, examples) in EXAMPLES {
+            for (_, line) in *examples {
+                assert!(line.starts_with(&format!("muster {path}")), "{line}");
+                if let Err(error) = CliArgs::try_parse_from(words(line)) {
+                    panic!("{line}\n{error}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn the_guides_name_only_commands_that_exist() {
+        for guide in Guide::ALL {
+            let commands = |locale: Locale| -> Vec<&str> {
+                let body = guide.body(locale);
+                let code = [body.above, body.below]
+                    .into_iter()
+                    .flat_map(|it| it.split('`').skip(1).step_by(2));
+                code.filter(|it| it.starts_with("muster ")).collect()
+            };
+            let english = commands(Locale::English);
+            assert!(english.len() > 2, "{}", guide.name());
+            assert_eq!(english.len(), commands(Locale::German).len(), "{}", guide.name());
+            for line in english.into_iter().chain(commands(Locale::German)) {
+                if let Err(error) = CliArgs::try_parse_from(words(line)) {
+                    panic!("{}: {line}\n{error}", guide.name());
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn help_shows_the_examples() {
+        let mut muster = add_examples(CliArgs::command());
+        muster.build();
+        let answer = muster.find_subcommand_mut("answer").unwrap().render_help().to_string();
+        assert!(answer.contains("muster answer S2 3 --note"), "{answer}");
+        let own = answer.find("--note <NOTE>").unwrap();
+        let shared = answer.find("--data-dir <DIR>").unwrap();
+        assert!(own < shared, "the command's own options come first");
+    }
+}

@@ -1,0 +1,283 @@
+//! Reading and writing of the files that arguments name, with limits of size; and the default data directory.
+
+use std::{
+    fs,
+    io::{self, BufRead as _, Read as _, Write as _},
+    path::{MAIN_SEPARATOR, Path, PathBuf},
+};
+
+use muster_model::evidence::size_in_words;
+use muster_sync::bundle::Passphrase;
+use muster_system::{
+    input_files::{self, ListingError, is_stream},
+    installation,
+};
+
+use super::failure::Failure;
+
+/// Returns the data directory: the given one, the one beside a portable program, or else the default for this user.
+pub(super) fn data_dir(given: Option<&Path>) -> Result<PathBuf, Failure> {
+    let default =
+        || directories::ProjectDirs::from("", "", "muster").map(|it| it.data_dir().to_owned());
+    let chosen = given.map(Path::to_owned).or_else(installation::portable_data_dir);
+    chosen.or_else(default).ok_or_else(|| {
+        Failure::failed(
+            "Muster can't tell where your data belongs: there is no home directory",
+            "Name a folder with --data-dir DIR or MUSTER_DATA_DIR",
+        )
+    })
+}
+
+/// Returns `path` as one word of a command line, in quotes if a shell needs them.
+pub(super) fn quote_for_shell(path: &Path) -> String {
+    let text = path.display().to_string();
+    let is_plain = |it: char| it.is_alphanumeric() || "-_./:".contains(it) || it == MAIN_SEPARATOR;
+    if text.chars().all(is_plain) {
+        text
+    } else if cfg!(windows) {
+        format!("\"{text}\"")
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
+/// Returns the error for a portable program that couldn't make its data directory `data_dir` at its start.
+pub(super) fn unwritable_stick(data_dir: &Path) -> Option<Failure> {
+    let is_missing = installation::portable_data_dir()? == data_dir && !data_dir.is_dir();
+    let folder = installation::portable_folder().filter(|_| is_missing)?;
+    Some(Failure::failed(
+        format!(
+            "Muster keeps its data in its own folder, and {} can't be written",
+            folder.display()
+        ),
+        "Copy that folder to a place where you can write, and start Muster there",
+    ))
+}
+
+/// Reads a file of at most `limit` bytes.
+pub(super) fn read_file(path: &Path, limit: u64) -> Result<Vec<u8>, Failure> {
+    read_checked_file(path, limit, |_start| Ok(()))
+}
+
+/// Reads a file of at most `limit` bytes. `check` refuses a file of another kind by its first 64 bytes.
+pub(super) fn read_checked_file(
+    path: &Path,
+    limit: u64,
+    check: impl FnOnce(&[u8]) -> Result<(), Failure>,
+) -> Result<Vec<u8>, Failure> {
+    let to_failure = |err: io::Error| {
+        if err.kind() == io::ErrorKind::FileTooLarge {
+            too_large(limit, &path.display().to_string())
+        } else if err.kind() == io::ErrorKind::InvalidInput && is_stream(path) {
+            let headline = format!("{} is a pipe or a device, not a file", path.display());
+            Failure::failed(headline, "Write to a file first, and name that")
+        } else {
+            Failure::file("read", path, &err)
+        }
+    };
+    let (mut file, mut bytes) = (input_files::open_file(path).map_err(to_failure)?, Vec::new());
+    (&mut file).take(64).read_to_end(&mut bytes).map_err(to_failure)?;
+    check(&bytes)?;
+    input_files::read_rest(file, &mut bytes, limit).map_err(to_failure)?;
+    Ok(bytes)
+}
+
+/// Returns the format that the extension of `path` names, in upper or lower case. Without an extension it is the
+/// first of `formats`.
+pub(super) fn format_of<T: Copy>(path: &Path, formats: &[(&str, T)]) -> Result<T, Failure> {
+    let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
+    let found = match &extension {
+        None => formats.first(),
+        Some(wanted) => formats.iter().find(|it| it.0 == wanted),
+    };
+    found.map(|it| it.1).ok_or_else(|| {
+        let headline =
+            format!("“.{}” is not a supported output format", extension.unwrap_or_default());
+        let known: Vec<String> = formats.iter().map(|it| format!(".{}", it.0)).collect();
+        Failure::usage(headline, format!("Name a file that ends in {}", known.join(", ")))
+    })
+}
+
+/// Reads standard input, at most `limit` bytes.
+pub(super) fn read_stdin(limit: u64) -> Result<Vec<u8>, Failure> {
+    let mut bytes = Vec::new();
+    let stdin = io::stdin().lock();
+    let to_failure = |err: io::Error| Failure::file("read", Path::new("Standard input"), &err);
+    stdin.take(limit.saturating_add(1)).read_to_end(&mut bytes).map_err(to_failure)?;
+    check_length(bytes, limit, "Standard input")
+}
+
+/// Reads the next line of standard input that isn't blank or a comment, as the file of a recovery code has. Returns an
+/// empty text at its end.
+pub(super) fn read_stdin_line() -> Result<String, Failure> {
+    for line in io::stdin().lock().take(MAX_PASSPHRASE).lines() {
+        let line = line.map_err(|err| Failure::file("read", Path::new("Standard input"), &err))?;
+        if !line.trim().is_empty() && !line.starts_with("# ") {
+            return Ok(line);
+        }
+    }
+    Ok(String::new())
+}
+
+/// Maximum length of a passphrase, in bytes.
+const MAX_PASSPHRASE: u64 = 4 << 10;
+
+/// Parses the argument of an option that reads a secret from standard input. Only `-` is accepted, because a secret
+/// in an argument would stay in the shell's history.
+pub(super) fn parse_stdin_mark(text: &str) -> Result<String, String> {
+    if text == "-" {
+        Ok(text.to_owned())
+    } else {
+        Err("use `-`, and give the passphrase on standard input".to_owned())
+    }
+}
+
+/// Reads a passphrase from standard input.
+pub(super) fn read_passphrase() -> Result<Passphrase, Failure> {
+    parse_passphrase(&read_stdin(MAX_PASSPHRASE)?)
+}
+
+/// Reads a passphrase from a file.
+pub(super) fn read_passphrase_file(path: &Path) -> Result<Passphrase, Failure> {
+    parse_passphrase(&read_file(path, MAX_PASSPHRASE)?)
+}
+
+fn parse_passphrase(bytes: &[u8]) -> Result<Passphrase, Failure> {
+    match std::str::from_utf8(bytes) {
+        Ok(text) => Ok(Passphrase::new(text)),
+        Err(_not_text) => Err(Failure::failed("The passphrase is not text", "Use UTF-8")),
+    }
+}
+
+fn check_length(bytes: Vec<u8>, limit: u64, name: &str) -> Result<Vec<u8>, Failure> {
+    let len = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
+    if len <= limit {
+        return Ok(bytes);
+    }
+    Err(too_large(limit, name))
+}
+
+fn too_large(limit: u64, name: &str) -> Failure {
+    let headline = format!("{name} is larger than {}", size_in_words(limit));
+    Failure::failed(headline, "Check that it is the right file")
+}
+
+/// Reads the files of a framework, also from folders with everything in them. Returns the path of each file, relative
+/// to the given one, and its content.
+///
+/// Hidden files and links in folders are left out.
+pub(super) fn read_all(
+    paths: &[PathBuf],
+    max_files: usize,
+    max_bytes: usize,
+) -> Result<Vec<(String, Vec<u8>)>, Failure> {
+    let mut found = Vec::new();
+    let mut size = 0_usize;
+    for root in paths {
+        let base = if root.is_dir() { root.as_path() } else { root.parent().unwrap_or(root) };
+        let listing = input_files::list_files(root, max_files.saturating_sub(found.len()));
+        let listing = listing.map_err(|err| match err {
+            ListingError::Unreadable(path, err) => Failure::file("read", &path, &err),
+            ListingError::TooManyFiles => {
+                let headline = format!("{} holds more than {max_files} files", root.display());
+                Failure::failed(headline, "Name the folder of one framework")
+            }
+        })?;
+        for path in listing.files {
+            let remaining = u64::try_from(max_bytes.saturating_sub(size)).unwrap_or(u64::MAX);
+            let bytes = read_file(&path, remaining)?;
+            size = size.saturating_add(bytes.len());
+            found.push((path.strip_prefix(base).unwrap_or(&path).display().to_string(), bytes));
+        }
+    }
+    Ok(found)
+}
+
+/// Whether an existing file may be replaced.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Overwrite {
+    /// The command fails if the file exists.
+    Never,
+    /// The file is replaced, because of `--force`.
+    Allowed,
+}
+
+impl From<bool> for Overwrite {
+    fn from(force: bool) -> Self {
+        if force { Self::Allowed } else { Self::Never }
+    }
+}
+
+/// Fails if `path` has one of the `known` extensions other than `wanted`, the extension of the format from `--format`.
+pub(super) fn check_extension(path: &Path, wanted: &str, known: &[&str]) -> Result<(), Failure> {
+    let extension = path.extension().map(|it| it.to_string_lossy().to_lowercase());
+    match extension.filter(|it| it != wanted && known.contains(&it.as_str())) {
+        None => Ok(()),
+        Some(other) => {
+            let headline = format!("--format asks for .{wanted}, and the file ends in .{other}");
+            Err(Failure::usage(headline, "Leave --format out, or change the name of the file"))
+        }
+    }
+}
+
+/// Checks before a long task that its output file can be written.
+pub(super) fn check_can_write(path: &Path, overwrite: Overwrite) -> Result<(), Failure> {
+    if is_stream(path) {
+        return Ok(());
+    }
+    let target = resolve_target(path, overwrite)?;
+    let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(folder_of(&target));
+    temporary.map(drop).map_err(|err| Failure::file("written", path, &err))
+}
+
+/// Returns the path to write to. A symbolic link is followed, so that it is kept.
+fn resolve_target(path: &Path, overwrite: Overwrite) -> Result<PathBuf, Failure> {
+    if overwrite == Overwrite::Never && path.symlink_metadata().is_ok() {
+        let headline = format!("{} is there already", path.display());
+        return Err(Failure::failed(headline, "Choose another name, or use --force"));
+    }
+    muster_system::symlink::resolve_links(path).map_err(|err| Failure::file("written", path, &err))
+}
+
+fn folder_of(path: &Path) -> &Path {
+    match path.parent() {
+        Some(parent) if !parent.as_os_str().is_empty() => parent,
+        Some(_) | None => Path::new("."),
+    }
+}
+
+/// Writes a file atomically, readable by its owner only, and checks it by reading it again. Pipes and devices are
+/// written directly.
+pub(super) fn write_file(path: &Path, bytes: &[u8], overwrite: Overwrite) -> Result<(), Failure> {
+    let to_failure = |err: io::Error| Failure::file("written", path, &err);
+    if is_stream(path) {
+        let mut stream = fs::OpenOptions::new().write(true).open(path).map_err(to_failure)?;
+        return stream.write_all(bytes).and_then(|()| stream.flush()).map_err(to_failure);
+    }
+    let target = resolve_target(path, overwrite)?;
+    let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(folder_of(&target));
+    let mut temporary = temporary.map_err(to_failure)?;
+    temporary.write_all(bytes).map_err(to_failure)?;
+    temporary.as_file().sync_all().map_err(to_failure)?;
+    temporary.persist(&target).map_err(|err| to_failure(err.error))?;
+    if fs::read(path).map_err(to_failure)? == bytes {
+        Ok(())
+    } else {
+        let headline = format!("{} does not hold what was written to it", path.display());
+        Err(Failure::failed(headline, "Write it to another disk"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_that_is_too_large_is_refused_before_it_is_read() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        // A sparse file takes no space on the disk, but reading it would fill the memory.
+        file.as_file().set_len(1 << 42).unwrap();
+        let message = read_file(file.path(), 1 << 41).unwrap_err().advice().unwrap().headline;
+        assert!(message.contains("is larger than"), "{message}");
+    }
+}

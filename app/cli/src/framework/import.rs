@@ -1,0 +1,319 @@
+//! `muster framework import`: converts frameworks from other formats to packs, and saves them on this device.
+//! Crosswalks, which relate the requirements of two frameworks, are saved beside them.
+
+use std::path::PathBuf;
+
+use clap::ValueEnum;
+use muster_formats::{
+    ColumnRole, FrameworkWithWording, GroupMode, ImportOptions, ImportedCrosswalk,
+    ImportedFramework, ListPreview,
+};
+use muster_model::{
+    compare::versions::is_version_of,
+    crosswalk::is_framework,
+    framework::{Framework, shipped_framework},
+};
+use muster_view::{library, text::i18n::tr};
+use serde_json::json;
+
+use super::{files, find_framework, framework_json, print_problems, same_version_note, title};
+use crate::{failure::Failure, find, out::CliOutput, session::CliSession, words};
+
+/// Maximum number of characters that a preview prints of a cell.
+const MAX_CELL: usize = 28;
+
+/// Import a framework from another format
+///
+/// The format is detected from the content: an OSCAL catalog or profile (JSON, XML), an export of NIST CPRT, a library
+/// of CISO Assistant, the folder of OWASP SAMM or DSOMM, criteria of the open source badge, a survey form (XLS), a list
+/// as CSV or XLSX, or a pack. Import a profile together with its catalog.
+///
+/// A file that relates two frameworks, such as a mapping library of CISO Assistant, is kept as a crosswalk for `muster
+/// result --as`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ImportCommand {
+    /// File, files that belong together, or folder
+    #[arg(required = true, value_name = "FILE|FOLDER")]
+    paths: Vec<PathBuf>,
+    /// Convert the files and print the result, but import nothing
+    #[arg(long)]
+    dry_run: bool,
+    /// Whether each implementation group of a CISO Assistant library includes the groups before it
+    #[arg(long, value_enum, default_value = "detect")]
+    groups: GroupsArgument,
+    /// Only show the columns of a list and the roles they would get; import nothing
+    #[arg(long, conflicts_with = "onto")]
+    preview: bool,
+    /// Roles of the columns of a list, from the left: id, parent, group, text, guidance, level, level-text, weight,
+    /// points, points-partial, tags, assessable, depth, keep or ignore
+    #[arg(long, value_name = "ROLE,…", value_delimiter = ',', value_parser = parse_role)]
+    columns: Vec<ColumnRole>,
+    /// The sheet of a workbook that holds the list [default: the one with questions]
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
+    /// Add the texts of the source to the questions with the same identifiers in this framework
+    #[arg(long, value_name = "ID")]
+    onto: Option<String>,
+}
+
+/// Argument of `--groups`: whether each implementation group includes the groups before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum GroupsArgument {
+    /// Detect it, and print the result
+    Detect,
+    /// A group includes only its own requirements
+    AsWritten,
+    /// A group also includes the requirements of all groups before it
+    AddUp,
+}
+
+impl From<GroupsArgument> for GroupMode {
+    fn from(given: GroupsArgument) -> Self {
+        match given {
+            GroupsArgument::Detect => Self::Detect,
+            GroupsArgument::AsWritten => Self::AsWritten,
+            GroupsArgument::AddUp => Self::Cumulative,
+        }
+    }
+}
+
+fn parse_role(text: &str) -> Result<ColumnRole, String> {
+    let to_message = |_err| format!("“{text}” is not a column role");
+    serde_json::from_value(json!(text.trim())).map_err(to_message)
+}
+
+impl ImportCommand {
+    pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+        let read =
+            files::read_all(&self.paths, muster_formats::MAX_FILES, muster_formats::MAX_BYTES)?;
+        let source: Vec<muster_formats::SourceFile<'_>> =
+            read.iter().map(|(path, bytes)| muster_formats::SourceFile { path, bytes }).collect();
+        if self.preview {
+            let [file] = source.as_slice() else {
+                return Err(Failure::usage(
+                    "Only one file can be previewed at a time",
+                    "Name just one",
+                ));
+            };
+            let preview =
+                muster_formats::preview_list(file).map_err(|err| refuse_import(&err, out))?;
+            return print_preview(&preview, out);
+        }
+        if let [file] = source.as_slice()
+            && let Some(found) =
+                muster_formats::read_crosswalks(file).map_err(|err| refuse_import(&err, out))?
+        {
+            return self.import_crosswalks(session, &found, out);
+        }
+        let roles = Some(self.columns.clone()).filter(|it| !it.is_empty());
+        let found = muster_formats::import_framework(
+            &source,
+            &ImportOptions { groups: self.groups.into(), roles, sheet: self.sheet.clone() },
+        )
+        .map_err(|err| refuse_import(&err, out))?;
+        print_import(&found, out)?;
+        let with_wording =
+            self.onto.as_deref().map(|id| add_wording(session, id, &found)).transpose()?;
+        if let Some(it) = &with_wording {
+            let n = words::count(it.matched, "node", "nodes");
+            out.line(format!("Beside {}: words for {n}", title(&it.framework)))?;
+            let rest = words::count(it.questions_without_text.len(), "question", "questions");
+            out.line(format!(
+                "Without words: {rest}; unused in the source: {}",
+                it.unmatched_text_ids.len()
+            ))?;
+        }
+        let framework: &Framework =
+            with_wording.as_ref().map_or(&found.framework, |it| &it.framework);
+        let saved_path = if self.dry_run {
+            out.note("Nothing was kept.")?;
+            None
+        } else {
+            Some(save_framework(session, framework, out)?)
+        };
+        let counts = &found.counts;
+        out.json(json!({
+            "read_as": found.format, "nodes": counts.nodes, "assessable": counts.assessable,
+            "questions": counts.questions, "choices": counts.choices, "withdrawn": counts.withdrawn,
+            "groups": counts.groups, "kinds": counts.kinds, "copyright": found.copyright,
+            "skipped": found.skipped, "framework": framework_json(framework), "saved_to": saved_path,
+            "onto": with_wording.as_ref().map(|it| json!({
+                "matched": it.matched, "questions_without_text": it.questions_without_text, "unmatched_text_ids": it.unmatched_text_ids,
+            })),
+        }))
+    }
+
+    /// Saves the crosswalks of a file.
+    fn import_crosswalks(
+        &self,
+        session: &CliSession,
+        found: &[ImportedCrosswalk],
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let known = super::known_frameworks(Some(session));
+        let folder = session.import_folder()?;
+        let (mut json, mut saved_paths) = (Vec::new(), Vec::new());
+        for ImportedCrosswalk { crosswalk, skipped } in found {
+            let ([from, to], n) = (crosswalk.names(), crosswalk.rows.len());
+            let relations = words::count(n, "relation", "relations");
+            out.line(format!("Crosswalk from {from} to {to}: {relations}"))?;
+            skipped.iter().try_for_each(|it| out.line(format!("  Note: {it}")))?;
+            for name in [from, to] {
+                if !known.iter().any(|it| is_framework(name, it)) {
+                    out.note(format!("There is no framework {name} on this device yet."))?;
+                }
+            }
+            json.push(json!({
+                "from": crosswalk.from, "to": crosswalk.to, "source": crosswalk.source,
+                "relations": n, "skipped": skipped,
+            }));
+            if !self.dry_run {
+                let path = library::save_crosswalk(&folder, crosswalk);
+                saved_paths.push(path.map_err(|err| Failure::file("written", &folder, &err))?);
+            }
+        }
+        if self.dry_run {
+            out.note("Nothing was kept.")?;
+        } else {
+            out.line("Kept on this device")?;
+            out.note("`muster result --as FRAMEWORK` uses it.")?;
+        }
+        out.json(json!({ "crosswalks": json, "saved_to": saved_paths }))
+    }
+}
+
+/// Saves `framework` on this device, prints the next steps, and returns the path of its file.
+fn save_framework(
+    session: &CliSession,
+    framework: &Framework,
+    out: &mut CliOutput,
+) -> Result<PathBuf, Failure> {
+    let id = &framework.pack().id;
+    let mut known = super::find_exact(Some(session), id.as_str());
+    known.extend(shipped_framework(id.as_str()));
+    let folder = session.import_folder()?;
+    let path = library::save_framework(&folder, framework);
+    let path = path.map_err(|err| Failure::file("written", &folder, &err))?;
+    out.line(format!("Kept on this device as {id} {}", framework.pack().version))?;
+    if let Some(note) = known.iter().find_map(|it| same_version_note(it, framework)) {
+        out.line(note)?;
+    }
+    print_next_steps(session, framework, out)?;
+    Ok(path)
+}
+
+/// Prints the next steps: the command that applies the framework, and the assessments that could move to it.
+fn print_next_steps(
+    session: &CliSession,
+    framework: &Framework,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    // The id alone would be ambiguous once another version is imported.
+    let name = find::full_name(framework);
+    out.note(format!("`muster assessment create --framework {name}` applies it."))?;
+    let Ok(synced) = session.synced_workspace() else { return Ok(()) };
+    let workspace = &synced.workspace;
+    for assessment in workspace.assessments.values() {
+        let used = workspace.frameworks.get(&assessment.framework);
+        let is_earlier =
+            used.is_some_and(|it| it.hash() != framework.hash() && is_version_of(it, framework));
+        if is_earlier && workspace.latest_in_series(assessment).id == assessment.id {
+            let title = &assessment.title;
+            let command = format!("muster assessment migrate \"{title}\" --to {name} --dry-run");
+            out.note(format!(
+                "“{title}” can migrate to it: `{command}` shows what becomes of its answers."
+            ))?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the error that ends a refused import. A single problem becomes its headline; several are printed first.
+fn refuse_import(err: &muster_formats::ImportError, out: &mut CliOutput) -> Failure {
+    let problems: Vec<String> = err.problems().into_iter().map(ToString::to_string).collect();
+    if problems.len() > 1 {
+        if let Err(failure) = print_problems(&problems, out) {
+            return failure;
+        }
+        let headline = format!("{} has {} problems", err.main_problem().path, problems.len());
+        return Failure::failed(headline, "Correct the file, then import it again");
+    }
+    let it = err.main_problem();
+    let line = it.line.map_or_else(String::new, |line| format!(", line {line}"));
+    Failure::failed(
+        format!("{}{line}: {}", it.path, it.what),
+        muster_view::text::labels::capitalize(&it.hint.to_string()),
+    )
+}
+
+/// Adds the texts of an import to the framework `id`.
+fn add_wording(
+    session: &CliSession,
+    id: &str,
+    found: &ImportedFramework,
+) -> Result<FrameworkWithWording, Failure> {
+    // A shipped framework is preferred to an imported one with the same id, which may have texts of an earlier import.
+    let framework = shipped_framework(id).map_or_else(|| find_framework(Some(session), id), Ok)?;
+    muster_formats::attach_wording(&framework, found).map_err(|err| {
+        let remedy = tr!("frameworks-worded-wrong").trim_end_matches('.');
+        Failure::failed(muster_view::text::labels::capitalize(&err.to_string()), remedy)
+    })
+}
+
+/// Prints the content of an import, and everything that was left out.
+fn print_import(found: &ImportedFramework, out: &mut CliOutput) -> Result<(), Failure> {
+    let counts = &found.counts;
+    out.line(format!(
+        "{} ({}, {})",
+        title(&found.framework),
+        found.format,
+        found.framework.pack().id
+    ))?;
+    let mut parts = vec![
+        words::count(counts.nodes, "node", "nodes"),
+        format!("{} to assess", counts.assessable),
+    ];
+    let mut add_count = |n: usize, one: &str, many: &str| {
+        if n > 0 {
+            parts.push(words::count(n, one, many));
+        }
+    };
+    add_count(counts.questions, "question", "questions");
+    add_count(counts.choices, "choice", "choices");
+    add_count(counts.withdrawn, "withdrawn", "withdrawn");
+    add_count(counts.groups, "group", "groups");
+    out.line(format!("  {}", parts.join(", ")))?;
+    let kinds: Vec<String> = counts.kinds.iter().map(|(kind, n)| format!("{n} × {kind}")).collect();
+    if !kinds.is_empty() {
+        out.line(format!("  {}", kinds.join(", ")))?;
+    }
+    if !found.copyright.is_empty() {
+        out.line(format!("  Copyright: {}", found.copyright))?;
+    }
+    for it in &found.skipped {
+        out.line(format!("  Note: {it}"))?;
+    }
+    Ok(())
+}
+
+fn print_preview(found: &ListPreview, out: &mut CliOutput) -> Result<(), Failure> {
+    let shorten = |it: &String| -> String {
+        let line = it.replace(['\n', '\r'], " ");
+        let start: String = line.chars().take(MAX_CELL).collect();
+        if line.chars().count() > MAX_CELL { format!("{start}…") } else { start }
+    };
+    let role_name = |it: &ColumnRole| match serde_json::to_value(it) {
+        Ok(serde_json::Value::String(word)) => word,
+        Ok(_) | Err(_) => String::new(),
+    };
+    let mut rows = vec![
+        found.header.iter().map(shorten).collect::<Vec<_>>(),
+        found.roles.iter().map(|it| format!("= {}", role_name(it))).collect(),
+    ];
+    rows.extend(found.rows.iter().map(|row| row.iter().map(shorten).collect()));
+    out.table(&rows)?;
+    out.line(format!("{} in all", words::count(found.total, "row", "rows")))?;
+    let roles: Vec<String> = found.roles.iter().map(role_name).collect();
+    out.note(format!("To read it otherwise: --columns {}", roles.join(",")))?;
+    out.json(json!({ "preview": found }))
+}

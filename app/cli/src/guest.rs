@@ -1,0 +1,123 @@
+//! Options of commands that record answers for a guest.
+
+use clap::ValueEnum;
+use muster_model::{
+    answer::{Answer, AnswerRoute},
+    edit::{Edit, GuestEdit},
+    ids::{MemberId, NodeId, ReviewId},
+    time::Date,
+    workspace::{Member, Workspace},
+};
+use muster_system::local_time;
+
+use super::{answer::in_future, failure::Failure, find, words};
+
+/// Channel by which a guest's answer arrived, as an argument.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum RouteArgument {
+    Interview,
+    Mail,
+    Sheet,
+    WebPage,
+    Room,
+}
+
+impl From<RouteArgument> for AnswerRoute {
+    fn from(route: RouteArgument) -> Self {
+        match route {
+            RouteArgument::Interview => Self::Interview,
+            RouteArgument::Mail => Self::Mail,
+            RouteArgument::Sheet => Self::Sheet,
+            RouteArgument::WebPage => Self::WebPage,
+            RouteArgument::Room => Self::Room,
+        }
+    }
+}
+
+/// Options that name the guest whose answers are recorded, and how and when they answered.
+#[derive(Debug, clap::Args)]
+pub(super) struct ForGuest {
+    /// Record it for a guest, who doesn't use Muster; `muster members add` adds one
+    #[arg(long = "for", value_name = "NAME")]
+    guest: Option<String>,
+    /// Channel through which the guest answered [default: interview, or sheet for an import]
+    #[arg(long, value_enum, value_name = "ROUTE", requires = "guest")]
+    via: Option<RouteArgument>,
+    /// Day on which the guest answered [default: today]
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day, requires = "guest")]
+    on: Option<Date>,
+}
+
+/// A guest whose answers are recorded, and the route by which they came.
+#[derive(Debug, Clone)]
+pub(super) struct RecordedGuest {
+    pub(super) id: MemberId,
+    pub(super) name: String,
+    route: AnswerRoute,
+    date: Date,
+}
+
+impl ForGuest {
+    /// Creates the options for a command that has only `--for`: the route is the default, and the day is today.
+    pub(super) fn named(guest: Option<String>) -> Self {
+        Self { guest, via: None, on: None }
+    }
+
+    /// Returns whether `--for` names the user.
+    pub(super) fn is_me(&self, workspace: &Workspace) -> bool {
+        let member = self.guest.as_ref().and_then(|it| find::member(workspace, it).ok());
+        member.is_some_and(|it| workspace.me == Some(it.id))
+    }
+
+    /// Returns the guest that the arguments name. `default_route` is used if they name no route.
+    pub(super) fn find(
+        &self,
+        workspace: &Workspace,
+        default_route: AnswerRoute,
+    ) -> Result<Option<RecordedGuest>, Failure> {
+        let Some(wanted) = &self.guest else { return Ok(None) };
+        // An unknown name is probably that of a new guest, so the remedy isn't the usual list of members.
+        let may_be_meant = |it: &Member| {
+            it.name.to_lowercase().contains(&wanted.to_lowercase())
+                || it.id.to_string().starts_with(wanted)
+        };
+        if wanted != "me" && !workspace.members.values().any(may_be_meant) {
+            let headline = format!("Nobody here is called “{wanted}”");
+            let remedy = format!("Add them first: `muster members add \"{wanted}\"`");
+            return Err(Failure::usage(headline, remedy));
+        }
+        let member = find::member(workspace, wanted)?;
+        if !member.guest {
+            let headline = if workspace.me == Some(member.id) {
+                "You aren't a guest".to_owned()
+            } else {
+                format!("{} answers with Muster, so nobody else can", member.name)
+            };
+            let remedy = "Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`";
+            return Err(Failure::failed(headline, remedy));
+        }
+        let date = self.on.unwrap_or_else(local_time::today);
+        if date > local_time::today() {
+            return Err(in_future(date));
+        }
+        let route = self.via.map_or(default_route, AnswerRoute::from);
+        Ok(Some(RecordedGuest { id: member.id, name: member.name.clone(), route, date }))
+    }
+}
+
+impl RecordedGuest {
+    /// Returns the option that names the guest in a command: ` --for "NAME"`.
+    pub(super) fn command_option(&self) -> String {
+        format!(" --for \"{}\"", self.name)
+    }
+
+    /// Returns the edit that records `answers`.
+    pub(super) fn answer_edit(
+        &self,
+        review: ReviewId,
+        answers: Vec<(NodeId, Option<Answer>)>,
+    ) -> Edit {
+        let (guest, route, date) = (self.id, self.route, self.date);
+        Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })
+    }
+}

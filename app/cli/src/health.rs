@@ -1,0 +1,376 @@
+//! `muster verify` checks everything that a workspace contains. `muster doctor` checks this installation.
+
+mod environment;
+
+use std::{io::Write as _, path::Path, sync::Arc};
+
+use muster_model::workspace::Workspace;
+use muster_report::{
+    ReportError, ReportFormat, ReportOptions, ReportSource, template::ReportTemplate,
+    template_folder,
+};
+use muster_sync::{
+    files::FileStatus,
+    node::{
+        command::{CommandReply, NetworkMode, NodeCommand, VerifyReport},
+        state::SyncedWorkspace,
+    },
+};
+use muster_view::text::{advice::Advice, explain, i18n::tr};
+use serde_json::{Value, json};
+
+use super::{
+    GlobalOptions, NetworkNeed,
+    failure::Failure,
+    out::CliOutput,
+    session::{CliSession, unexpected_reply},
+    words,
+};
+
+/// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
+///
+/// The command reads the whole log again. It needs no network.
+#[derive(Debug, clap::Args)]
+pub(super) struct VerifyCommand {
+    /// A report in JSON, as `muster report` writes it
+    #[arg(value_name = "FILE")]
+    pub(super) file: Option<std::path::PathBuf>,
+}
+
+impl VerifyCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let synced = session.synced_workspace()?;
+        let workspace = synced.workspace.id;
+        let reply = session.call_node(NodeCommand::Verify { workspace }).await?;
+        let CommandReply::Verified(found) = reply else {
+            return Err(unexpected_reply(&reply));
+        };
+        let problems = explain::describe_problems(&found);
+        let n = words::count(found.envelopes, "envelope", "envelopes");
+        out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
+        out.line(format!("{} rebuilt", words::count(found.views, "view", "views")))?;
+        if found.files > 0 || found.files_missing > 0 {
+            let files = words::count(found.files, "attached file", "attached files");
+            out.line(format!("{files} checked, {} not here or damaged", found.files_missing))?;
+        }
+        if found.signatures > 0 || found.signatures_unchecked > 0 {
+            let n = words::count(found.signatures, "sign-off holds", "sign-offs hold");
+            let unchecked = match found.signatures_unchecked {
+                0 => String::new(),
+                n => format!(", {n} can't be checked here"),
+            };
+            out.line(format!("{n}: computed again from what was signed{unchecked}"))?;
+        }
+        for problem in &problems {
+            out.line(format!("wrong: {problem}"))?;
+        }
+        let synced = session.synced_workspace()?;
+        let alarms = tampering_alarms(&synced.workspace);
+        for alarm in &alarms {
+            out.line(format!("ALARM: {alarm}"))?;
+        }
+        let warnings = explain::describe_notes(&synced.workspace);
+        for warning in warnings.iter().filter(|it| !alarms.contains(it)) {
+            out.line(format!("note: {warning}"))?;
+        }
+        let ok = problems.is_empty() && alarms.is_empty();
+        let found = VerifyJson { report: &found, problems: &problems };
+        out.json(json!({
+            "ok": ok, "workspace": workspace, "found": found, "alarms": alarms, "warnings": warnings,
+        }))?;
+        if !alarms.is_empty() {
+            let n = words::count(alarms.len(), "entry", "entries");
+            let headline = format!("{n} of a reveal can't be what was submitted");
+            let remedy = "The submitted answers still count. Ask the person who revealed the review what happened";
+            return Err(Failure::failed(headline, remedy));
+        }
+        if ok {
+            let verdict = if warnings.is_empty() {
+                "All is well."
+            } else {
+                "The data on this device is intact."
+            };
+            return out.line(verdict);
+        }
+        let n = words::count(problems.len(), "thing is", "things are");
+        let remedy = tr!("advice-store-damaged-remedy");
+        Err(Failure::failed(format!("{n} wrong"), remedy))
+    }
+}
+
+/// Returns a warning for each lane whose entry in a reveal was tampered with. Only a modified program can write such an
+/// entry.
+fn tampering_alarms(workspace: &Workspace) -> Vec<String> {
+    let mut out = Vec::new();
+    for review in workspace.reviews.values() {
+        for lane in review.lanes.values() {
+            let name = words::member(workspace, lane.member);
+            let tampering = lane.alarm.filter(|it| it.is_tampering());
+            let text = tampering.map(explain::describe_alarm);
+            out.extend(text.map(|it| format!("{name} in “{}”: {it}", review.title)));
+        }
+    }
+    out
+}
+
+/// Size of the file that tests whether the data directory can be written, in bytes: as much as a few answers.
+const TEST_SIZE: usize = 128 * 1024;
+
+/// Remedy if part of a workspace is damaged or missing on this device.
+const SYNC_REMEDY: &str = "Sync with another device: it sends what is missing here";
+
+/// Check this installation, and say what to do about each problem
+///
+/// Besides the workspaces, it checks the display, file dialogs, fonts, PDF, the keychain and the network. The
+/// command changes and sends nothing.
+#[derive(Debug, clap::Args)]
+pub(super) struct DoctorCommand;
+
+/// Result of one check.
+struct HealthFinding {
+    subject: &'static str,
+    text: String,
+    ok: bool,
+    /// Steps for the user, if the check failed. Empty if there are none.
+    remedy: String,
+}
+
+impl HealthFinding {
+    fn with_remedy(self, remedy: impl Into<String>) -> Self {
+        Self { remedy: remedy.into(), ..self }
+    }
+
+    fn mark(&self) -> &'static str {
+        match (self.ok, self.remedy.is_empty()) {
+            (true, true) => "ok   ",
+            (true, false) => "note ",
+            (false, _) => "WRONG",
+        }
+    }
+}
+
+impl DoctorCommand {
+    pub(super) async fn run(
+        self,
+        globals: &GlobalOptions,
+        missing_scripts: &[&'static str],
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let data_dir = globals.data_dir()?;
+        let mut findings =
+            vec![good_finding("version", env!("CARGO_PKG_VERSION")), check_writable(&data_dir)];
+        // If the data directory can't be written, that is a finding already, and workspaces can't be opened.
+        if findings.iter().all(|it| it.ok) {
+            match CliSession::open(globals, NetworkNeed::NoNetwork).await {
+                Ok(session) => {
+                    // The node may show a cached snapshot. This reads the log on disk.
+                    session.call_node(NodeCommand::Refresh).await?;
+                    findings.extend(check_workspaces(&session));
+                    findings.extend(check_template(&session));
+                    findings.extend(session.removal_warning().map(|it| {
+                        bad_finding("removed", it).with_remedy("Ask an owner for a new ticket")
+                    }));
+                    session.close().await;
+                }
+                Err(failure) => {
+                    let advice = failure.advice().unwrap_or_else(|| Advice::new("", ""));
+                    let finding = bad_finding("workspaces", advice.headline);
+                    findings.push(finding.with_remedy(advice.remedy));
+                }
+            }
+        }
+        let missing_scripts = missing_scripts.to_vec();
+        findings.extend(
+            tokio::task::spawn_blocking(move || environment::check_environment(&missing_scripts))
+                .await
+                .map_err(std::io::Error::other)?,
+        );
+        print_findings(&findings, &data_dir, out)
+    }
+}
+
+/// Checks the report template in the data directory, if there is one. With a review, trial reports are made too.
+fn check_template(session: &CliSession) -> Option<HealthFinding> {
+    let subject = "report template";
+    let folder = template_folder::default_folder(session.data_dir());
+    let error = match template_folder::read_default(session.data_dir()) {
+        Ok(template) => try_template(session, template?)
+            .map(|why| format!("{} can't be used: {why}", folder.display())),
+        Err(err) => Some(err.to_string()),
+    };
+    Some(match error {
+        Some(text) => bad_finding(subject, text).with_remedy("Correct it, or delete the folder"),
+        None => good_finding(subject, format!("reports use {}", folder.display())),
+    })
+}
+
+/// Returns the first error that `template` causes in a report about the current review.
+fn try_template(session: &CliSession, template: ReportTemplate) -> Option<String> {
+    let context = session.context().ok()?;
+    let (review, framework) = (&context.review, &context.framework);
+    let source = ReportSource { workspace: context.workspace(), review, framework };
+    let template = Arc::new(template);
+    let options = ReportOptions { template: Some(Arc::clone(&template)), ..Default::default() };
+    let mut formats = ReportFormat::ALL.into_iter().filter(|it| template.applies_to(*it));
+    formats.find_map(|format| match muster_report::make_report(source, &options, format) {
+        Err(ReportError::Template(why)) => Some(why),
+        Ok(_) | Err(_) => None,
+    })
+}
+
+fn print_findings(
+    findings: &[HealthFinding],
+    data_dir: &Path,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    for it in findings {
+        out.line(format!("{}  {}: {}", it.mark(), it.subject, it.text))?;
+        if !it.remedy.is_empty() {
+            out.line(format!("       {}", it.remedy))?;
+        }
+    }
+    let ok = findings.iter().all(|it| it.ok);
+    let json: Vec<Value> = findings
+        .iter()
+        .map(|it| json!({ "what": it.subject, "text": it.text, "ok": it.ok, "remedy": it.remedy }))
+        .collect();
+    out.json(json!({ "ok": ok, "data_dir": data_dir.display().to_string(), "findings": json }))?;
+    if ok { Ok(()) } else { Err(Failure::failed("Something is wrong with this installation", "")) }
+}
+
+fn good_finding(subject: &'static str, text: impl Into<String>) -> HealthFinding {
+    HealthFinding { subject, text: text.into(), ok: true, remedy: String::new() }
+}
+
+fn bad_finding(subject: &'static str, text: impl Into<String>) -> HealthFinding {
+    HealthFinding { subject, text: text.into(), ok: false, remedy: String::new() }
+}
+
+fn check_writable(data_dir: &Path) -> HealthFinding {
+    let subject = "data directory";
+    let place = data_dir.display();
+    // A missing folder will be made in the nearest one that exists.
+    let existing = data_dir.ancestors().find(|it| it.exists()).unwrap_or(Path::new("."));
+    // Data is written too, because an empty file can be created even on a full disk.
+    let temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(existing);
+    let written = temporary.and_then(|mut it| {
+        it.write_all(&vec![0; TEST_SIZE])?;
+        it.as_file().sync_all()
+    });
+    match written {
+        Ok(()) if existing == data_dir => good_finding(subject, format!("{place} can be written")),
+        Ok(()) => {
+            good_finding(subject, format!("{place} is not there yet; the first workspace makes it"))
+        }
+        Err(err) => bad_finding(
+            subject,
+            tr!(
+                "files-not-written",
+                path = place.to_string(),
+                why = muster_view::text::advice::io_message(&err)
+            ),
+        )
+        .with_remedy(
+            "Correct its permissions, free some space, or choose another folder with --data-dir",
+        ),
+    }
+}
+
+/// Returns a finding with the number of attached files that are on this device; `None` if the workspace has none.
+fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
+    let files = &synced.sync.files;
+    let here = files.values().filter(|it| it.status == FileStatus::Here).count();
+    let all = words::count(files.len(), "attached file", "attached files");
+    let text = format!("“{}”: {here} of {all} here", synced.workspace.name);
+    (!files.is_empty()).then(|| good_finding("files", text))
+}
+
+/// Returns a note if no other device has the workspace.
+fn check_copies(workspace: &Workspace) -> Option<HealthFinding> {
+    let text = format!("“{}” is on this device only", workspace.name);
+    let remedy = "Write a backup with `muster bundle export FILE`, and keep it and the recovery code elsewhere";
+    workspace.is_only_on_this_device().then(|| good_finding("backup", text).with_remedy(remedy))
+}
+
+/// Returns a note if the clock is far from the records. It is no failure, because a long pause looks the same.
+fn check_clock(workspace: &Workspace) -> Option<HealthFinding> {
+    let doubt = workspace.clock_doubt(muster_sync::node::clock::now())?;
+    let text =
+        format!("“{}”: {}", workspace.name, muster_view::text::remarks::describe_clock(doubt));
+    Some(
+        good_finding("clock", text)
+            .with_remedy("Check the date of this computer before you reveal, sign or close"),
+    )
+}
+
+fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
+    let node_state = session.node_state();
+    let mut findings = Vec::new();
+    for synced in node_state.workspaces.values() {
+        let workspace = &synced.workspace;
+        let mode = match synced.sync.mode {
+            NetworkMode::Off => "network off".to_owned(),
+            mode @ (NetworkMode::Lan
+            | NetworkMode::Relay
+            | NetworkMode::Public
+            | NetworkMode::Loopback) => {
+                format!("network: {}", words::mode(mode))
+            }
+        };
+        let people = words::count(workspace.members.len(), "member", "members");
+        let text = format!("“{}”, {people}, {mode}", workspace.name);
+        findings.push(good_finding("workspace", text));
+        if let Some(why) = &synced.sync.read_only {
+            let text = format!("“{}” is read-only: {why}", workspace.name);
+            let remedy = "Correct the permissions of its folder or free some space, then try again";
+            findings.push(bad_finding("workspace", text).with_remedy(remedy));
+        }
+        if let Some(notice) = &synced.sync.repair_notice {
+            let text = format!("“{}”: {notice}", workspace.name);
+            findings.push(bad_finding("workspace", text).with_remedy(SYNC_REMEDY));
+        }
+        for loss in explain::describe_own_losses(workspace) {
+            findings.push(good_finding("note", format!("“{}”: {loss}", workspace.name)));
+        }
+        for warning in &workspace.warnings {
+            let text = format!("“{}”: {}", workspace.name, explain::describe_warning(warning));
+            findings.push(if warning.is_loss() {
+                bad_finding("note", text).with_remedy(SYNC_REMEDY)
+            } else {
+                good_finding("note", text)
+            });
+        }
+    }
+    for synced in node_state.workspaces.values() {
+        findings.extend(check_files(synced));
+        findings.extend(check_copies(&synced.workspace));
+        findings.extend(check_clock(&synced.workspace));
+    }
+    for unopened in &node_state.unopened {
+        let text = format!("{}: {}", unopened.path.display(), unopened.sentence);
+        let locked = unopened.locked.is_some();
+        findings.push(if locked {
+            good_finding("locked", text)
+                .with_remedy("Give its passphrase with `--unlock -` or `--passphrase-file FILE`")
+        } else {
+            bad_finding("damaged", text)
+                .with_remedy("Join again with a new ticket. Other members have what is missing")
+        });
+    }
+    if findings.is_empty() {
+        findings.push(good_finding("workspaces", "none yet"));
+    }
+    findings
+}
+
+/// Result of a verification, with its problems as sentences.
+#[derive(serde::Serialize)]
+struct VerifyJson<'a> {
+    #[serde(flatten)]
+    report: &'a VerifyReport,
+    problems: &'a [String],
+}

@@ -1,0 +1,211 @@
+//! `muster history`: events of the workspace, and everything ever answered or agreed on.
+
+use muster_model::{
+    framework::Node,
+    workspace::{
+        HistoryLine, QuestionHistory, Workspace,
+        decisions::{AgreementStatus, PastAgreement},
+    },
+};
+use muster_sync::node::command::{CommandReply, NodeCommand};
+use muster_system::local_time;
+use muster_view::{
+    review::early_access,
+    text::{explain, marked_devices, news},
+};
+use serde_json::{Value, json};
+
+use super::{
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext, unexpected_reply},
+    words,
+};
+
+/// Show the events of the workspace, or all answers to a question in a review
+///
+/// Events are in causal order. Their times are those of the devices on which they were recorded.
+#[derive(Debug, clap::Args)]
+pub(super) struct HistoryCommand {
+    /// Show all answers to this question in the review, replaced and agreed ones too, as far as this device can read them
+    #[arg(long, value_name = "QUESTION")]
+    question: Option<String>,
+    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
+    #[arg(long, requires = "question")]
+    early: bool,
+}
+
+impl HistoryCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let Some(wanted) = self.question else { return print_history(session, out).await };
+        let context = session.context()?;
+        context.check_early_look(self.early.into())?;
+        let question = find::question(&context.framework, &wanted)?;
+        let command = NodeCommand::History {
+            workspace: context.workspace().id,
+            review: context.review.id,
+            question: question.id.clone(),
+            of: None,
+        };
+        let reply = session.call_node(command).await?;
+        let CommandReply::History(history) = reply else { return Err(unexpected_reply(&reply)) };
+        print_question(&context, question, &history, out)
+    }
+}
+
+/// Prints the events in causal order. Each agreed answer is inserted before the first event that has a later time.
+async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let workspace = &synced.workspace;
+    let reply =
+        session.call_node(NodeCommand::AgreementHistory { workspace: workspace.id }).await?;
+    let CommandReply::AgreementHistory(mut agreed) = reply else {
+        return Err(unexpected_reply(&reply));
+    };
+    // Agreed answers of a blind review could influence a facilitator who still has to answer.
+    agreed.retain(|it| {
+        let review = workspace.reviews.get(&it.review);
+        review.is_some_and(|it| !early_access::should_answer_first(workspace, it))
+    });
+    agreed.sort_by_key(|it| it.at);
+    let mut remaining = agreed.iter().peekable();
+    let mut json = Vec::new();
+    for event in workspace.events.iter().filter(|it| news::is_listed(it)) {
+        while let Some(it) = remaining.next_if(|it| it.at < event.at) {
+            json.push(print_agreement(workspace, it, out)?);
+        }
+        json.push(print_event(workspace, event, out)?);
+    }
+    for it in remaining {
+        json.push(print_agreement(workspace, it, out)?);
+    }
+    out.json(json!({ "events": json }))
+}
+
+fn print_event(
+    workspace: &Workspace,
+    event: &HistoryLine,
+    out: &mut CliOutput,
+) -> Result<Value, Failure> {
+    let what = explain::describe_event(&event.what);
+    let reason = event.reject_reason.map(explain::describe_reject_reason);
+    let suffix = reason.map_or_else(String::new, |it| format!(" (no effect: {it})"));
+    out.line(format!("{}  {}{suffix}", local_time::format_minute(event.at), what))?;
+    Ok(json!({
+        "at": event.at, "by": event.by, "name": words::author(workspace, event.by),
+        "text": what, "reject_reason": reason,
+    }))
+}
+
+fn print_agreement(
+    workspace: &Workspace,
+    past: &PastAgreement,
+    out: &mut CliOutput,
+) -> Result<Value, Failure> {
+    let review = workspace.reviews.get(&past.review);
+    let framework = review.and_then(|it| workspace.framework_of(it));
+    let node = framework.and_then(|framework| framework.node(&past.question));
+    let question = node.map_or_else(|| past.question.to_string(), words::name);
+    let title = review.map_or("", |it| it.title.as_str());
+    let by = words::author(workspace, past.by);
+    let what = describe_agreement(workspace, node, past);
+    let mark = match past.status {
+        AgreementStatus::Current | AgreementStatus::Replaced => "",
+        AgreementStatus::Late => " (too late to count)",
+    };
+    let text = format!("{by} recorded the agreed answer to {question} in “{title}”: {what}");
+    out.line(format!("{}  {text}{mark}", local_time::format_minute(past.at)))?;
+    let mut json = agreement_json(workspace, past);
+    if let Value::Object(fields) = &mut json {
+        fields.insert("text".to_owned(), text.into());
+        fields.insert("reject_reason".to_owned(), Value::Null);
+        fields.insert("review".to_owned(), json!(past.review));
+        fields.insert("question".to_owned(), json!(past.question));
+    }
+    Ok(json)
+}
+
+/// Describes an agreed answer with its reason and the one it replaced: `4 (Managed), agreed: …; in place of 2
+/// (Partial)`.
+fn describe_agreement(workspace: &Workspace, node: Option<&Node>, past: &PastAgreement) -> String {
+    let review = workspace.reviews.get(&past.review);
+    let framework = review.and_then(|it| workspace.framework_of(it));
+    let Some(framework) = framework else { return "(its framework is not here yet)".to_owned() };
+    let current = words::agreement(workspace, framework, node, past.agreed.as_ref());
+    let replaced = past.replaced.iter().flatten().map(|it| match &it.value {
+        Some(value) => words::value(framework, node, value),
+        None => words::decision(it.decision).to_owned(),
+    });
+    let replaced: Vec<String> = replaced.collect();
+    if replaced.is_empty() {
+        current
+    } else {
+        format!("{current}; in place of {}", replaced.join(" and "))
+    }
+}
+
+fn agreement_json(workspace: &Workspace, past: &PastAgreement) -> Value {
+    json!({
+        "at": past.at, "by": past.by, "name": words::author(workspace, past.by), "agreed": past.agreed,
+        "replaced": past.replaced, "status": past.status,
+    })
+}
+
+fn print_question(
+    context: &ReviewContext,
+    question: &Node,
+    history: &QuestionHistory,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let workspace = context.workspace();
+    out.line(format!("{}  {}", words::name(question), words::title(&context.framework, question)))?;
+    let mut members = Vec::new();
+    for (member, past_answers) in &history.lanes {
+        let by = words::member(workspace, *member);
+        let mut values = Vec::new();
+        for past in past_answers {
+            let value = &past.value;
+            let text = match &value.answer {
+                Some(answer) => words::answer(&context.framework, Some(question), answer),
+                None => "taken back".to_owned(),
+            };
+            let mark = match (past.counts, past.is_late) {
+                (true, _) => "stands",
+                (false, true) => "too late to count",
+                (false, false) => "",
+            };
+            let at = local_time::format_minute(value.at);
+            let origin = workspace
+                .mark_of(value)
+                .map(|it| marked_devices::describe_origin(it, &|it| words::member(workspace, it)));
+            let remark = origin.as_ref().map_or_else(String::new, |it| format!(" ({it})"));
+            out.line(format!("  {at}  {by}{remark}: {text}  {mark}").trim_end())?;
+            values.push(json!({
+                "at": value.at, "device": value.device, "answer": value.answer,
+                "change": value.change, "counts": past.counts, "late": past.is_late, "marked_device": origin,
+            }));
+        }
+        members.push(json!({ "member": member, "name": by, "values": values }));
+    }
+    for it in &history.agreed {
+        let (at, by) = (local_time::format_minute(it.at), words::author(workspace, it.by));
+        let text = describe_agreement(workspace, Some(question), it);
+        let mark = match it.status {
+            AgreementStatus::Current => "stands",
+            AgreementStatus::Replaced => "",
+            AgreementStatus::Late => "too late to count",
+        };
+        out.line(format!("  {at}  Agreed answer, recorded by {by}: {text}  {mark}").trim_end())?;
+    }
+    if members.is_empty() && history.agreed.is_empty() {
+        out.line("No answers to this question are visible on this device.")?;
+    }
+    let agreed: Vec<Value> =
+        history.agreed.iter().map(|it| agreement_json(workspace, it)).collect();
+    out.json(json!({ "question": question.id, "members": members, "agreed": agreed }))
+}

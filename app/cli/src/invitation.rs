@@ -1,0 +1,597 @@
+//! `muster invite` and `muster join`: creates tickets, and joins a workspace with one.
+//!
+//! The *verification words* (`words`) are derived from the workspace and the joining device. The joiner and the person
+//! who admits them compare the words to make sure that the right device is let in.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+    time::Duration,
+};
+
+use clap::ValueEnum;
+use muster_model::{
+    control::op::Role,
+    edit::Edit,
+    framework::Framework,
+    ids::{NodeId, WorkspaceId},
+    refusal::Refusal,
+    workspace::{ReviewState, Workspace},
+};
+use muster_sync::{
+    node::command::{
+        CommandError, CommandReply, InvitePreview, JoinByFile, NetworkMode, NodeCommand,
+        TicketOptions,
+    },
+    ticket::{self, Ticket},
+};
+use muster_system::local_time;
+use muster_view::text::{
+    advice::{self, english_refusal},
+    i18n::tr,
+    labels, news,
+};
+use qrcode::{
+    EcLevel, QrCode,
+    render::{svg, unicode::Dense1x2},
+};
+use serde_json::json;
+
+use super::{
+    failure::Failure,
+    files, find,
+    out::CliOutput,
+    session::{CliSession, unexpected_reply},
+    words,
+    workspace::device_name,
+};
+
+/// Maximum size of a ticket file, in bytes.
+const MAX_TICKET_FILE: u64 = 64 << 10;
+const HOUR_MS: u64 = 3_600_000;
+/// Maximum validity of a ticket: ten years.
+const MAX_VALIDITY_MS: u64 = 3650 * 24 * HOUR_MS;
+/// Delay before a message says that the command is waiting.
+const NOTICE_DELAY: Duration = Duration::from_millis(1_500);
+
+/// Role, as an argument.
+#[derive(Debug, Clone, Copy, ValueEnum)]
+pub(super) enum RoleArgument {
+    Observer,
+    Respondent,
+    Facilitator,
+    Owner,
+}
+
+impl From<RoleArgument> for Role {
+    fn from(role: RoleArgument) -> Self {
+        match role {
+            RoleArgument::Observer => Self::Observer,
+            RoleArgument::Respondent => Self::Respondent,
+            RoleArgument::Facilitator => Self::Facilitator,
+            RoleArgument::Owner => Self::Owner,
+        }
+    }
+}
+
+/// Make a ticket that lets a person join
+///
+/// The ticket is a secret. Each person who has it can join with its role until it is used up or expires.
+#[derive(Debug, clap::Args)]
+pub(super) struct InviteCommand {
+    /// Role of the person who joins with it
+    #[arg(long, value_enum, default_value = "respondent")]
+    role: RoleArgument,
+    /// Dimensions that they answer in the reviews that are open, by id or title; `all` for every dimension
+    #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
+    dimensions: Vec<String>,
+    /// Number of times that it can be used; with more than one, an owner approves each person
+    #[arg(long, default_value_t = 1, value_parser = parse_uses)]
+    uses: u32,
+    /// Validity period, such as 12h or 7d
+    #[arg(long, default_value = "7d", value_parser = parse_validity)]
+    expires: u64,
+    /// Note for yourself and other owners, such as the person's name
+    #[arg(long, default_value = "")]
+    note: String,
+    /// Create the ticket for another of your own devices
+    #[arg(long, conflicts_with_all = ["role", "dimensions"])]
+    own_device: bool,
+    /// Print it as a QR code too
+    #[arg(long)]
+    qr: bool,
+    /// Write the QR code to this SVG file
+    #[arg(long, value_name = "FILE")]
+    qr_svg: Option<PathBuf>,
+    /// Write the ticket to this file
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Overwrite existing files
+    #[arg(long)]
+    force: bool,
+    /// List the invitations instead
+    #[arg(long, conflicts_with_all = ["revoke", "own_device", "qr", "qr_svg", "out"])]
+    list: bool,
+    /// Revoke an invitation, by its id or the beginning of it
+    #[arg(long, alias = "take-back", value_name = "ID", conflicts_with_all = ["own_device", "qr", "qr_svg", "out"])]
+    revoke: Option<String>,
+}
+
+/// Parses the validity of a ticket, and returns it in milliseconds.
+fn parse_validity(text: &str) -> Result<u64, String> {
+    let ms = words::duration_ms(text).filter(|it| (HOUR_MS..=MAX_VALIDITY_MS).contains(it));
+    ms.ok_or_else(|| "use hours or days, like 12h or 7d".to_owned())
+}
+
+/// Parses the number of times that a ticket can be used.
+fn parse_uses(text: &str) -> Result<u32, String> {
+    let uses = text.parse().ok().filter(|it| (1..=1000).contains(it));
+    uses.ok_or_else(|| "a ticket works once or more often, up to 1000 times".to_owned())
+}
+
+impl InviteCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let synced = session.synced_workspace()?;
+        if self.list {
+            return list_invitations(&synced.workspace, out);
+        }
+        if let Some(wanted) = &self.revoke {
+            return revoke_invitation(session, &synced.workspace, wanted, out).await;
+        }
+        let workspace = synced.workspace.id;
+        let ticket = self.ticket_options(&synced.workspace)?;
+        // The output files are checked first. Otherwise a valid invitation could be created whose ticket is lost.
+        for path in self.out.iter().chain(&self.qr_svg) {
+            files::check_can_write(path, self.force.into())?;
+        }
+        let turns_network_on = synced.sync.mode == NetworkMode::Off && session.mode().is_none();
+        let mode = session.mode().unwrap_or(NetworkMode::Lan);
+        if synced.sync.mode == NetworkMode::Off && mode != NetworkMode::Off {
+            // The ticket contains this device's address, so the device goes online first. The mode is stored only once
+            // the ticket exists.
+            session.call_node(NodeCommand::GoOnline { workspace, mode }).await?;
+        }
+        super::network::wait_for_relay(session, workspace).await;
+        let reply = session.call_node(NodeCommand::MakeTicket { workspace, ticket }).await?;
+        let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
+        if turns_network_on {
+            session.call_node(NodeCommand::SetMode { workspace, mode: NetworkMode::Lan }).await?;
+            out.note(
+                "So that the ticket can be used, this workspace may use this network from now on. \
+                 `muster network off` undoes this.",
+            )?;
+        }
+        if !self.own_device {
+            note_former_members(&synced.workspace, out)?;
+        }
+        self.print_ticket(&ticket, out)
+    }
+
+    fn ticket_options(&self, workspace: &Workspace) -> Result<TicketOptions, Failure> {
+        Ok(TicketOptions {
+            role: self.role.into(),
+            own_device: self.own_device,
+            dimensions: find_dimensions(workspace, &self.dimensions)?,
+            uses: self.uses,
+            valid_ms: self.expires,
+            note: self.note.clone(),
+        })
+    }
+
+    fn print_ticket(&self, ticket: &Ticket, out: &mut CliOutput) -> Result<(), Failure> {
+        let text = ticket.to_string();
+        let too_long = |err: qrcode::types::QrError| {
+            Failure::failed(format!("The ticket does not fit a QR code: {err}"), "Use its text")
+        };
+        let code = || QrCode::with_error_correction_level(text.as_bytes(), EcLevel::L);
+        if let Some(path) = &self.out {
+            files::write_file(path, ticket.file_text().as_bytes(), self.force.into())?;
+            out.note(tr!("invite-saved", path = path.display().to_string()))?;
+        }
+        if let Some(path) = &self.qr_svg {
+            let picture = code().map_err(too_long)?.render::<svg::Color<'_>>().build();
+            files::write_file(path, picture.as_bytes(), self.force.into())?;
+            out.note(format!("The QR code is in {}", path.display()))?;
+        }
+        if self.qr && !out.is_json() {
+            out.line(code().map_err(too_long)?.render::<Dense1x2>().build())?;
+        }
+        let role = Role::from(self.role);
+        let needs_approval = !self.own_device && (role > Role::Respondent || self.uses > 1);
+        let permission = match (self.own_device, needs_approval) {
+            (true, _) => "join as a further device of yours".to_owned(),
+            (false, true) => format!("ask to join as {}", words::role(role)),
+            (false, false) => format!("join as {}", words::role(role)),
+        };
+        if self.out.is_none() {
+            out.line(&text)?;
+        }
+        let advice = match self.uses {
+            1 if needs_approval => "Give it to one person only. An owner compares the words with them and lets them in: \
+                                `muster members list` shows both."
+                .to_owned(),
+            1 => "Give it to one person only.".to_owned(),
+            n => format!("It works {n} times, and an owner lets each person in."),
+        };
+        out.note(format!("Whoever has this ticket can {permission}. {advice}"))?;
+        if ticket.hosts.is_empty() {
+            out.note("It names no device, so it works by file only: `muster join TICKET --me NAME --out FILE`.")?;
+        }
+        out.json(json!({ "ticket": text }))
+    }
+}
+
+/// Finds the dimensions that a new member is to answer in the open reviews, by id or title; `all` means every one. A
+/// dimension has to be in the framework of one of these reviews.
+pub(super) fn find_dimensions(
+    workspace: &Workspace,
+    wanted: &[String],
+) -> Result<Vec<NodeId>, Failure> {
+    if wanted.is_empty() {
+        return Ok(Vec::new());
+    }
+    let frameworks = open_frameworks(workspace)?;
+    let mut found: Vec<NodeId> = Vec::new();
+    for wanted in wanted {
+        let found_before = found.len();
+        let mut first_failure = None;
+        for framework in &frameworks {
+            match find::answered_parts(framework, wanted, find::dimension) {
+                Ok(parts) => found.extend(parts),
+                Err(failure) => first_failure = first_failure.or(Some(failure)),
+            }
+        }
+        if let Some(failure) = first_failure.filter(|_| found.len() == found_before) {
+            return Err(failure);
+        }
+    }
+    found.sort();
+    found.dedup();
+    Ok(found)
+}
+
+/// Returns the frameworks of the reviews that are open. New members can be assigned only there.
+fn open_frameworks(workspace: &Workspace) -> Result<Vec<&Framework>, Failure> {
+    let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+    let frameworks = open.map(|it| Ok(find::framework_of(workspace, it)?.as_ref()));
+    let frameworks: Vec<&Framework> = frameworks.collect::<Result<_, Failure>>()?;
+    if frameworks.is_empty() {
+        let remedy = "Open one first with `muster review open TITLE`. Or leave --dimensions out, and say later who \
+                      answers what: `muster assign NAME DIM`";
+        return Err(Failure::failed("No review is open, so nobody can be assigned yet", remedy));
+    }
+    Ok(frameworks)
+}
+
+fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let mut rows =
+        vec![["id", "role", "uses left", "expires", "for", ""].map(str::to_owned).into()];
+    let mut json = Vec::new();
+    for invite in workspace.invites.values() {
+        let state = if invite.revoked { "revoked" } else { "" };
+        rows.push(vec![
+            invite.id.short(),
+            words::role(invite.role).to_owned(),
+            invite.uses_left.to_string(),
+            local_time::format_minute(invite.expires),
+            invite.note.clone(),
+            state.to_owned(),
+        ]);
+        json.push(json!({
+            "id": invite.id, "role": invite.role, "uses_left": invite.uses_left,
+            "expires": invite.expires, "auto_admit": invite.auto_admit, "revoked": invite.revoked,
+            "note": invite.note, "dimensions": invite.dimensions, "by": invite.by,
+        }));
+    }
+    if json.is_empty() {
+        out.line("Nobody is invited.")?;
+    } else {
+        out.table(&rows)?;
+    }
+    out.json(json!({ "invites": json }))
+}
+
+async fn revoke_invitation(
+    session: &CliSession,
+    workspace: &Workspace,
+    wanted: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let invite = find::invite(workspace, wanted)?.id;
+    session.edit(workspace.id, Edit::RevokeInvite(invite)).await?;
+    out.line("The invitation is revoked")?;
+    out.json(json!({ "revoked": invite }))
+}
+
+/// Join a workspace with a ticket
+///
+/// Members can't see you before you join. --look shows what the ticket is for, without joining.
+#[derive(Debug, clap::Args)]
+pub(super) struct JoinCommand {
+    /// Ticket, a file that contains it, or - for standard input
+    #[arg(value_name = "TICKET|FILE|-")]
+    ticket: String,
+    /// Your name, as others will see it; not needed when adding another of your own devices
+    #[arg(long, value_name = "NAME")]
+    me: Option<String>,
+    /// Name of this device [default: the name of this computer]
+    #[arg(long, value_name = "NAME")]
+    device: Option<String>,
+    /// Show what the ticket is for, without joining
+    #[arg(long)]
+    look: bool,
+    /// Write a request to join to this file, for a member to accept; nothing goes over the network
+    #[arg(long, value_name = "FILE", conflicts_with = "look")]
+    out: Option<PathBuf>,
+    /// Overwrite the file if it exists
+    #[arg(long, requires = "out")]
+    force: bool,
+}
+
+impl JoinCommand {
+    /// Returns whether the command connects to another device.
+    pub(super) fn needs_network(&self) -> bool {
+        self.out.is_none()
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let ticket = read_ticket(&self.ticket)?;
+        if let Some(path) = &self.out {
+            return self.write_request(session, ticket, path, out).await;
+        }
+        if ticket.hosts.is_empty() {
+            let headline = "This ticket names no device, so it works by file only";
+            return Err(Failure::usage(
+                headline,
+                "Add --out FILE, and send the file to the inviter",
+            ));
+        }
+        let mode = match session.mode() {
+            Some(NetworkMode::Off) => {
+                return Err(super::network::refuse_offline("Joining"));
+            }
+            Some(mode) => mode,
+            None => ticket.required_mode(),
+        };
+        note_relays(&ticket, mode, out)?;
+        if self.look {
+            let command = NodeCommand::PreviewTicket { ticket, mode };
+            let reply = wait_for_reply(session.call_node(command), out).await?;
+            let CommandReply::Preview(preview) = reply else {
+                return Err(unexpected_reply(&reply));
+            };
+            return print_preview(&preview, out);
+        }
+        let name = self.me.clone().unwrap_or_default();
+        let device = self.device.unwrap_or_else(device_name);
+        let workspace = ticket.workspace;
+        let command = NodeCommand::Join { ticket, name, device, mode };
+        let reply = match wait_for_reply(session.call_node(command), out).await {
+            // Only the inviting device knows whether the ticket is for a new member, who needs a name.
+            Err(Failure::Command(CommandError::Ticket(why)))
+                if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
+            {
+                let headline = "This ticket brings in a new member, who needs a name";
+                return Err(Failure::usage(headline, "Add --me NAME"));
+            }
+            reply => reply.map_err(|it| explain_rejoining(session, workspace, it))?,
+        };
+        if let CommandReply::Joined { workspace } = reply {
+            return print_joined(session, workspace, self.me.as_deref(), out);
+        }
+        let CommandReply::AwaitingApproval { workspace, words } = reply else {
+            return Err(unexpected_reply(&reply));
+        };
+        out.json(json!({ "workspace": workspace, "joined": false, "words": words }))?;
+        let headline = format!("An owner must admit you first. Your words are: {words}");
+        let remedy = "Compare the words with the owner, then join again with the same ticket";
+        Err(Failure::decision(headline, remedy))
+    }
+
+    /// Writes a file with a request to join.
+    async fn write_request(
+        &self,
+        session: &CliSession,
+        ticket: Ticket,
+        path: &Path,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        files::check_can_write(path, self.force.into())?;
+        let name = self.me.clone().unwrap_or_default();
+        let device = self.device.clone().unwrap_or_else(device_name);
+        let workspace = ticket.workspace;
+        let request = NodeCommand::JoinByFile(JoinByFile::Request { ticket, name, device });
+        let reply = session.call_node(request).await;
+        let reply = reply.map_err(|it| explain_rejoining(session, workspace, it))?;
+        let CommandReply::JoinFile(request) = reply else { return Err(unexpected_reply(&reply)) };
+        let words = ticket::verification_words(request.workspace, &request.device);
+        files::write_file(path, &request.bytes.unwrap_or_default(), self.force.into())?;
+        let file = path.display();
+        out.line(format!("{file} asks to join. Send it to the person who invited you"))?;
+        out.note(format!(
+            "They answer with a bundle: `muster members accept {file}`. You are in once you run `muster bundle \
+             import BUNDLE` here. Your words are: {words}"
+        ))?;
+        if self.me.is_none() {
+            out.note("Without --me, only a ticket for a further device of yours is accepted.")?;
+        }
+        out.json(json!({
+            "workspace": request.workspace, "joined": false, "words": words, "file": path,
+        }))
+    }
+}
+
+/// Explains how to join as a new device if `failure` says that this device was removed or is a member already. Returns
+/// other errors unchanged.
+fn explain_rejoining(session: &CliSession, workspace: WorkspaceId, failure: Failure) -> Failure {
+    let Failure::Command(CommandError::Refused(
+        why @ (Refusal::DeviceWasRemoved | Refusal::MemberAlready),
+    )) = &failure
+    else {
+        return failure;
+    };
+    let node_state = session.node_state();
+    let name = node_state.workspaces.get(&workspace).map_or("", |it| it.workspace.name.as_str());
+    let (headline, purpose) = if *why == Refusal::DeviceWasRemoved {
+        let headline = format!("This device was removed from “{name}” and can't go on as it is");
+        (headline, "To come back as a new device")
+    } else {
+        let headline = labels::capitalize(tr!("explain-refusal-member-already"));
+        (
+            headline,
+            "`muster sync` fetches what this device still lacks. If you were removed and invited back, come back as a \
+             new device",
+        )
+    };
+    let remedy = format!(
+        "{purpose}: save your answers with `muster answers export answers.csv`, run `muster workspace remove \"{name}\" \
+         --yes`, repeat this command, and import them again with `muster answers import answers.csv`"
+    );
+    Failure::failed(headline, remedy)
+}
+
+/// Warns that a removed member who joins with this ticket would count as a new person, and names the removed members.
+fn note_former_members(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let former = workspace.members.values().filter(|it| it.removed.is_some() && !it.guest);
+    let names: Vec<&str> = former.map(|it| it.name.as_str()).collect();
+    if names.is_empty() {
+        return Ok(());
+    }
+    out.note(format!(
+        "With this ticket, a former member ({}) would count as another person. `muster members reinvite NAME` brings \
+         them back with their answers",
+        names.join(", ")
+    ))
+}
+
+/// Names the relay or relays that packets go through, if they may leave this network.
+fn note_relays(ticket: &Ticket, mode: NetworkMode, out: &mut CliOutput) -> Result<(), Failure> {
+    match (mode, &ticket.relay) {
+        (NetworkMode::Relay, Some(relay)) => {
+            out.note(format!("The ticket leads through the inviter's own relay, {}", relay.url))
+        }
+        (NetworkMode::Public, _) => {
+            out.note("The ticket leads through the public relays of the company number 0")
+        }
+        (NetworkMode::Off | NetworkMode::Lan | NetworkMode::Loopback | NetworkMode::Relay, _) => {
+            Ok(())
+        }
+    }
+}
+
+/// Waits for the reply, and prints a notice if it takes longer than [`NOTICE_DELAY`].
+async fn wait_for_reply(
+    request: impl Future<Output = Result<CommandReply, Failure>>,
+    out: &mut CliOutput,
+) -> Result<CommandReply, Failure> {
+    tokio::pin!(request);
+    tokio::select! {
+        reply = &mut request => return reply,
+        () = tokio::time::sleep(NOTICE_DELAY) => {}
+    }
+    out.note("No device has responded yet; retrying for up to ten seconds")?;
+    request.await
+}
+
+/// Prints the joined workspace. `given_name` is the name from `--me`.
+fn print_joined(
+    session: &CliSession,
+    id: WorkspaceId,
+    given_name: Option<&str>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let joined = session.node_state().workspaces.get(&id).map(Arc::clone);
+    let workspace = joined.as_ref().map(|it| &it.workspace);
+    let name = workspace.map_or_else(String::new, |it| it.name.clone());
+    let role = workspace.and_then(|it| it.my_role());
+    if let Some(workspace) = workspace {
+        out.line(describe_joined(workspace))?;
+    }
+    let me = workspace.and_then(|it| it.own_member()).map(|it| it.name.as_str());
+    if let (Some(me), Some(given_name)) = (me, given_name.map(str::trim))
+        && me != given_name
+    {
+        out.note(format!(
+            "The ticket is for a further device of {me}; the name {given_name} isn't used."
+        ))?;
+    }
+    if joined.as_ref().is_some_and(|it| it.sync.mode == NetworkMode::Lan) {
+        out.note(
+            "So that your answers reach the others, this workspace may use this network from now on. \
+             `muster network off` undoes this.",
+        )?;
+    }
+    out.json(json!({ "workspace": id, "name": name, "role": role, "joined": true }))
+}
+
+/// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
+/// answers.
+pub(super) fn describe_joined(workspace: &Workspace) -> String {
+    let role = workspace.my_role().map(words::role);
+    let as_role = role.map_or_else(String::new, |it| format!(" as {it}"));
+    let missed = news::describe_missed_assignment(workspace, workspace.device);
+    let missed = missed.map_or_else(String::new, |it| format!("\n{it}"));
+    format!("You joined “{}”{as_role}{missed}", workspace.name)
+}
+
+fn print_preview(preview: &InvitePreview, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("Workspace: {}", preview.workspace))?;
+    out.line(format!("Invited by: {}", preview.inviter))?;
+    out.line(format!("You would be: {}", words::role(preview.role)))?;
+    if !preview.dimensions.is_empty() {
+        out.line(format!("You would answer: {}", preview.dimensions.join(", ")))?;
+    }
+    out.line(format!("Words to compare: {}", preview.words))?;
+    if !preview.auto_admit {
+        out.line("An owner decides whether to admit you.")?;
+    }
+    out.json(preview)
+}
+
+/// Takes a ticket as text, from a file or from standard input.
+fn read_ticket(given: &str) -> Result<Ticket, Failure> {
+    if given == "-" {
+        return find_ticket(&files::read_stdin(MAX_TICKET_FILE)?);
+    }
+    let path = Path::new(given);
+    if path.is_file() {
+        return find_ticket(&files::read_file(path, MAX_TICKET_FILE)?);
+    }
+    // An argument with a file extension is a mistyped path: a ticket has no dot, unless it is part of a link.
+    if path.extension().is_some() && !given.contains("://") {
+        let headline = tr!("files-no-file", path = given);
+        return Err(Failure::failed(headline, "Give the path of the ticket, or the ticket itself"));
+    }
+    find_ticket(given.as_bytes())
+}
+
+/// Finds the ticket in a text, such as a mail: the whole text, or the first word that is a ticket.
+fn find_ticket(bytes: &[u8]) -> Result<Ticket, Failure> {
+    let text = String::from_utf8_lossy(bytes);
+    let as_ticket = text.parse();
+    let found =
+        as_ticket.or_else(|err| text.split_whitespace().find_map(|it| it.parse().ok()).ok_or(err));
+    found.map_err(|err| Failure::Failed(advice::on_ticket(err)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_ticket_lasts_hours_or_days() {
+        assert_eq!(parse_validity("12h"), Ok(12 * HOUR_MS));
+        assert_eq!(parse_validity("7d"), Ok(7 * 24 * HOUR_MS));
+        for invalid in ["", "7", "d", "0d", "-1d", "99999d", "7w", "1.5h"] {
+            assert!(parse_validity(invalid).is_err(), "{invalid}");
+        }
+    }
+}

@@ -1,0 +1,588 @@
+//! The command line, with one file per group of commands.
+//!
+//! `main` parses the arguments. Most commands then run in a `CliSession`: the opened data directory, with the workspace
+//! and the review that the options name. Without a command, the window opens.
+//!
+//! Exit codes: 0 done · 1 failed, one sentence on standard error, nothing changed · 2 not understood ·
+//! 3 a person has to decide first.
+
+mod action;
+mod answer;
+mod ask;
+mod assessment;
+mod board;
+mod bundle;
+mod clock_check;
+mod conflicts;
+mod correct;
+mod demo;
+mod evidence;
+mod examples;
+mod exercise;
+mod export;
+mod failure;
+mod files;
+mod find;
+mod framework;
+mod gaps;
+mod guest;
+mod guide;
+mod health;
+mod history;
+mod invitation;
+mod language;
+mod log;
+mod man;
+mod network;
+mod out;
+mod people;
+mod remedies;
+mod report;
+mod restore;
+mod result;
+mod review;
+mod room;
+mod serve;
+mod session;
+mod sign;
+mod sites;
+mod target;
+mod window;
+mod words;
+mod workspace;
+mod xray;
+
+use std::{
+    ffi::OsString,
+    net::IpAddr,
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
+
+use clap::{
+    CommandFactory as _, FromArgMatches as _, Parser, Subcommand,
+    error::{ContextKind, ErrorKind},
+};
+use muster_sync::{
+    bundle::Passphrase,
+    node::command::{NetworkMode, NodeOptions},
+};
+
+use self::session::CliSession;
+pub use self::{
+    failure::Failure,
+    out::{CliOutput, OutputFormat},
+    window::{Window, WindowFailure},
+};
+use muster_system::installation;
+use muster_view::text::{advice::english_refusal, screen::Screen};
+
+/// Assess the maturity of a security programme together, offline, without a server.
+///
+/// Without a command the window opens; `muster FILE` opens a ticket, bundle, request or framework in it. Every command
+/// works beside a running window on the same data directory. The window and `serve` see a new workspace at their next
+/// start.
+#[derive(Debug, Parser)]
+#[command(name = "muster", version, after_long_help = AFTER_HELP)]
+pub struct CliArgs {
+    #[command(flatten)]
+    globals: GlobalOptions,
+    #[command(subcommand)]
+    command: Option<CliCommand>,
+    /// File to open in the window.
+    #[arg(skip)]
+    file: Option<PathBuf>,
+}
+
+const AFTER_HELP: &str = "\
+How to name things:
+  question   its id, its reference, or a unique suffix of either
+  level      the id, the label or the number of an option
+  member     the name, any word of it, or the beginning of name or id; `me` is yourself
+  dimension  the id, or the beginning of id or title
+  target     a level as above, or a tier of the dimension by id or name
+  action     the beginning of id or title
+  review     the title, any word of it, or the id; without --review the one opened last that is not closed
+
+For machines: --json prints one object, always with \"format\": 1. New keys may come; a key never changes its \
+meaning within a format. Numbers that decide are exact decimals or fractions, as text. `result --json` has tier, \
+tier_id, provisional {worst, best} or null, coverage {answered, applicable, assigned, people}, dimensions \
+[{id, title, tier, tier_id, score, n, provisional, …}], measures, explanation, stale [{question, what, every_days, \
+last, overdue}], framework {id, version, hash}, fingerprint, sealed.
+
+Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first.
+Muster prints no colours of its own; help obeys NO_COLOR.";
+
+/// Network use of a command.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum NetworkNeed {
+    /// The command connects to other devices.
+    Network,
+    /// The command reads and writes on this device only.
+    NoNetwork,
+}
+
+/// Consent of the user to a step that a command takes only if it is confirmed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum UserConsent {
+    /// The user added the option that confirms the step, such as `--yes`.
+    Given,
+    /// The option is missing.
+    Missing,
+}
+
+impl From<bool> for UserConsent {
+    fn from(yes: bool) -> Self {
+        if yes { Self::Given } else { Self::Missing }
+    }
+}
+
+/// Options that every command accepts.
+#[derive(Debug, Clone, clap::Args)]
+#[command(next_help_heading = "Options of every command")]
+pub struct GlobalOptions {
+    /// Folder of the workspaces
+    #[arg(
+        long,
+        global = true,
+        value_name = "DIR",
+        help = "Folder of the workspaces [env: MUSTER_DATA_DIR] [default: your user's data directory]"
+    )]
+    data_dir: Option<PathBuf>,
+    /// Workspace, by name or id; needed if there are several
+    #[arg(long, global = true, value_name = "NAME|ID")]
+    workspace: Option<String>,
+    /// Review, by title or id [default: the latest one that is not closed]
+    #[arg(long, global = true, value_name = "TITLE|ID")]
+    review: Option<String>,
+    /// Print one JSON object
+    #[arg(long, global = true)]
+    json: bool,
+    /// Do not use the network in this run
+    #[arg(long, global = true, conflicts_with = "bind")]
+    offline: bool,
+    /// Exchange only with programs on this computer (127.0.0.1)
+    #[arg(long, global = true, value_name = "127.0.0.1", value_parser = parse_loopback)]
+    bind: Option<IpAddr>,
+    /// Read the passphrase of a protected workspace from standard input
+    #[arg(long, global = true, value_name = "-", value_parser = files::parse_stdin_mark)]
+    unlock: Option<String>,
+    /// File with the passphrase of a protected workspace
+    #[arg(
+        long,
+        global = true,
+        value_name = "FILE",
+        conflicts_with = "unlock",
+        help = "File with the passphrase of a protected workspace [env: MUSTER_PASSPHRASE_FILE]"
+    )]
+    passphrase_file: Option<PathBuf>,
+    /// Print what is exchanged with other devices to standard error
+    #[arg(short, long, global = true)]
+    verbose: bool,
+}
+
+/// Reads a path from the environment. Clap's own `env` would name the option in every usage line.
+fn path_from_env(name: &str) -> Option<PathBuf> {
+    std::env::var_os(name).filter(|it| !it.is_empty()).map(PathBuf::from)
+}
+
+fn parse_loopback(text: &str) -> Result<IpAddr, String> {
+    let message =
+        || "only 127.0.0.1 can be bound to; to use this network, leave --bind out".to_owned();
+    let address: IpAddr = text.parse().map_err(|_not_an_address| message())?;
+    if address.is_loopback() { Ok(address) } else { Err(message()) }
+}
+
+impl GlobalOptions {
+    /// Returns the network mode for this run, if an option overrides those of the workspaces.
+    fn mode(&self) -> Option<NetworkMode> {
+        if self.offline {
+            Some(NetworkMode::Off)
+        } else {
+            self.bind.map(|_loopback| NetworkMode::Loopback)
+        }
+    }
+
+    /// Returns the passphrase of protected workspaces, if one was given.
+    fn passphrase(&self) -> Result<Option<Passphrase>, Failure> {
+        if self.unlock.is_some() {
+            return files::read_passphrase().map(Some);
+        }
+        let file = self.passphrase_file.clone();
+        let file = file.or_else(|| path_from_env("MUSTER_PASSPHRASE_FILE"));
+        file.map(|path| files::read_passphrase_file(&path)).transpose()
+    }
+
+    /// Returns the folder of the workspaces: as given, from the environment, or the user's own.
+    fn data_dir(&self) -> Result<PathBuf, Failure> {
+        let chosen = self.data_dir.clone().or_else(|| path_from_env("MUSTER_DATA_DIR"));
+        files::data_dir(chosen.as_deref())
+    }
+
+    /// Returns the options of the node that opens the data directory.
+    fn node_options(&self, need: NetworkNeed) -> Result<NodeOptions, Failure> {
+        let data_dir = self.data_dir()?;
+        let network = need == NetworkNeed::Network && !self.offline;
+        Ok(NodeOptions { data_dir, mode: self.mode(), network, describe_refusal: english_refusal })
+    }
+}
+
+#[derive(Debug, Subcommand)]
+enum CliCommand {
+    Demo(demo::DemoCommand),
+    #[command(flatten)]
+    Data(DataCommand),
+    Doctor(health::DoctorCommand),
+    Guide(guide::GuideCommand),
+    /// Print completions for a shell
+    Completions {
+        /// Name of the shell
+        shell: clap_complete::Shell,
+    },
+    /// Print the manual page: `muster man | man -l -`
+    Man,
+}
+
+/// Commands that work on a data directory.
+///
+/// A command takes its help text from the doc comment of its argument struct. A group of commands takes it from the
+/// variant here, because clap ignores the doc comments of enums.
+#[derive(Debug, Subcommand)]
+enum DataCommand {
+    /// Create, list, show or remove workspaces
+    #[command(subcommand)]
+    Workspace(workspace::WorkspaceCommand),
+    Invite(invitation::InviteCommand),
+    Join(invitation::JoinCommand),
+    Restore(restore::RestoreCommand),
+    /// List members and join requests; change roles, remove people, approve and revoke devices
+    #[command(subcommand)]
+    Members(people::MembersCommand),
+    Assign(people::AssignCommand),
+    /// Inspect frameworks: built-in ones, those in use, and packs on disk
+    #[command(subcommand)]
+    Framework(framework::FrameworkCommand),
+    /// Apply a framework to a scope
+    #[command(subcommand)]
+    Assessment(assessment::AssessmentCommand),
+    /// Open, follow, reveal and close reviews
+    #[command(subcommand)]
+    Review(review::ReviewCommand),
+    Answer(answer::AnswerCommand),
+    Ask(ask::AskCommand),
+    /// Import answers from sheets and mails, or write yours to a sheet
+    #[command(subcommand)]
+    Answers(answer::sheet::AnswersCommand),
+    /// Add files and links to answers, list them, and open them
+    ///
+    /// Files are encrypted and synced with the workspace. Only members who can read the answer can open it.
+    #[command(subcommand)]
+    Evidence(evidence::EvidenceCommand),
+    Room(room::RoomCommand),
+    Submit(review::SubmitCommand),
+    Agree(board::AgreeCommand),
+    Comment(board::CommentCommand),
+    Result(result::ResultCommand),
+    Xray(xray::XrayCommand),
+    Sign(sign::SignCommand),
+    Report(report::ReportCommand),
+    Lift(result::lift::LiftCommand),
+    Compare(result::compare::CompareCommand),
+    /// Compare many sites: each sends a card with its result to headquarters
+    #[command(subcommand)]
+    Sites(sites::SitesCommand),
+    Target(target::TargetCommand),
+    Gaps(gaps::GapsCommand),
+    /// Plan actions, each with an owner, due date, effort, impact and status
+    #[command(subcommand)]
+    Action(action::ActionCommand),
+    /// Run a tabletop exercise, and mark answers as tested by it
+    #[command(subcommand)]
+    Exercise(exercise::ExerciseCommand),
+    Disagreement(result::disagreement::DisagreementCommand),
+    Conflicts(conflicts::ConflictsCommand),
+    Sync(network::SyncCommand),
+    Serve(serve::ServeCommand),
+    Address(network::AddressCommand),
+    Network(network::mode::NetworkCommand),
+    Log(log::LogCommand),
+    /// Exchange changes by file, for example on a USB stick or by mail
+    ///
+    /// A bundle is encrypted for the devices of the members or with a passphrase, so it can travel openly. Importing it
+    /// replaces nothing, and importing it twice changes nothing.
+    #[command(subcommand)]
+    Bundle(bundle::BundleCommand),
+    Export(export::ExportCommand),
+    History(history::HistoryCommand),
+    Verify(health::VerifyCommand),
+}
+
+/// Returns the command line with examples in every help text.
+fn build_command() -> clap::Command {
+    examples::add_examples(CliArgs::command())
+}
+
+/// Parses `muster FILE`: the last argument is an existing file, and there is no command.
+fn parse_file(args: &[OsString]) -> Option<CliArgs> {
+    let (file, others) = args.split_last()?;
+    let file = std::path::absolute(file).ok().filter(|it| it.is_file())?;
+    let args = CliArgs::try_parse_from(others).ok().filter(|it| it.command.is_none())?;
+    Some(CliArgs { file: Some(file), ..args })
+}
+
+/// Returns the error for `muster FILE` if the file doesn't exist. No command has a dot in its name.
+fn missing_file(args: &[OsString], err: &clap::Error) -> Option<clap::Error> {
+    let file = Path::new(args.last()?);
+    let is_unknown =
+        err.get(ContextKind::InvalidSubcommand).is_some_and(|it| *file == *it.to_string());
+    let message = format!("there is no file {}\n", file.display());
+    (is_unknown && file.extension().is_some()).then(|| clap::Error::raw(ErrorKind::Io, message))
+}
+
+/// Parses the arguments. A group without a subcommand runs its `list`: `muster members` is `muster members list`.
+fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
+    let try_parse = |args: &[OsString]| {
+        build_command().try_get_matches_from(args).and_then(|it| CliArgs::from_arg_matches(&it))
+    };
+    let err = match try_parse(args) {
+        Ok(parsed) => return Ok(parsed),
+        Err(err) => err,
+    };
+    let is_group_alone = matches!(
+        err.kind(),
+        ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
+    );
+    if is_group_alone && let Ok(listing) = try_parse(&[args, &["list".into()]].concat()) {
+        return Ok(listing);
+    }
+    parse_file(args).ok_or_else(|| missing_file(args, &err).unwrap_or(err))
+}
+
+/// Runs the program and returns its exit code.
+pub fn main(args: impl Iterator<Item = OsString>, window: &dyn Window) -> ExitCode {
+    if let Some(code) = installation::restart_if_portable() {
+        return code;
+    }
+    let args = match parse(&args.collect::<Vec<_>>()) {
+        Ok(args) => args,
+        Err(err) => {
+            // If help can't be printed, there is no way to report it.
+            drop(err.print());
+            return ExitCode::from(u8::try_from(err.exit_code()).unwrap_or(2));
+        }
+    };
+    let format = if args.globals.json { OutputFormat::Json } else { OutputFormat::Text };
+    let mut out = CliOutput::standard(format);
+    let new_data_dir = args.globals.data_dir().ok().filter(|_| creates_data(args.command.as_ref()));
+    let code = match run_command(args, window, &mut out) {
+        Ok(()) => 0,
+        Err(failure) => {
+            let failure =
+                new_data_dir.and_then(|it| files::unwritable_stick(&it)).unwrap_or(failure);
+            // If the failure can't be printed, the exit code still reports it.
+            drop(out.print_failure(&failure));
+            failure.exit_code()
+        }
+    };
+    ExitCode::from(code)
+}
+
+/// Returns whether `command` may be the first to write to the data directory.
+fn creates_data(command: Option<&CliCommand>) -> bool {
+    use DataCommand::{Join, Restore, Workspace};
+    matches!(
+        command,
+        Some(CliCommand::Demo(_) | CliCommand::Data(Workspace(_) | Join(_) | Restore(_)))
+    )
+}
+
+fn run_command(args: CliArgs, window: &dyn Window, out: &mut CliOutput) -> Result<(), Failure> {
+    let CliArgs { globals, command, file } = args;
+    let Some(command) = command else {
+        return window::open_window(window, &globals, None, file.as_deref());
+    };
+    let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
+    let result = runtime.block_on(dispatch_command(command, &globals, window, out));
+    runtime.shutdown_timeout(std::time::Duration::from_millis(200));
+    match result? {
+        NextAction::Nothing => Ok(()),
+        NextAction::Window(data_dir) => {
+            // The other devices of the example don't run any more, so the window needs no network.
+            let globals =
+                GlobalOptions { data_dir: Some(data_dir), bind: None, offline: true, ..globals };
+            window::open_window(window, &globals, Some(Screen::Results), None)
+        }
+    }
+}
+
+/// Step that follows a finished command.
+enum NextAction {
+    /// The program ends.
+    Nothing,
+    /// The window opens on this data directory.
+    Window(PathBuf),
+}
+
+fn print_completions(shell: clap_complete::Shell, out: &mut CliOutput) -> Result<(), Failure> {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut CliArgs::command(), "muster", &mut script);
+    out.raw(&script)
+}
+
+/// Runs a command, and returns what follows it.
+async fn dispatch_command(
+    command: CliCommand,
+    globals: &GlobalOptions,
+    window: &dyn Window,
+    out: &mut CliOutput,
+) -> Result<NextAction, Failure> {
+    match command {
+        CliCommand::Completions { shell } => print_completions(shell, out)?,
+        CliCommand::Man => {
+            out.raw(man::write_manual(build_command(), &window.shortcuts()).as_bytes())?
+        }
+        CliCommand::Demo(demo) => {
+            return Ok(demo.run(out).await?.map_or(NextAction::Nothing, NextAction::Window));
+        }
+        CliCommand::Doctor(doctor) => doctor.run(globals, &window.missing_scripts(), out).await?,
+        CliCommand::Guide(guide) => guide.run(out)?,
+        CliCommand::Data(DataCommand::Framework(command)) if command.needs_no_workspace() => {
+            command.run(None, out)?;
+        }
+        CliCommand::Data(DataCommand::Verify(health::VerifyCommand { file: Some(file) })) => {
+            report::verify_report(&file, out)?;
+        }
+        CliCommand::Data(command) => run_data_command(command, globals, out).await?,
+    }
+    Ok(NextAction::Nothing)
+}
+
+/// Runs a command on the data directory. Also prints what the user has to know about the data: repairs, the removal of
+/// this device, and changes that turned out too late to count.
+async fn run_data_command(
+    command: DataCommand,
+    globals: &GlobalOptions,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let session = CliSession::open(globals, command.network_need()).await?;
+    let initial_repairs = session.repair_notices();
+    for notice in initial_repairs.iter().chain(&session.removal_warning()) {
+        out.note(notice)?;
+    }
+    let state_before = command.receives_changes().then(|| session.node_state());
+    let result = tokio::select! {
+        result = command.run(&session, out) => result,
+        never = session.print_events_if_verbose() => match never {},
+    };
+    if let Some(state_before) = state_before {
+        for sentence in session.new_late_changes(&state_before) {
+            out.note(sentence)?;
+        }
+    }
+    // The log is read only when a command changes data, so damage may have been found and repaired since.
+    for notice in session.repair_notices().iter().filter(|it| !initial_repairs.contains(it)) {
+        out.note(notice)?;
+    }
+    session.close().await;
+    result
+}
+
+impl DataCommand {
+    fn network_need(&self) -> NetworkNeed {
+        let needs_network = matches!(self, Self::Members(command) if command.needs_network())
+            || matches!(self, Self::Serve(command) if command.needs_network())
+            || matches!(self, Self::Join(command) if command.needs_network())
+            || matches!(self, Self::Restore(command) if command.needs_network())
+            || matches!(self, Self::Room(_) | Self::Invite(_) | Self::Sync(_) | Self::Address(_));
+        if needs_network { NetworkNeed::Network } else { NetworkNeed::NoNetwork }
+    }
+
+    /// Returns whether the command receives changes of other devices while it runs.
+    fn receives_changes(&self) -> bool {
+        self.network_need() == NetworkNeed::Network || matches!(self, Self::Bundle(_))
+    }
+
+    async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+        match self {
+            Self::Workspace(command) => command.run(session, out).await,
+            Self::Invite(command) => command.run(session, out).await,
+            Self::Join(command) => command.run(session, out).await,
+            Self::Restore(command) => command.run(session, out).await,
+            Self::Members(command) => command.run(session, out).await,
+            Self::Assign(command) => command.run(session, out).await,
+            Self::Framework(command) => command.run(Some(session), out),
+            Self::Assessment(command) => command.run(session, out).await,
+            Self::Review(command) => command.run(session, out).await,
+            Self::Answer(command) => command.run(session, out).await,
+            Self::Ask(command) => command.run(session, out).await,
+            Self::Answers(command) => command.run(session, out).await,
+            Self::Evidence(command) => command.run(session, out).await,
+            Self::Room(command) => command.run(session, out).await,
+            Self::Submit(command) => command.run(session, out).await,
+            Self::Agree(command) => command.run(session, out).await,
+            Self::Comment(command) => command.run(session, out).await,
+            Self::Result(command) => command.run(session, out).await,
+            Self::Xray(command) => command.run(session, out),
+            Self::Sign(command) => command.run(session, out).await,
+            Self::Report(command) => command.run(session, out).await,
+            Self::Lift(command) => command.run(session, out),
+            Self::Compare(command) => command.run(session, out),
+            Self::Sites(command) => command.run(session, out).await,
+            Self::Target(command) => command.run(session, out).await,
+            Self::Gaps(command) => command.run(session, out),
+            Self::Action(command) => command.run(session, out).await,
+            Self::Exercise(command) => command.run(session, out).await,
+            Self::Disagreement(command) => command.run(session, out),
+            Self::Conflicts(command) => command.run(session, out).await,
+            Self::Sync(command) => command.run(session, out).await,
+            Self::Serve(command) => command.run(session, out).await,
+            Self::Address(command) => command.run(session, out).await,
+            Self::Network(command) => command.run(session, out).await,
+            Self::Log(command) => command.run(session, out),
+            Self::Bundle(command) => command.run(session, out).await,
+            Self::Export(command) => command.run(session, out).await,
+            Self::History(command) => command.run(session, out).await,
+            Self::Verify(command) => command.run(session, out).await,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_command_and_option_is_well_formed() {
+        CliArgs::command().debug_assert();
+    }
+
+    #[test]
+    fn a_group_without_a_subcommand_runs_its_list_command() {
+        let parsed = |line: &str| {
+            let words: Vec<OsString> = line.split(' ').map(OsString::from).collect();
+            parse(&words).map(|it| format!("{:?}", it.command))
+        };
+        for group in
+            ["workspace", "members", "review", "action", "evidence", "exercise", "framework"]
+        {
+            let group_alone = parsed(&format!("muster {group}")).unwrap();
+            assert_eq!(group_alone, parsed(&format!("muster {group} list")).unwrap());
+        }
+        assert!(parsed("muster bundle").is_err(), "there is no list of bundles");
+    }
+
+    #[test]
+    fn an_existing_file_in_place_of_a_command_is_opened() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("ben.ticket");
+        let parsed = |args: &[&str]| {
+            let args = ["muster"].iter().chain(args).map(OsString::from);
+            parse(&args.chain([file.clone().into()]).collect::<Vec<_>>())
+        };
+        assert!(parsed(&[]).is_err(), "there is no such file");
+        std::fs::write(&file, "").unwrap();
+        assert_eq!(parsed(&["--data-dir", "ben"]).unwrap().file.as_ref(), Some(&file));
+        assert_eq!(parsed(&["join", "--me", "Ben"]).unwrap().file, None);
+        assert!(parsed(&["members"]).is_err(), "there is a command");
+    }
+}

@@ -1,0 +1,285 @@
+//! `muster sync` and `muster address`: exchange with other devices. `muster network` is in `mode`.
+
+pub(super) mod mode;
+
+use std::time::Duration;
+
+use muster_model::{
+    ids::{DeviceId, WorkspaceId},
+    workspace::{Member, Workspace},
+};
+use muster_sync::node::{
+    command::{CommandReply, DeviceAddress, NetworkMode, NodeCommand, SyncSummary},
+    state::SyncedWorkspace,
+};
+use muster_view::text::{advice, i18n::tr};
+use serde_json::json;
+
+use super::{
+    UserConsent,
+    failure::Failure,
+    out::CliOutput,
+    session::{CliSession, unexpected_reply},
+    words,
+    workspace::sync_status,
+};
+
+/// Maximum number of checks whether this device is connected to a relay.
+const MAX_RELAY_CHECKS: u32 = 60;
+/// Time between two such checks.
+const RELAY_CHECK_INTERVAL: Duration = Duration::from_millis(100);
+
+/// Exchange with all reachable devices now
+///
+/// If no network mode was chosen yet, the network is on while this command runs: the local network, or this machine
+/// only with --bind 127.0.0.1. A network that was switched off with `muster network off` stays off, unless --once is
+/// given.
+#[derive(Debug, clap::Args)]
+pub(super) struct SyncCommand {
+    /// Stop when nothing is left to exchange. This is the default; the option exists for older scripts
+    #[arg(long)]
+    until_idle: bool,
+    /// Maximum time to wait for others, like 30s or 5m
+    #[arg(long = "for", value_name = "TIME", default_value = "30s", value_parser = parse_timeout)]
+    timeout_ms: u64,
+    /// Address of another device, as `muster address` prints it there; can be repeated
+    #[arg(long, value_name = "ADDRESS")]
+    to: Vec<String>,
+    /// Sync now even if the network is switched off
+    #[arg(long)]
+    once: bool,
+}
+
+/// Parses a timeout, and returns it in milliseconds: from one second to a day.
+pub(super) fn parse_timeout(text: &str) -> Result<u64, String> {
+    let ms = words::duration_ms(text).filter(|it| (1_000..=86_400_000).contains(it));
+    ms.ok_or_else(|| "use seconds, minutes or hours, like 30s, 5m or 1h".to_owned())
+}
+
+impl SyncCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let to = parse_addresses(&self.to)?;
+        let before = session.synced_workspace()?;
+        let workspace = before.workspace.id;
+        let dialled_endpoints: Vec<[u8; 32]> = to.iter().map(|it| it.endpoint).collect();
+        let remedy = "To exchange this once, add --once. `muster network lan` switches it on";
+        go_online(session, workspace, self.once.into(), remedy).await?;
+        let devices = before.workspace.members.values().flat_map(Member::own_devices);
+        if to.is_empty() && devices.count() < 2 {
+            let remedy = "`muster invite` brings in a colleague, or another device of yours";
+            return Err(Failure::failed("No other device is in this workspace yet", remedy));
+        }
+        let summary = self.exchange(session, workspace, to).await?;
+        let synced = session.synced_workspace()?;
+        let names: Vec<String> =
+            summary.reached.iter().map(|it| device_owner(&synced.workspace, *it)).collect();
+        if !names.is_empty() {
+            let (received, sent) = (summary.received, summary.sent);
+            out.line(format!("Reached {}: {received} came, {sent} went", names.join(", ")))?;
+        }
+        out.line(sync_status(&synced))?;
+        out.json(json!({
+            "received": summary.received, "sent": summary.sent, "reached": summary.reached, "names": names,
+            "idle": summary.idle, "only_here": synced.sync.only_here,
+        }))?;
+        if let Some(rejection) = find_rejection(&synced, &dialled_endpoints) {
+            // A peer may reject this device only because it hasn't received its admission yet. That is no error if the
+            // user didn't dial that peer and another peer has all changes.
+            let is_up_to_date = |it: &DeviceId| {
+                let peer = synced.sync.peers.get(it);
+                peer.is_some_and(|it| it.has_everything && it.last_disconnect.is_none())
+            };
+            let has_exchanged =
+                summary.reached.iter().any(|it| *it != rejection.device && is_up_to_date(it));
+            if rejection.was_dialled || !has_exchanged {
+                return Err(Failure::Failed(rejection.advice));
+            }
+            out.note(rejection.advice.headline)?;
+        }
+        if names.is_empty() {
+            return Err(no_exchange(&synced.workspace, &dialled_endpoints));
+        }
+        // On a bad line, a connection can end in an orderly way before anything was sent.
+        let has_failed_to_send = summary.sent == 0 && synced.sync.only_here > 0;
+        if !summary.idle || has_failed_to_send {
+            return Err(Failure::Failed(advice::on_unfinished_sync(&synced.workspace, &summary)));
+        }
+        Ok(())
+    }
+
+    async fn exchange(
+        &self,
+        session: &CliSession,
+        workspace: WorkspaceId,
+        to: Vec<DeviceAddress>,
+    ) -> Result<SyncSummary, Failure> {
+        for address in to {
+            session.call_node(NodeCommand::Dial { workspace, address }).await?;
+        }
+        let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: self.timeout_ms };
+        let reply = session.call_node(command).await?;
+        let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
+        Ok(summary)
+    }
+}
+
+/// Returns the error for a `sync` that exchanged with no device.
+fn no_exchange(workspace: &Workspace, dialled_endpoints: &[[u8; 32]]) -> Failure {
+    let is_known = |endpoint: &[u8; 32]| {
+        workspace.members.values().flat_map(|it| &it.devices).any(|it| it.endpoint == *endpoint)
+    };
+    if workspace.me.is_some() && !dialled_endpoints.iter().all(is_known) {
+        let remedy = "If its owner joined after your last exchange, first sync with the member who invited you, or \
+                      import a bundle that any member wrote with `muster bundle export`";
+        return Failure::failed(
+            "The device at that address doesn't belong to a known member",
+            remedy,
+        );
+    }
+    let remedy =
+        "Ask a colleague to run `muster serve`, or give the address of their device with --to";
+    Failure::failed(tr!("shell-nobody-reached"), remedy)
+}
+
+pub(super) fn parse_addresses(texts: &[String]) -> Result<Vec<DeviceAddress>, Failure> {
+    let parse =
+        |text: &String| text.parse().map_err(|err| Failure::Usage(advice::on_address(&err)));
+    texts.iter().map(parse).collect()
+}
+
+/// Peer that refused to exchange with this device.
+struct PeerRejection {
+    device: DeviceId,
+    /// Whether the user gave the address of this peer.
+    was_dialled: bool,
+    advice: advice::Advice,
+}
+
+/// Returns a peer that refused this device since the command began, preferably one that the user dialled. The log of
+/// exchanges isn't used, because it records the same refusal only once an hour.
+fn find_rejection(
+    synced: &SyncedWorkspace,
+    dialled_endpoints: &[[u8; 32]],
+) -> Option<PeerRejection> {
+    let was_dialled = |device: DeviceId| {
+        let mut cards = synced.workspace.members.values().flat_map(|it| &it.devices);
+        cards.any(|it| it.device == device && dialled_endpoints.contains(&it.endpoint))
+    };
+    let rejections = synced.sync.peers.iter().filter_map(|(device, peer)| {
+        Some((*device, was_dialled(*device), peer.last_disconnect.as_ref()?))
+    });
+    let (device, was_dialled, reason) =
+        rejections.max_by_key(|(_, was_dialled, _)| *was_dialled)?;
+    let whose = format!("{}'s device", device_owner(&synced.workspace, device));
+    Some(PeerRejection { device, was_dialled, advice: advice::on_disconnect(&whose, reason) })
+}
+
+/// Switches the network on while this command runs, if it is off. The mode of the workspace isn't changed. If the user
+/// had switched the network off explicitly, this needs their `consent`; without it the command fails with `remedy` as
+/// advice.
+pub(super) async fn go_online(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    consent: UserConsent,
+    remedy: &str,
+) -> Result<(), Failure> {
+    if session.mode() == Some(NetworkMode::Off) {
+        return Err(refuse_offline("Exchanging changes"));
+    }
+    let synced = session.synced_workspace()?;
+    if synced.sync.mode == NetworkMode::Off {
+        if synced.sync.is_mode_chosen && consent == UserConsent::Missing {
+            let headline = format!("The network of “{}” is switched off", synced.workspace.name);
+            return Err(Failure::decision(headline, remedy));
+        }
+        let mode = session.mode().unwrap_or(NetworkMode::Lan);
+        session.call_node(NodeCommand::GoOnline { workspace, mode }).await?;
+    }
+    Ok(())
+}
+
+/// Returns the error for an activity that needs the network although `--offline` is given, such as “Joining”.
+pub(super) fn refuse_offline(activity: &str) -> Failure {
+    Failure::failed(
+        format!("{activity} needs the network, and --offline switches it off"),
+        "Leave --offline out",
+    )
+}
+
+/// Waits up to a few seconds for the connection to a public relay. Until then, devices in other networks can't reach
+/// this one.
+pub(super) async fn wait_for_relay(session: &CliSession, workspace: WorkspaceId) {
+    for _ in 0..MAX_RELAY_CHECKS {
+        let node_state = session.node_state();
+        let Some(synced) = node_state.workspaces.get(&workspace) else { return };
+        // Without an address, the network isn't running, and no relay will be found.
+        let is_done_waiting = synced.sync.address.as_ref().is_none_or(|it| it.relay.is_some());
+        if synced.sync.mode != NetworkMode::Public || is_done_waiting {
+            return;
+        }
+        tokio::time::sleep(RELAY_CHECK_INTERVAL).await;
+    }
+}
+
+/// Returns the name of the device's owner.
+pub(super) fn device_owner(workspace: &Workspace, device: DeviceId) -> String {
+    let member =
+        workspace.members.values().find(|it| it.devices.iter().any(|it| it.device == device));
+    member.map_or_else(|| device.short(), |it| it.name.clone())
+}
+
+/// Show where other devices can reach this one
+///
+/// Others connect with `muster sync --to ADDRESS` while this device is online.
+#[derive(Debug, clap::Args)]
+pub(super) struct AddressCommand;
+
+impl AddressCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let workspace = session.synced_workspace()?.workspace.id;
+        wait_for_relay(session, workspace).await;
+        let address = show_address(session, workspace, out).await?;
+        out.note(format!(
+            "An owner who lost every device comes back with the recovery code, while `muster serve` runs here:\n\
+             muster restore {address}"
+        ))
+    }
+}
+
+/// Prints and returns the address of this device.
+pub(super) async fn show_address(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    out: &mut CliOutput,
+) -> Result<DeviceAddress, Failure> {
+    let reply = session.call_node(NodeCommand::Address { workspace }).await?;
+    let CommandReply::Address(address) = reply else { return Err(unexpected_reply(&reply)) };
+    out.line(&address)?;
+    let (sockets, relay) = (&address.sockets, &address.relay);
+    out.json(json!({ "address": address.to_string(), "sockets": sockets, "relay": relay }))?;
+    Ok(address)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_timeout_is_given_in_seconds_minutes_or_hours() {
+        assert_eq!(parse_timeout("30s"), Ok(30_000));
+        assert_eq!(parse_timeout("30"), Ok(30_000));
+        assert_eq!(parse_timeout("5m"), Ok(300_000));
+        assert_eq!(parse_timeout("1h"), Ok(3_600_000));
+        for invalid in ["", "s", "0s", "-1s", "2d", "99999999s"] {
+            assert!(parse_timeout(invalid).is_err(), "{invalid}");
+        }
+    }
+}

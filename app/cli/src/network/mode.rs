@@ -1,0 +1,167 @@
+//! `muster network`: shows and sets the network mode, which limits the devices that this one can reach.
+
+use clap::ValueEnum;
+use muster_model::ids::WorkspaceId;
+use muster_sync::{
+    net,
+    node::command::{NetworkMode, NodeCommand, Relay, RelayToken, RelayUrl},
+};
+use muster_view::text::{advice, network_mode};
+use serde_json::json;
+
+use crate::{UserConsent, failure::Failure, files, out::CliOutput, session::CliSession, words};
+
+/// Maximum length of a token, in bytes.
+const MAX_TOKEN: u64 = 4096;
+
+/// Network mode, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum ModeArgument {
+    /// No network: exchange by file only
+    Off,
+    /// This network: devices nearby, and addresses that you type or that are in tickets
+    Lan,
+    /// This network, and devices elsewhere through a relay that your organisation runs
+    Relay,
+    /// This network, and devices elsewhere through the public relays of iroh's makers
+    Public,
+    /// This machine only
+    Loopback,
+}
+
+/// Show or set the network mode: which networks this workspace may use
+///
+/// Nothing leaves this machine before you invite, join, sync or switch the network on.
+///
+/// Your organisation can run a relay of its own: iroh's relay server (`cargo install iroh-relay --features server`), at
+/// an address that all devices reach. The operator of a relay learns the keys and internet addresses of the devices,
+/// and when they exchange how much. The operator can't read or change anything.
+#[derive(Debug, clap::Args)]
+pub(crate) struct NetworkCommand {
+    /// Network that this workspace may use from now on
+    mode: Option<ModeArgument>,
+    /// Address of the relay, for `relay` [default: the last one]
+    #[arg(value_name = "URL")]
+    url: Option<String>,
+    /// Token for the relay, from standard input: `--token -`
+    #[arg(long, value_name = "-", requires = "url")]
+    token: Option<String>,
+    /// Accept that the public relays learn addresses, times and amounts of data
+    #[arg(long)]
+    yes: bool,
+}
+
+impl NetworkCommand {
+    pub(crate) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let workspace = session.synced_workspace()?.workspace.id;
+        if self.url.is_some() && self.mode != Some(ModeArgument::Relay) {
+            let headline = "Only a relay of your own has an address";
+            return Err(Failure::usage(headline, "Use `muster network relay URL`"));
+        }
+        match self.mode {
+            None => {}
+            Some(ModeArgument::Relay) => self.use_relay(session, workspace, out).await?,
+            Some(ModeArgument::Public) => {
+                confirm_public_relays(session, workspace, self.yes.into())?;
+                set_mode(session, workspace, NetworkMode::Public).await?;
+            }
+            Some(ModeArgument::Off) => set_mode(session, workspace, NetworkMode::Off).await?,
+            Some(ModeArgument::Lan) => set_mode(session, workspace, NetworkMode::Lan).await?,
+            Some(ModeArgument::Loopback) => {
+                set_mode(session, workspace, NetworkMode::Loopback).await?;
+            }
+        }
+        show_mode(session, workspace, out)
+    }
+
+    async fn use_relay(
+        &self,
+        session: &CliSession,
+        workspace: WorkspaceId,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let Some(url) = &self.url else {
+            return set_mode(session, workspace, NetworkMode::Relay).await;
+        };
+        let to_failure = |err| Failure::Usage(advice::on_relay(err));
+        let url: RelayUrl = url.parse().map_err(to_failure)?;
+        let token = self
+            .read_token()?
+            .map(|it| it.parse::<RelayToken>().map_err(to_failure))
+            .transpose()?;
+        if url.is_unencrypted() && token.is_some() {
+            out.note(network_mode::unencrypted_relay())?;
+        }
+        let relay = Some(Relay { url, token });
+        session.call_node(NodeCommand::SetRelay { workspace, relay }).await?;
+        Ok(())
+    }
+
+    fn read_token(&self) -> Result<Option<String>, Failure> {
+        match self.token.as_deref() {
+            None => Ok(None),
+            Some("-") => {
+                let bytes = files::read_stdin(MAX_TOKEN)?;
+                Ok(Some(String::from_utf8_lossy(&bytes).trim().to_owned()))
+            }
+            Some(_) => Err(Failure::usage(
+                "A token on the command line stays in its history",
+                "Use `--token -`, and give it on standard input",
+            )),
+        }
+    }
+}
+
+async fn set_mode(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    mode: NetworkMode,
+) -> Result<(), Failure> {
+    session.call_node(NodeCommand::SetMode { workspace, mode }).await?;
+    Ok(())
+}
+
+/// Asks for consent to public relays, and explains what they learn, unless the workspace uses them already.
+fn confirm_public_relays(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    consent: UserConsent,
+) -> Result<(), Failure> {
+    let node_state = session.node_state();
+    let current_mode = node_state.workspaces.get(&workspace).map(|it| it.sync.mode);
+    if consent == UserConsent::Given || current_mode == Some(NetworkMode::Public) {
+        return Ok(());
+    }
+    let headline = format!("{} {}", network_mode::public_relays(), network_mode::relay_learns());
+    Err(Failure::decision(headline, "To use them, run `muster network public --yes`"))
+}
+
+fn show_mode(
+    session: &CliSession,
+    workspace: WorkspaceId,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let node_state = session.node_state();
+    let Some(synced) = node_state.workspaces.get(&workspace) else { return Ok(()) };
+    let (mode, relay) = (synced.sync.mode, synced.sync.relay.as_ref());
+    let used_relays: Vec<RelayUrl> = match (mode, relay) {
+        (NetworkMode::Relay, Some(relay)) => vec![relay.url.clone()],
+        (NetworkMode::Public, _) => net::public_relays().into_iter().collect(),
+        (NetworkMode::Off | NetworkMode::Lan | NetworkMode::Loopback | NetworkMode::Relay, _) => {
+            Vec::new()
+        }
+    };
+    out.line(words::mode(mode))?;
+    for url in &used_relays {
+        out.line(format!("  {url}"))?;
+    }
+    if !used_relays.is_empty() {
+        out.note(network_mode::relay_learns())?;
+    }
+    let relay = relay.map(|it| json!({ "url": it.url, "has_token": it.token.is_some() }));
+    out.json(json!({ "workspace": workspace, "mode": mode, "relay": relay, "relays": used_relays }))
+}

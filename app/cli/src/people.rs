@@ -1,0 +1,528 @@
+//! `muster members` and `muster assign`: the people in a workspace, and the questions that they answer.
+
+mod accept;
+mod access;
+
+use clap::Subcommand;
+use muster_model::{
+    edit::{Edit, GuestEdit},
+    ids::NodeId,
+    names::is_same_name,
+    time::Timestamp,
+    workspace::{JoinRequest, Member, Workspace},
+};
+use muster_sync::{node::state::SyncedWorkspace, ticket};
+use muster_system::local_time;
+use muster_view::text::{explain, i18n::tr, marked_devices, recording, remarks};
+use serde_json::{Value, json};
+
+use super::{
+    correct,
+    failure::Failure,
+    find,
+    invitation::{self, RoleArgument},
+    out::CliOutput,
+    restore::CodeOption,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum MembersCommand {
+    /// List members and join requests
+    List,
+    /// Add a guest: a person who doesn't use Muster, and whose answers you record
+    ///
+    /// Record them with `muster answer QUESTION LEVEL --for NAME`. A guest counts like any other member; the
+    /// disagreement map and reports say how each answer came. Strict reviews have no guests. A guest who was removed
+    /// comes back with their answers.
+    Add {
+        /// Name of the guest
+        name: String,
+        /// Dimensions they answer in every open review, by id or title; `all` for every dimension
+        #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
+        dimensions: Vec<String>,
+    },
+    Accept(accept::AcceptCommand),
+    /// Decline a join request
+    Refuse {
+        /// The name they gave, or the beginning of their device's id
+        who: String,
+    },
+    /// Give a member another role
+    Role {
+        /// Member: a name, or the beginning of a name or id
+        who: String,
+        /// New role
+        #[arg(value_enum)]
+        role: RoleArgument,
+        /// Confirm that the member becomes an owner
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Correct the name of a member
+    ///
+    /// Members can correct their own name; facilitators and owners can correct any name. Signed and closed
+    /// reviews keep the former name, and so does `muster history`.
+    Rename {
+        /// Member: `me`, a name, any word of it, or the beginning of an id
+        who: String,
+        /// New name
+        name: String,
+    },
+    /// Rename one of your devices
+    #[command(allow_missing_positional = true)]
+    RenameDevice {
+        /// Current name, or the beginning of name or id [default: this device]
+        #[arg(value_name = "DEVICE")]
+        which: Option<String>,
+        /// New name
+        #[arg(value_name = "NAME")]
+        name: String,
+    },
+    /// Set the team of a member; some frameworks count each team as one respondent
+    Team {
+        /// Member: a name, or the beginning of a name or id
+        who: String,
+        /// Name of the team
+        #[arg(required_unless_present = "clear", conflicts_with = "clear")]
+        team: Option<String>,
+        /// Remove them from their team
+        #[arg(long)]
+        clear: bool,
+    },
+    /// Remove a member with all their devices, or leave (`me`)
+    Remove {
+        /// Member: the full name, or the id
+        who: String,
+        /// Also take their answers out of reviews that are neither signed nor closed; reports say so. This works for
+        /// a member who is removed already
+        #[arg(long)]
+        with_answers: bool,
+        /// Remove without asking
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Revoke a device that is lost, stolen or no longer used
+    RevokeDevice {
+        /// Its full name or id, or its owner if they have only one
+        device: String,
+        /// Revoke without asking
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Create a ticket for a member who lost all their devices, so they can rejoin with their answers
+    ///
+    /// This is also how a guest begins to use Muster: they join with the ticket, keep the answers that were recorded for
+    /// them, and answer on their own device from then on.
+    Reinvite {
+        /// Member: a name, or the beginning of a name or id
+        who: String,
+        /// Write the ticket to this file instead of printing it
+        #[arg(long, value_name = "FILE")]
+        out: Option<std::path::PathBuf>,
+        /// Overwrite the file if it exists
+        #[arg(long, requires = "out")]
+        force: bool,
+    },
+    /// Reactivate an invitation that was revoked or whose author has left
+    RenewInvite {
+        /// The beginning of its id, as `muster invite --list` shows it
+        invite: String,
+    },
+    /// Approve a device that another member admitted for you, or that presented a replaced recovery code
+    ///
+    /// An owner can admit a device for any member, and could keep it. Until you approve such a device on an earlier one
+    /// of yours, reports say who admitted it, and it can't read your answers in strict reviews.
+    Approve {
+        /// Its name, or the beginning of its id
+        device: String,
+        /// Approve it, after you compared the verification words
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Become an owner with the recovery code
+    ///
+    /// This is for a device that is in the workspace. On a new device, use `muster restore`.
+    Recover {
+        #[command(flatten)]
+        code: CodeOption,
+    },
+}
+
+impl MembersCommand {
+    /// Returns whether the command connects to another device.
+    pub(super) fn needs_network(&self) -> bool {
+        match self {
+            Self::Reinvite { .. } | Self::Remove { .. } | Self::RevokeDevice { .. } => true,
+            Self::List
+            | Self::Approve { .. }
+            | Self::Recover { .. }
+            | Self::Add { .. }
+            | Self::RenewInvite { .. }
+            | Self::Accept(_)
+            | Self::Refuse { .. }
+            | Self::Role { .. }
+            | Self::Rename { .. }
+            | Self::RenameDevice { .. }
+            | Self::Team { .. } => false,
+        }
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::List => {
+                let synced = session.synced_workspace()?;
+                list_members(&synced, out)
+            }
+            Self::Add { name, dimensions } => add_guest(session, &name, &dimensions, out).await,
+            Self::Accept(accept) => accept.run(session, out).await,
+            Self::Refuse { who } => {
+                let synced = session.synced_workspace()?;
+                let request = find::request(&synced.workspace, &who)?;
+                let (device, name) =
+                    (request.card.device, synced.workspace.requester_name(request));
+                session.edit(synced.workspace.id, Edit::Refuse(device)).await?;
+                out.line(format!("{name} is turned down"))?;
+                out.json(json!({ "refused": device, "name": name }))
+            }
+            Self::Role { who, role, yes } => {
+                access::set_role(session, &who, role.into(), yes.into(), out).await
+            }
+            Self::Rename { who, name } => correct::rename_member(session, &who, &name, out).await,
+            Self::RenameDevice { which, name } => {
+                correct::rename_device(session, which.as_deref(), &name, out).await
+            }
+            Self::Team { who, team, .. } => {
+                set_team(session, &who, team.unwrap_or_default(), out).await
+            }
+            Self::Remove { who, with_answers: true, yes } => {
+                access::remove_with_answers(session, &who, yes.into(), out).await
+            }
+            Self::Remove { who, with_answers: false, yes } => {
+                access::remove_member(session, &who, yes.into(), out).await
+            }
+            Self::RevokeDevice { device, yes } => {
+                access::revoke_device(session, &device, yes.into(), out).await
+            }
+            Self::Reinvite { who, out: file, force } => {
+                access::reinvite_member(session, &who, file.as_deref(), force.into(), out).await
+            }
+            Self::RenewInvite { invite } => access::renew_invite(session, &invite, out).await,
+            Self::Approve { device, yes } => {
+                access::approve_device(session, &device, yes.into(), out).await
+            }
+            Self::Recover { code } => access::recover_ownership(session, &code, out).await,
+        }
+    }
+}
+
+async fn add_guest(
+    session: &CliSession,
+    name: &str,
+    dimensions: &[String],
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let before = session.synced_workspace()?;
+    let dimensions = invitation::find_dimensions(&before.workspace, dimensions)?;
+    let edit = GuestEdit::Add { name: name.to_owned(), dimensions };
+    session.edit(before.workspace.id, Edit::Guest(edit)).await?;
+    let synced = session.synced_workspace()?;
+    let entry_before = |it: &&Member| before.workspace.members.get(&it.id);
+    let is_added = |it: &&Member| {
+        it.guest && it.removed.is_none() && entry_before(it).is_none_or(|it| it.removed.is_some())
+    };
+    let Some(guest) = synced.workspace.members.values().find(is_added) else {
+        return out.line(format!("{} is a guest now", name.trim()));
+    };
+    let name = &guest.name;
+    let command = format!("`muster answer QUESTION LEVEL --for \"{name}\"`");
+    if entry_before(&guest).is_some() {
+        out.line(format!("{name} is a guest again, with the earlier answers: {command}"))?;
+        out.note(format!(
+            "Is it another {name}? Remove this one, and add the other with a surname or department."
+        ))?;
+    } else {
+        out.line(format!("{name} is a guest now: {command}"))?;
+    }
+    warn_of_namesakes(&synced.workspace).iter().try_for_each(|it| out.note(it))?;
+    out.json(json!({ "member": guest.id, "name": name }))
+}
+
+async fn set_team(
+    session: &CliSession,
+    who: &str,
+    team: String,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.synced_workspace()?;
+    let member = find::member(&synced.workspace, who)?;
+    let (id, team) = (member.id, team.trim().to_owned());
+    session.edit(synced.workspace.id, Edit::SetTeam { member: id, team: team.clone() }).await?;
+    out.line(if team.is_empty() {
+        format!("{} is in no team any more", member.name)
+    } else {
+        format!("{} is in the team “{team}”", member.name)
+    })?;
+    if !synced.workspace.frameworks.values().any(|it| it.counts_teams()) {
+        out.line(tr!("people-teams-no-count"))?;
+    }
+    out.json(json!({ "member": id, "team": (!team.is_empty()).then_some(team) }))
+}
+
+fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let workspace = &synced.workspace;
+    let mut all: Vec<_> = workspace.members.values().collect();
+    all.sort_by_key(|it| it.seniority);
+    let has_teams = all.iter().any(|it| it.team_name().is_some());
+    let mut header: Vec<String> =
+        ["name", "id", "role", "devices", "seen"].map(str::to_owned).into();
+    header.extend(has_teams.then(|| "team".to_owned()));
+    let mut rows = vec![header];
+    let mut json = Vec::new();
+    for member in all {
+        let mut peers = synced.sync.peers.values().filter(|it| it.member == member.id);
+        let online = peers.clone().any(|it| it.online);
+        let last_seen = peers.clone().filter_map(|it| it.last_seen).max();
+        let has_everything = peers.any(|it| it.has_everything);
+        let is_me = workspace.me == Some(member.id);
+        let presence = if online {
+            "here now".to_owned()
+        } else {
+            describe_absence(workspace, member, last_seen)
+        };
+        let presence = if is_me { "this is you".to_owned() } else { presence };
+        let presence = explain_removal(workspace, member).unwrap_or(presence);
+        let mut devices: Vec<&str> = member.own_devices().map(|it| it.name.as_str()).collect();
+        devices.extend(member.guest.then_some("guest"));
+        let mut row = vec![
+            member.name.clone(),
+            member.id.short(),
+            words::role(member.role).to_owned(),
+            devices.join(", "),
+            presence,
+        ];
+        row.extend(has_teams.then(|| describe_team(workspace, member)));
+        rows.push(row);
+        let devices: Vec<Value> =
+            member.devices.iter().map(|it| json!({ "id": it.device, "name": it.name })).collect();
+        let mut member_json = json!({
+            "id": member.id, "name": member.name, "role": member.role, "devices": devices, "me": is_me,
+            "guest": member.guest, "online": online, "last_seen": last_seen, "has_everything": has_everything,
+        });
+        if let (Some(removed), Value::Object(fields)) = (member.removed, &mut member_json) {
+            fields.insert("removed".to_owned(), json!({ "at": removed.at, "by": removed.by }));
+        }
+        if let (false, Value::Object(fields)) = (member.teams.is_empty(), &mut member_json) {
+            fields.insert("team".to_owned(), json!(member.team_name()));
+            let conflicting_teams =
+                member.conflicting_teams().map(|it| json!({ "team": it.name, "by": it.by }));
+            fields.insert("conflicting_teams".to_owned(), conflicting_teams.collect());
+        }
+        json.push(member_json);
+    }
+    out.table(&rows)?;
+    let exceeded = explain::describe_exceeded_invitations(workspace);
+    for note in warn_of_namesakes(workspace).into_iter().chain(exceeded) {
+        out.line(note)?;
+    }
+    let waiting = list_requests(workspace, out)?;
+    let marked = list_marked_devices(workspace, out)?;
+    out.json(json!({ "members": json, "requests": waiting, "marked_devices": marked }))
+}
+
+/// Describes a member who isn't connected now.
+fn describe_absence(
+    workspace: &Workspace,
+    member: &Member,
+    last_seen: Option<Timestamp>,
+) -> String {
+    match last_seen {
+        Some(at) => local_time::format_minute(at),
+        None if member.guest => recording::describe_recorders(workspace, member),
+        None => "never from this device".to_owned(),
+    }
+}
+
+/// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
+/// marked ones as JSON.
+fn list_marked_devices(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+    let mut own = workspace.own_member().into_iter().flat_map(Member::own_devices);
+    let has_approver = own.any(|it| !workspace.marks.contains_key(&it.device));
+    let mut json = Vec::new();
+    for (device, mark) in &workspace.marks {
+        let text =
+            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it));
+        if *device == workspace.device && has_approver {
+            out.line(format!(
+                "{text}. It is this one, and its verification words are: {}",
+                ticket::verification_words(workspace.id, device)
+            ))?;
+        } else if *device == workspace.device {
+            out.line(format!("{text}. It is this one"))?;
+        } else if !workspace.may_approve(device) {
+            out.line(&text)?;
+        }
+        json.push(json!({ "device": device, "member": mark.member, "other_holder": mark.other_holder(), "text": text }));
+    }
+    for it in marked_devices::devices_to_approve(workspace) {
+        out.line(format!("\n{}. Its words: {}", it.description, it.words))?;
+        out.line(format!("  {} `muster members approve {} --yes`", it.advice, it.id.short()))?;
+    }
+    Ok(json)
+}
+
+/// Prints the requests to join with their verification words, and returns them as JSON.
+fn list_requests(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value>, Failure> {
+    let mut waiting = Vec::new();
+    for request in workspace.requests.values() {
+        let (name, device) = (workspace.requester_name(request), request.card.device);
+        let words = ticket::verification_words(workspace.id, &device);
+        out.line(format!("\n{}", describe_request(workspace, request)))?;
+        out.line(format!("  If it does: `muster members accept {}`", device.short()))?;
+        waiting.push(json!({ "name": name, "device": device, "at": request.at, "words": words }));
+    }
+    Ok(waiting)
+}
+
+/// Describes a request to join, with its verification words.
+fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
+    let invite = workspace.invites.get(&request.invite);
+    let role = match invite.map(|it| (it.member, it.role)) {
+        Some((Some(_), _)) => " with a new device".to_owned(),
+        Some((None, role)) => format!(" as {}", words::role(role)),
+        None => String::new(),
+    };
+    let name = workspace.requester_name(request);
+    let words = ticket::verification_words(workspace.id, &request.card.device);
+    format!("{name} asks to be let in{role}. Their device shows: {words}")
+}
+
+/// Returns a warning for each name that several members have, and for names that look alike.
+pub(super) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
+    let current_members: Vec<&Member> =
+        workspace.members.values().filter(|it| it.removed.is_none()).collect();
+    let mut warnings = Vec::new();
+    for member in &current_members {
+        let mut namesakes =
+            current_members.iter().filter(|it| is_same_name(&it.name, &member.name));
+        let n = namesakes.clone().count();
+        // The warning is about all of them, so it is given for the first one only.
+        if n > 1 && namesakes.next().is_some_and(|it| it.id == member.id) {
+            let (name, id) = (&member.name, member.id.short());
+            warnings.push(format!(
+                "{n} members are called {name}. Tell them apart: `muster members rename {id} NAME`"
+            ));
+        }
+    }
+    let lookalikes = workspace.lookalikes(|it| it.removed.is_none());
+    for (earlier, later) in
+        lookalikes.into_iter().filter(|it| !is_same_name(&it.0.name, &it.1.name))
+    {
+        let (sentence, id) = (remarks::describe_lookalike(earlier, later), later.id.short());
+        warnings.push(format!("{sentence}. Tell them apart: `muster members rename {id} NAME`"));
+    }
+    warnings
+}
+
+/// Explains why a person is no longer a member; `None` for members.
+fn explain_removal(workspace: &Workspace, member: &Member) -> Option<String> {
+    let it = member.removed?;
+    Some(if it.by == member.id {
+        format!("left {}", local_time::local_day(it.at))
+    } else {
+        format!(
+            "removed by {} on {}",
+            words::member(workspace, it.by),
+            local_time::local_day(it.at)
+        )
+    })
+}
+
+/// Returns the team of a member, followed by any other teams that were set for them concurrently.
+fn describe_team(workspace: &Workspace, member: &Member) -> String {
+    let mut text = member.team_name().unwrap_or("-").to_owned();
+    for it in member.conflicting_teams() {
+        let name = if it.name.is_empty() { "none" } else { &it.name };
+        text = format!("{text}; at the same time {name} by {}", words::member(workspace, it.by));
+    }
+    text
+}
+
+/// Assign dimensions or questions to a member
+///
+/// This applies to the open review, or to the one named with --review.
+#[derive(Debug, clap::Args)]
+pub(super) struct AssignCommand {
+    /// Member: a name, or the beginning of a name or id; `me` is yourself
+    #[arg(required_unless_present = "list")]
+    member: Option<String>,
+    /// Dimensions or questions; `all` for every dimension
+    #[arg(value_name = "DIM", required_unless_present = "list")]
+    places: Vec<String>,
+    /// Remove these assignments instead
+    #[arg(long)]
+    remove: bool,
+    /// List the assignments instead, of all members or of one
+    #[arg(long, conflicts_with_all = ["remove", "places"])]
+    list: bool,
+}
+
+impl AssignCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.context()?;
+        let member = self.member.as_deref().map(|it| find::member(context.workspace(), it));
+        let member = match member.transpose()? {
+            Some(member) if !self.list => member,
+            only => return list_assignments(&context, only, out),
+        };
+        let mut nodes: Vec<NodeId> = Vec::new();
+        for wanted in &self.places {
+            nodes.extend(find::answered_parts(&context.framework, wanted, find::place)?);
+        }
+        nodes.sort();
+        nodes.dedup();
+        let n = nodes.len();
+        let (add, remove) = if self.remove { (Vec::new(), nodes) } else { (nodes, Vec::new()) };
+        let edit = Edit::Assign { review: context.review.id, member: member.id, add, remove };
+        let saved = session.edit(context.workspace().id, edit).await?;
+        let verb = if self.remove { "no longer answers" } else { "answers" };
+        let what = words::count(n, "part", "parts");
+        let title = words::review(context.workspace(), &context.review);
+        out.line(format!("{} {verb} {what} of {title}", member.name))?;
+        out.json(json!({ "member": member.id, "review": context.review.id, "saved": saved }))
+    }
+}
+
+fn list_assignments(
+    context: &ReviewContext,
+    only: Option<&Member>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut rows = vec![["member", "answers", "questions"].map(str::to_owned).into()];
+    let mut json = Vec::new();
+    let mut members = find::respondents(context.workspace());
+    members.retain(|it| only.is_none_or(|only| only.id == it.id));
+    for member in members {
+        let questions = context.review.questions_of(&context.framework, member.id).len();
+        let places = context.review.assignments.get(&member.id);
+        let ids: Vec<&NodeId> = places.into_iter().flatten().collect();
+        let names: Vec<String> = ids
+            .iter()
+            .filter_map(|it| context.framework.node(it))
+            .map(|it| words::node(&context.framework, it))
+            .collect();
+        rows.push(vec![member.name.clone(), names.join(", "), questions.to_string()]);
+        json.push(json!({ "member": member.id, "name": member.name, "nodes": ids, "questions": questions }));
+    }
+    out.table(&rows)?;
+    out.json(json!({ "review": context.review.id, "assignments": json }))
+}

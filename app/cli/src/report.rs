@@ -1,0 +1,343 @@
+//! `muster report`: writes a report of a review to a file.
+
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use clap::{ArgGroup, ValueEnum};
+use muster_model::workspace::Workspace;
+use muster_report::{
+    EmptySections, PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions,
+    ReportSection,
+    final_export::{self, FinalExportError},
+    logo::Logo,
+    template::ReportTemplate,
+    template_folder,
+};
+use muster_view::text::{i18n::tr, labels};
+use serde_json::json;
+
+use super::{
+    failure::Failure, files, language::LanguageOption, out::CliOutput, session::CliSession,
+};
+
+/// Format of a report, as an argument.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum ReportFormatArgument {
+    Pdf,
+    Html,
+    Docx,
+    Pptx,
+    Xlsx,
+    Csv,
+    Json,
+    Md,
+}
+
+impl ReportFormatArgument {
+    fn report_format(self) -> ReportFormat {
+        match self {
+            Self::Pdf => ReportFormat::Pdf,
+            Self::Html => ReportFormat::Html,
+            Self::Docx => ReportFormat::Docx,
+            Self::Pptx => ReportFormat::Pptx,
+            Self::Xlsx => ReportFormat::Xlsx,
+            Self::Csv => ReportFormat::Csv,
+            Self::Json => ReportFormat::Json,
+            Self::Md => ReportFormat::Markdown,
+        }
+    }
+}
+
+/// Write a report: PDF, HTML, Word, PowerPoint, Excel, CSV, JSON or Markdown
+///
+/// The same review with the same options gives the same file, byte for byte. Until every requested signature is there,
+/// each page is marked as a draft. Before the reveal of a blind review, its report has only your own answers.
+///
+/// PowerPoint gets slides for the board: the tier and its reason, the current and previous scores of the dimensions in
+/// a chart that can be edited, disagreements, three gaps, and the plan. The speaker notes name the sources, and have
+/// the full text of whatever was too long for a slide.
+///
+/// Sections can be chosen for PDF, HTML, Word, Markdown and Excel, which has a sheet or two for each. CSV and JSON hold
+/// all answers. Answers in Excel and CSV can be imported again with `muster answers import`.
+#[derive(Debug, clap::Args)]
+#[command(group(ArgGroup::new("naming").args(["names", "roles", "anonymous"])))]
+pub(super) struct ReportCommand {
+    /// Format of the file [default: by the extension of --out]
+    #[arg(long, value_enum)]
+    format: Option<ReportFormatArgument>,
+    /// File to write, or - for standard output
+    #[arg(long, value_name = "FILE|-", required_unless_present = "write_template")]
+    out: Option<PathBuf>,
+    /// Show people by name (the default)
+    #[arg(long)]
+    names: bool,
+    /// Show people by role
+    #[arg(long)]
+    roles: bool,
+    /// Leave out all names, also in texts
+    #[arg(long)]
+    anonymous: bool,
+    #[command(flatten)]
+    language: LanguageOption,
+    /// Sections: summary, result, gaps, actions, trend, disagreement, agreed, answers, comments, benchmarks,
+    /// people, devices, method, sign-off [default: all but devices]
+    #[arg(long, value_name = "SECTION,…", value_delimiter = ',')]
+    sections: Vec<ReportSection>,
+    /// One page for the board: tier, reason, three gaps, three actions, trend
+    #[arg(long, conflicts_with = "sections")]
+    summary: bool,
+    /// Your logo for the first page, a PNG or JPEG
+    #[arg(long, value_name = "FILE")]
+    logo: Option<PathBuf>,
+    /// Your own template: a PowerPoint file whose design the slides use, or a folder with report.typ for PDF,
+    /// report.css for HTML and slides.pptx for PowerPoint, with pictures and fonts [default: the folder `template` in
+    /// the data directory, if it is there]
+    #[arg(long, value_name = "FILE|FOLDER")]
+    template: Option<PathBuf>,
+    /// Use the template that ships with Muster
+    #[arg(long, conflicts_with = "template")]
+    without_template: bool,
+    /// Write the template that ships with Muster to a folder, where you can change it, and make no report
+    #[arg(long, value_name = "FOLDER", conflicts_with_all = ["out", "template", "without_template"])]
+    write_template: Option<PathBuf>,
+    /// Overwrite the file if it exists
+    #[arg(long)]
+    force: bool,
+}
+
+impl ReportCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let Some(file) = &self.out else { return self.write_template(out) };
+        let format = self.chosen_format(file)?;
+        let options = ReportOptions {
+            template: self.find_template(session)?.map(Arc::new),
+            ..self.options()?
+        };
+        let to_stdout = file.as_os_str() == "-";
+        if !to_stdout {
+            // This is checked first, because making the report can take minutes.
+            files::check_can_write(file, self.force.into())?;
+        }
+        let context = session.context()?;
+        let source = muster_report::ReportSource {
+            workspace: context.workspace(),
+            review: &context.review,
+            framework: &context.framework,
+        };
+        let finished = muster_report::make_report(source, &options, format)
+            .map_err(|err| self.explain_error(session, err))?;
+        if let Some(why) = &finished.chart_error {
+            out.note(tr!("report-charts-in-words", why = why))?;
+        }
+        let is_signed = format == ReportFormat::Json && options.naming != PeopleNaming::Anonymous;
+        let bytes = if is_signed {
+            sign_report(session, context.workspace(), &finished.bytes).await?
+        } else {
+            finished.bytes
+        };
+        if to_stdout {
+            return out.raw(&bytes);
+        }
+        files::write_file(file, &bytes, self.force.into())?;
+        out.line(format!("{} is in {}: {}", format.name(), file.display(), finished.counts))?;
+        match &options.template {
+            Some(it) if it.applies_to(format) => out.note("It uses your own template.")?,
+            Some(_) if self.template.is_some() => {
+                out.note("Your template has nothing for this format, so Muster's own was used.")?;
+            }
+            Some(_) | None => {}
+        }
+        if context.review.is_secret() {
+            out.note(
+                "This review is blind and not revealed: only your own answers are in the report.",
+            )?;
+        }
+        if options.naming != PeopleNaming::Names {
+            out.note("Names of people who aren't in the workspace can't be recognised: read the report first.")?;
+        }
+        if !finished.doubtful.is_empty() {
+            let list = finished.doubtful.join(", ");
+            out.note(tr!("report-doubtful", words = list))?;
+        }
+        out.json(json!({
+            "possible_names": finished.doubtful,
+            "file": file.display().to_string(), "extension": format.extension(), "bytes": bytes.len(),
+            "parts": finished.counts.parts, "questions": finished.counts.questions, "answers": finished.counts.answers,
+        }))
+    }
+
+    /// Explains why the report failed. An error in a template names the template's path.
+    fn explain_error(&self, session: &CliSession, err: ReportError) -> Failure {
+        let ReportError::Template(why) = err else { return Failure::Failed(err.advice()) };
+        let default = || template_folder::default_folder(session.data_dir());
+        let path = self.template.clone().unwrap_or_else(default);
+        Failure::Failed(ReportError::Template(format!("{}: {why}", path.display())).advice())
+    }
+
+    /// Reads the given template, or the one in the data directory.
+    fn find_template(&self, session: &CliSession) -> Result<Option<ReportTemplate>, Failure> {
+        let found = match &self.template {
+            Some(folder) => template_folder::read_template(folder).map(Some),
+            None if self.without_template => Ok(None),
+            None => template_folder::read_default(session.data_dir()),
+        };
+        found.map_err(|err| {
+            let remedy = "`muster report --write-template FOLDER` writes one that works; --without-template goes without";
+            Failure::failed(err.to_string(), remedy)
+        })
+    }
+
+    fn write_template(&self, out: &mut CliOutput) -> Result<(), Failure> {
+        let Some(folder) = &self.write_template else { return Ok(()) };
+        let written = template_folder::write_shipped(folder).map_err(|err| {
+            let headline = tr!(
+                "files-not-written",
+                path = folder.display().to_string(),
+                why = err.to_string()
+            );
+            Failure::failed(headline, "Name a folder that can be written")
+        })?;
+        if written.is_empty() {
+            out.line("A template is there already; it was left alone")?;
+        }
+        for path in &written {
+            out.line(format!("Written: {}", path.display()))?;
+        }
+        out.note("Change them, then: muster report --template FOLDER --out report.pdf")?;
+        out.json(json!({ "written": written }))
+    }
+
+    fn chosen_format(&self, file: &Path) -> Result<ReportFormat, Failure> {
+        if let Some(it) = self.format {
+            let known = ReportFormat::ALL.map(ReportFormat::extension);
+            files::check_extension(file, it.report_format().extension(), &known)?;
+            return Ok(it.report_format());
+        }
+        let extension =
+            file.extension().and_then(|it| it.to_str()).unwrap_or_default().to_lowercase();
+        ReportFormat::ALL.into_iter().find(|it| it.extension() == extension).ok_or_else(|| {
+            let extensions: Vec<&str> =
+                ReportFormat::ALL.into_iter().map(ReportFormat::extension).collect();
+            Failure::usage(
+                "Which format should the report have?",
+                format!("Add --format, or give the file an extension: {}", extensions.join(", ")),
+            )
+        })
+    }
+
+    /// Returns the options of the report, without the template.
+    fn options(&self) -> Result<ReportOptions, Failure> {
+        let naming = match (self.roles, self.anonymous) {
+            (true, _) => PeopleNaming::Roles,
+            (false, true) => PeopleNaming::Anonymous,
+            (false, false) => PeopleNaming::Names,
+        };
+        let sections: BTreeSet<ReportSection> = self.sections.iter().copied().collect();
+        let logo = match &self.logo {
+            Some(path) => Some(read_logo(path)?),
+            None => None,
+        };
+        // A section that the user asked for is never left out silently.
+        let (sections, empty_sections) = if sections.is_empty() {
+            (ReportOptions::default().sections, EmptySections::LeftOut)
+        } else {
+            (sections, EmptySections::Explained)
+        };
+        Ok(ReportOptions {
+            naming,
+            extent: if self.summary { ReportExtent::Summary } else { ReportExtent::Full },
+            empty_sections,
+            sections,
+            logo,
+            template: None,
+            language: self.language.locale(),
+        })
+    }
+}
+
+/// Returns the report with a signature of this device.
+pub(super) async fn sign_report(
+    session: &CliSession,
+    workspace: &Workspace,
+    bytes: &[u8],
+) -> Result<Vec<u8>, Failure> {
+    let signed = final_export::sign_report(session.node(), workspace, bytes).await;
+    signed.map_err(|err| match err {
+        FinalExportError::Command(err) => err.into(),
+        err @ (FinalExportError::NotSigned
+        | FinalExportError::Folder { .. }
+        | FinalExportError::Write { .. }
+        | FinalExportError::NoFramework
+        | FinalExportError::Report(_)
+        | FinalExportError::Missing { .. }) => Failure::failed(
+            labels::capitalize(&err.to_string()),
+            "Nothing was written; please report this",
+        ),
+    })
+}
+
+fn read_logo(path: &Path) -> Result<Logo, Failure> {
+    let limit = u64::try_from(muster_report::logo::MAX_BYTES).unwrap_or(u64::MAX);
+    let bytes = files::read_file(path, limit)?;
+    Logo::new(bytes).map_err(|err| {
+        let headline = format!("{}: {err}", path.display());
+        Failure::failed(headline, "Give a PNG or JPEG picture of at most 2 MiB")
+    })
+}
+
+/// Checks a report that another member sent.
+pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Failure> {
+    let bytes = files::read_file(path, muster_report::signed_json::MAX_BYTES)?;
+    let found = muster_report::signed_json::check_report(&bytes).map_err(|err| {
+        let headline = labels::capitalize(&err.to_string());
+        Failure::failed(headline, err.remedy())
+    })?;
+    out.line(format!("{}, evidence judged as of {}", found.title, found.as_of))?;
+    let questions = super::words::count(found.questions, "question", "questions");
+    out.line(format!("{questions}, each as it was written"))?;
+    if !found.fingerprint.is_empty() {
+        out.line(format!("Fingerprint: {}", found.fingerprint))?;
+    }
+    match &found.signed {
+        Some((device, name)) if name.is_empty() => {
+            out.line(format!("Signed by device {}", device.short()))?;
+        }
+        Some((device, name)) => {
+            out.line(format!(
+                "Signed by device {}, which the report calls {name}'s",
+                device.short()
+            ))?;
+        }
+        None => out.line("Not signed: anyone who changed it could have hidden the change.")?,
+    }
+    for it in &found.sign_off {
+        let what = if it.is_current { "this result" } else { "an earlier state of it" };
+        let device = it.device.short();
+        out.line(format!(
+            "Signed off by {} (device {device}): {what}, {}",
+            it.name, it.fingerprint
+        ))?;
+    }
+    let sign_off: Vec<serde_json::Value> = found
+        .sign_off
+        .iter()
+        .map(|it| {
+            json!({
+                "name": it.name, "device": it.device, "fingerprint": it.fingerprint,
+                "this_result": it.is_current, "note": it.note,
+            })
+        })
+        .collect();
+    let author = found.signed.as_ref().map(|it| it.0.to_string());
+    out.json(json!({
+        "ok": true, "title": found.title, "as_of": found.as_of, "fingerprint": found.fingerprint,
+        "questions": found.questions, "author": author, "sign_off": sign_off,
+    }))
+}

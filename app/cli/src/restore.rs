@@ -1,0 +1,198 @@
+//! `muster restore`: brings a workspace to a new device with the recovery code.
+
+use std::path::{Path, PathBuf};
+
+use muster_model::workspace::{Member, Workspace};
+use muster_sync::{
+    bundle::{BundleCover, LockKind, Passphrase},
+    identity::RecoverySecret,
+    node::{
+        command::{CommandError, CommandReply, NodeCommand, RestoreRequest, RestoreSource},
+        state::SyncedWorkspace,
+    },
+    replica::RestoreError,
+};
+use muster_view::text::{advice, i18n::tr, labels, restore::RestoreSummary};
+use serde_json::json;
+
+use super::{
+    bundle::read_bundle,
+    failure::Failure,
+    files,
+    out::CliOutput,
+    session::{CliSession, unexpected_reply},
+    workspace::device_name,
+};
+
+/// Maximum size of a file with a recovery code, in bytes.
+const MAX_CODE_FILE: u64 = 4 << 10;
+
+/// Restore a workspace on a new device, with the recovery code
+///
+/// Any complete copy will do: a bundle that you or a colleague wrote with `muster bundle export`, a copy of a data
+/// folder, or a colleague's device while Muster runs there. This device becomes an owner's.
+///
+/// Muster asks for the code, and for the passphrase of a bundle that has one. It reads them from standard input, a line
+/// each, so that they don't stay in the history of the shell.
+#[derive(Debug, clap::Args)]
+pub(super) struct RestoreCommand {
+    /// Bundle, copy of a data folder, or the address that `muster address` prints on a colleague's device
+    #[arg(value_name = "PATH|ADDRESS")]
+    source: String,
+    #[command(flatten)]
+    code: CodeOption,
+    /// Your name; needed only if there are several owners
+    #[arg(long, value_name = "NAME")]
+    me: Option<String>,
+    /// Name of this device [default: the name of this computer]
+    #[arg(long, value_name = "NAME")]
+    device: Option<String>,
+    /// Also read the token of the relay in the address from standard input
+    #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
+    token: Option<String>,
+}
+
+#[derive(Debug, clap::Args)]
+pub(super) struct CodeOption {
+    /// File with the recovery code [default: ask for the code]
+    #[arg(long = "code", value_name = "FILE")]
+    code_file: Option<PathBuf>,
+}
+
+impl CodeOption {
+    /// Reads the recovery code from its file, or asks for it.
+    pub(super) fn read(&self, out: &mut CliOutput) -> Result<RecoverySecret, Failure> {
+        let text = match &self.code_file {
+            Some(path) => {
+                String::from_utf8_lossy(&files::read_file(path, MAX_CODE_FILE)?).into_owned()
+            }
+            None => ask("Recovery code:", out)?,
+        };
+        RecoverySecret::parse(&text).map_err(|err| {
+            Failure::failed(
+                advice::headlines::recovery_headline(err),
+                "Compare it with what you wrote down",
+            )
+        })
+    }
+}
+
+fn ask(prompt: &str, out: &mut CliOutput) -> Result<String, Failure> {
+    out.note(prompt)?;
+    files::read_stdin_line()
+}
+
+impl RestoreCommand {
+    /// Returns whether the command connects to another device.
+    pub(super) fn needs_network(&self) -> bool {
+        !Path::new(&self.source).exists()
+    }
+
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let mut source = self.find_source()?;
+        let code = self.code.read(out)?;
+        self.ask_for_secrets(&mut source, out)?;
+        let device = self.device.unwrap_or_else(device_name);
+        let request = RestoreRequest { source, code, owner: self.me, device };
+        let reply = match session.call_node(NodeCommand::Restore(request)).await {
+            Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
+                return Err(Failure::decision(advice::on_command(&err).headline, "Add --me NAME"));
+            }
+            reply => reply?,
+        };
+        let CommandReply::Joined { workspace } = reply else {
+            return Err(unexpected_reply(&reply));
+        };
+        let restored = session.node_state().workspaces.get(&workspace).cloned();
+        print_restored(&*restored.ok_or(CommandError::NoWorkspace)?, out)
+    }
+
+    /// Reads the bundle or parses the address. This comes first, so that no code is typed in vain.
+    fn find_source(&self) -> Result<RestoreSource, Failure> {
+        let path = Path::new(&self.source);
+        if path.is_dir() {
+            return Ok(RestoreSource::DataFolder(path.to_owned()));
+        }
+        if path.exists() {
+            return Ok(RestoreSource::Bundle { bytes: read_bundle(path)?, passphrase: None });
+        }
+        match self.source.parse() {
+            Ok(address) => Ok(RestoreSource::Device { address, relay_token: None }),
+            Err(err) if self.source.contains('@') => Err(Failure::Usage(advice::on_address(&err))),
+            Err(_no_address) => {
+                let remedy = "Name a bundle, a copy of a data folder, or the address of a colleague's device";
+                Err(Failure::failed(tr!("files-no-file", path = &self.source), remedy))
+            }
+        }
+    }
+
+    /// Asks for the passphrase of a bundle that has one, or for the token of a relay.
+    fn ask_for_secrets(
+        &self,
+        source: &mut RestoreSource,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        match source {
+            RestoreSource::Bundle { bytes, passphrase } => {
+                let (cover, _locked) =
+                    BundleCover::parse_cover(bytes).map_err(CommandError::from)?;
+                if cover.lock_kind == LockKind::Passphrase {
+                    *passphrase = Some(Passphrase::new(&ask("Passphrase of the bundle:", out)?));
+                }
+            }
+            RestoreSource::Device { relay_token, .. } if self.token.is_some() => {
+                let token = ask("Token of the relay:", out)?.trim().parse();
+                *relay_token = Some(token.map_err(|err| Failure::Usage(advice::on_relay(err)))?);
+            }
+            RestoreSource::Device { .. } | RestoreSource::DataFolder(_) => {}
+        }
+        Ok(())
+    }
+}
+
+/// Prints the content of the restored workspace, what it lacks, and the next step.
+fn print_restored(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let workspace = &synced.workspace;
+    let me = workspace.own_member().map_or("", |it| it.name.as_str());
+    out.line(format!("“{}” is restored. You are {me}, an owner", workspace.name))?;
+    let summary = RestoreSummary::new(synced);
+    for sentence in summary.sentences() {
+        out.line(sentence)?;
+    }
+    out.note("`muster bundle export FILE` writes a backup.")?;
+    for review in workspace.reviews.values() {
+        if let Some(note) = labels::sealed_note(workspace, review) {
+            out.note(format!("“{}”: {note}", review.title))?;
+        }
+    }
+    advise_revocation(workspace, &summary, out)?;
+    out.json(json!({
+        "workspace": workspace.id, "name": workspace.name, "member": workspace.me, "role": workspace.my_role(),
+        "latest_change": summary.latest_change, "files_missing": summary.files_missing,
+    }))
+}
+
+/// Advises the user to revoke their earlier devices if they are lost.
+fn advise_revocation(
+    workspace: &Workspace,
+    summary: &RestoreSummary,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let first = if summary.has_colleagues {
+        "sync with a colleague, who may have its last changes, then revoke it"
+    } else {
+        "revoke it"
+    };
+    let own = workspace.own_member().into_iter().flat_map(Member::own_devices);
+    for card in own.filter(|it| it.device != workspace.device) {
+        let (name, id) = (&card.name, card.device.short());
+        out.note(format!(
+            "If your earlier device “{name}” is lost, {first}: `muster members revoke-device {id}`"
+        ))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,119 @@
+//! `muster result --as`: the review in the categories of another framework.
+//!
+//! A crosswalk says which questions of one framework are related to which categories of another. Each category is
+//! printed with the answers to its related questions. This view is called a *reading*. A category is *touched* if a
+//! question relates to it.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use muster_model::{crosswalk::CrosswalkSet, framework::Framework};
+use muster_view::{
+    library,
+    review::crosswalk_reading::{CrosswalkReading, DimensionReading, readable_frameworks},
+    text::i18n::tr,
+};
+use serde::Serialize;
+
+use super::{FrameworkJson, ReviewJson};
+use crate::{
+    failure::Failure,
+    framework::{find_framework, known_frameworks},
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Output of `muster result --as FRAMEWORK --json`.
+#[derive(Serialize)]
+struct ReadingJson<'a> {
+    review: ReviewJson<'a>,
+    framework: FrameworkJson<'a>,
+    sealed: bool,
+    #[serde(flatten)]
+    reading: &'a CrosswalkReading,
+}
+
+/// Prints the review in the categories of the framework `wanted`. `partial` explains why some answers are
+/// missing.
+pub(super) fn print_reading(
+    session: &CliSession,
+    context: &ReviewContext,
+    partial: Option<&str>,
+    wanted: &str,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (review, own) = (&context.review, &context.framework);
+    let other = find_framework(Some(session), wanted)?;
+    let mut known = known_frameworks(Some(session));
+    known.extend([own, &other].map(Arc::clone));
+    let imported = library::read_library(&session.library_folders()).crosswalks;
+    let crosswalks = CrosswalkSet::new(&known, &imported);
+    let reading = CrosswalkReading::new(review, own, &other, &crosswalks);
+    let reading = reading.ok_or_else(|| no_crosswalk(own, &other, &known, &crosswalks))?;
+
+    let (name, title) = (words::review(context.workspace(), review), &reading.target.title);
+    out.line(format!("{name} read as {title}"))?;
+    if let Some(partial) = partial {
+        out.line(partial)?;
+    }
+    out.line(reading.describe_coverage())?;
+    out.line(tr!("results-as-means"))?;
+    if !reading.through.is_empty() {
+        out.line(tr!("results-as-through", names = &reading.through))?;
+    }
+    reading.dimensions.iter().try_for_each(|it| print_dimension(it, out))?;
+    out.line(format!("\n{}", tr!("results-as-sources")))?;
+    for (number, source) in (1..).zip(&reading.sources) {
+        out.line(format!("  [{number}] {source}"))?;
+    }
+    out.json(ReadingJson {
+        review: ReviewJson::new(review),
+        framework: FrameworkJson::new(own),
+        sealed: partial.is_some(),
+        reading: &reading,
+    })
+}
+
+fn print_dimension(dimension: &DimensionReading, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("\n{}", dimension.title))?;
+    for category in dimension.touched() {
+        out.line(format!("  {}", category.title))?;
+        for answer in &category.answers {
+            out.line(format!("    {}", answer.title))?;
+            out.line(format!("      {}", answer.text))?;
+        }
+        if !category.untouched.is_empty() {
+            let names = category.untouched.join(", ");
+            out.line(format!("    {}: {names}", tr!("results-as-untouched")))?;
+        }
+    }
+    let untouched = dimension.untouched();
+    if !untouched.is_empty() {
+        out.line(format!("  {}:", tr!("results-as-untouched")))?;
+        untouched.iter().try_for_each(|it| out.line(format!("    {it}")))?;
+    }
+    Ok(())
+}
+
+/// Returns the error for a framework without a crosswalk, with the available ones.
+fn no_crosswalk(
+    own: &Framework,
+    other: &Framework,
+    known: &[Arc<Framework>],
+    set: &CrosswalkSet,
+) -> Failure {
+    let [from, to] = [own, other].map(|it| it.localized(&it.pack().title));
+    if own.pack().id == other.pack().id {
+        return Failure::usage(format!("The review uses {to} already"), "Name another framework");
+    }
+    let readable = readable_frameworks(own, known, set);
+    let ids: BTreeSet<&str> = readable.iter().map(|it| it.pack().id.as_str()).collect();
+    let ids = ids.into_iter().collect::<Vec<_>>().join(", ");
+    let import = "`muster framework import FILE` adds a crosswalk";
+    let remedy = if ids.is_empty() {
+        import.to_owned()
+    } else {
+        format!("This review can be read as {ids}. {import}")
+    };
+    Failure::failed(format!("No crosswalk relates {from} to {to}"), remedy)
+}

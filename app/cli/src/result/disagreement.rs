@@ -1,0 +1,286 @@
+//! `muster disagreement`: questions on which the respondents disagree.
+
+use muster_model::{
+    answer::{Answer, AnswerState, AnswerValue},
+    disagreement::{Disagreement, GroupBy, GroupPerception, GroupView, compare_groups},
+    ids::{MemberId, NodeId, OptionId},
+    scoring::Exact,
+};
+use muster_view::{review::participation, text::i18n::tr};
+use serde_json::{Value, json};
+
+use crate::{
+    failure::Failure,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Maximum number of questions that are printed for each pair of compared groups (roles or teams).
+const MAX_LISTED: usize = 5;
+/// Maximum number of people without an answer whose names are printed.
+const MAX_NAMES: usize = 10;
+
+/// List the questions on which people disagree, the most important first
+///
+/// Before the reveal of a blind review it covers only the answers that this device can read.
+#[derive(Debug, clap::Args)]
+pub(crate) struct DisagreementCommand {
+    /// List all questions with two or more answers, also those on which people agree
+    #[arg(long)]
+    all: bool,
+    /// Read other people's answers even if this review is blind and you haven't submitted yours yet
+    #[arg(long)]
+    early: bool,
+}
+
+impl DisagreementCommand {
+    pub(crate) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+        let context = session.context()?;
+        context.check_early_look(self.early.into())?;
+        let mut rows: Vec<&Disagreement> = context
+            .review
+            .disagreements
+            .iter()
+            .filter(|it| it.is_any() || (self.all && it.n > 1) || it.without_level() > 0)
+            .collect();
+        if rows.is_empty() {
+            out.line("Nobody disagrees, as far as can be read here.")?;
+        }
+        // Settled questions come last. The sort is stable, so those with the widest spread stay first within each part.
+        rows.sort_by_key(|it| group_outcome(&context, it).is_some());
+        let (shown, minor): (Vec<&Disagreement>, Vec<&Disagreement>) =
+            rows.iter().partition(|it| self.all || is_notable(&context, it));
+        for row in &shown {
+            print_disagreement(&context, row, out)?;
+        }
+        if !minor.is_empty() {
+            let n = words::count(minor.len(), "question", "questions");
+            out.line(format!("{n} with a smaller difference: `muster disagreement --all`"))?;
+        }
+        let differences = group_differences(&context);
+        for it in &differences {
+            print_group_difference(&context, it, out)?;
+        }
+        if context.review.sealed {
+            out.line("Sealed answers are not among these.")?;
+        }
+        let json: Vec<Value> = rows.iter().map(|it| disagreement_json(&context, it)).collect();
+        out.json(json!({
+            "review": context.review.id, "sealed": context.review.sealed, "disagreements": json,
+            "perception": differences, "conflicts": conflicts_json(&context),
+        }))
+    }
+}
+
+/// Returns whether answers differ by at least the framework's threshold, lack a level, or lead to different tiers.
+fn is_notable(context: &ReviewContext, row: &Disagreement) -> bool {
+    let flagged_spread = context.framework.pack().respondents.flag_spread.as_ref();
+    // The threshold refers to the values of levels, not to their numbers.
+    let values = || row.choices.iter().filter_map(|it| it.value.as_ref());
+    let extremes = values().min().zip(values().max()).filter(|_| row.n > 1);
+    let spread = extremes.map(|(low, high)| high - low);
+    let is_wide = match (flagged_spread, spread) {
+        (Some(flagged_spread), Some(spread)) => spread >= *flagged_spread,
+        (None, Some(_)) => true,
+        (_, None) => false,
+    };
+    is_wide || row.splits_tier || row.without_level() > 0
+}
+
+/// Outcome of a question that the group talked about.
+enum GroupOutcome {
+    /// The agreed answer, as text.
+    Settled(String),
+    /// The group decided to leave the question open.
+    LeftOpen,
+}
+
+/// Returns the group's decision about a question, if there is one.
+fn group_outcome(context: &ReviewContext, row: &Disagreement) -> Option<GroupOutcome> {
+    let (agreement, _, _) = context.review.board.agreed.get(&row.question)?.first()?;
+    let Some(value) = &agreement.value else { return Some(GroupOutcome::LeftOpen) };
+    let value = words::value(&context.framework, context.framework.node(&row.question), value);
+    let how = words::decision(agreement.decision);
+    Some(GroupOutcome::Settled(format!("{value}, {how}")))
+}
+
+fn print_disagreement(
+    context: &ReviewContext,
+    row: &Disagreement,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let question = context.framework.node(&row.question);
+    let name = question
+        .map_or_else(|| row.question.to_string(), |it| words::question(&context.framework, it));
+    let splits = if row.splits_tier { "  [splits a tier boundary]" } else { "" };
+    out.line(format!("{name}{splits}"))?;
+    match group_outcome(context, row) {
+        Some(GroupOutcome::Settled(value)) => out.line(format!("    settled: {value}"))?,
+        Some(GroupOutcome::LeftOpen) => out.line(format!("    {}", tr!("reports-left-open")))?,
+        None => {}
+    }
+    let mut figures = vec![format!("n {}", row.n)];
+    if let Some(median) = &row.median {
+        figures.push(format!("median {}", median.display(2)));
+    }
+    if let Some((low, high)) = &row.range {
+        figures.push(format!("from {} to {}", low.display(2), high.display(2)));
+    }
+    if row.unsure > 0 {
+        figures.push(words::count(row.unsure, "doesn't know", "don't know"));
+    }
+    if row.not_applicable > 0 {
+        figures.push(format!("{} not applicable", row.not_applicable));
+    }
+    out.line(format!("    {}", figures.join(", ")))?;
+    for choice in &row.choices {
+        let lane = context.review.lanes.get(&choice.member);
+        let answer_state = lane.and_then(|it| it.counted.get(&row.question));
+        let answer = answer_state.and_then(|it| it.now.answer.as_deref());
+        let note = answer.map_or("", |it| it.note.as_str());
+        let value = AnswerValue::Option(choice.option.clone());
+        let value = words::value(&context.framework, question, &value);
+        let separator = if note.is_empty() { "" } else { ": " };
+        let who = words::respondent(context.workspace(), choice.member, answer);
+        let note = note.replace(['\r', '\n'], " ");
+        out.line(format!("    {who}  {value}{separator}{note}"))?;
+    }
+    for (member, answer) in answers_without_level(context, row) {
+        let who = words::respondent(context.workspace(), member, Some(answer));
+        let value = words::answer(&context.framework, question, answer);
+        out.line(format!("    {who}  {}", value.replace(['\r', '\n'], " ")))?;
+    }
+    let missing =
+        participation::without_answer(context.workspace(), &context.review, &row.question);
+    let mut names: Vec<String> = missing.iter().take(MAX_NAMES).map(|it| it.name.clone()).collect();
+    let more = missing.len().saturating_sub(MAX_NAMES);
+    names.extend((more > 0).then(|| format!("{more} more")));
+    if !names.is_empty() {
+        out.line(format!("    no answer: {}", names.join(", ")))?;
+    }
+    Ok(())
+}
+
+/// Returns the answers “don't know” and “not applicable” to a question for which others chose a level.
+fn answers_without_level<'a>(
+    context: &'a ReviewContext,
+    row: &Disagreement,
+) -> Vec<(MemberId, &'a Answer)> {
+    if row.without_level() == 0 {
+        return Vec::new();
+    }
+    let gave_level = |it: &MemberId| row.choices.iter().any(|choice| choice.member == *it);
+    let others = context.review.lanes.iter().filter(|(member, _)| !gave_level(member));
+    others
+        .filter_map(|(member, lane)| {
+            let answer = lane.counted.get(&row.question)?.now.answer.as_deref()?;
+            Some((*member, answer))
+        })
+        .collect()
+}
+
+/// Returns the differences between roles and teams, the widest first.
+fn group_differences(context: &ReviewContext) -> Vec<GroupPerception> {
+    let Some(inputs) = context.review.inputs.as_deref() else { return Vec::new() };
+    let by_kind = GroupBy::ALL.map(|by| compare_groups(&context.framework, inputs, by));
+    by_kind.into_iter().flatten().collect()
+}
+
+fn print_group_difference(
+    context: &ReviewContext,
+    perception: &GroupPerception,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let (one, other) = (&perception.groups.0, &perception.groups.1);
+    let questions = words::count(perception.questions.len(), "question", "questions");
+    out.line(format!(
+        "\nPerception gap: {one} (n {}) and {other} (n {}), over {questions}",
+        perception.people.0, perception.people.1
+    ))?;
+    let percent = (&perception.mean * &Exact::count(100)).rounded(0);
+    out.line(match (percent.is_zero(), percent.is_negative()) {
+        (true, _) => "    on average, both give the same rating".to_owned(),
+        (false, false) => format!("    on average, {one} rates {percent} % higher than {other}"),
+        (false, true) => {
+            format!("    on average, {other} rates {} % higher than {one}", -&percent)
+        }
+    })?;
+    for row in perception.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
+        let name = context.framework.node(&row.question);
+        let name = name.map_or_else(|| row.question.to_string(), words::name);
+        let (first, second) = (describe_view(&row.sides.0), describe_view(&row.sides.1));
+        out.line(format!("    {name}  {one} {first}, {other} {second}"))?;
+    }
+    Ok(())
+}
+
+/// Describes a median with the number of answers, and with the spread if there are several.
+fn describe_view(view: &GroupView) -> String {
+    let spread = view.range.as_ref().filter(|it| it.0 != it.1);
+    let spread = spread.map_or_else(String::new, |it| {
+        format!(", {} to {}", super::round_figure(&it.0), super::round_figure(&it.1))
+    });
+    format!("{} (n {}{spread})", super::round_figure(&view.median), view.n)
+}
+
+fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
+    let scale = context.framework.node(&row.question).and_then(|it| context.framework.scale_of(it));
+    let level = |option: &OptionId| scale.and_then(|it| it.level_number(option));
+    let choices: Vec<Value> = row
+        .choices
+        .iter()
+        .map(|it| {
+            let lane = context.review.lanes.get(&it.member);
+            let answer_state = lane.and_then(|lane| lane.counted.get(&row.question));
+            let recording = answer_state.and_then(|it| it.now.answer.as_ref()?.recording);
+            json!({
+                "member": it.member, "name": words::member(context.workspace(), it.member),
+                "option": it.option, "level": level(&it.option), "value": it.value,
+                "recording": recording,
+            })
+        })
+        .collect();
+    let missing =
+        participation::without_answer(context.workspace(), &context.review, &row.question);
+    let without_answer: Vec<Value> =
+        missing.iter().map(|it| json!({ "member": it.id, "name": it.name })).collect();
+    let mut json = json!({
+        "question": row.question, "dimension": row.dimension, "n": row.n, "median": row.median,
+        "range": row.range, "iqr": row.iqr, "splits_tier": row.splits_tier, "unsure": row.unsure,
+        "choices": choices, "without_answer": without_answer,
+    });
+    let without_level: Vec<Value> = answers_without_level(context, row)
+        .into_iter()
+        .map(|(member, answer)| {
+            json!({
+                "member": member, "name": words::member(context.workspace(), member),
+                "value": answer.value, "note": answer.note, "recording": answer.recording,
+            })
+        })
+        .collect();
+    if let (false, Some(fields)) = (without_level.is_empty(), json.as_object_mut()) {
+        fields.insert("not_applicable".to_owned(), row.not_applicable.into());
+        fields.insert("without_level".to_owned(), without_level.into());
+    }
+    if let (Some(outcome), Some(fields)) = (group_outcome(context, row), json.as_object_mut()) {
+        match outcome {
+            GroupOutcome::Settled(value) => fields.insert("settled".to_owned(), value.into()),
+            GroupOutcome::LeftOpen => fields.insert("left_open".to_owned(), true.into()),
+        };
+    }
+    json
+}
+
+/// Returns the questions to which two devices of the same person gave different answers.
+fn conflicts_json(context: &ReviewContext) -> Vec<Value> {
+    let mut all = Vec::new();
+    for lane in context.review.lanes.values() {
+        let conflicts = lane.counted.iter().filter(|(_, it)| AnswerState::is_conflict(it));
+        let questions: Vec<&NodeId> = conflicts.map(|(id, _)| id).collect();
+        if !questions.is_empty() {
+            all.push(json!({ "member": lane.member, "questions": questions }));
+        }
+    }
+    all
+}

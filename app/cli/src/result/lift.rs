@@ -1,0 +1,131 @@
+//! `muster lift` and `muster result --what-if`: the smallest changes that reach the next tier, and the effect
+//! of a given change.
+
+use muster_model::{
+    answer::AnswerValue,
+    framework::{Framework, Node},
+    ids::OptionId,
+    scoring::{self, AnswerChange, LiftStep, NoLift, ReviewOutcome, ScoringInputs},
+};
+use muster_view::text::{explain::describe_no_lift, i18n::tr, labels};
+use serde_json::json;
+
+use crate::{
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// See which answers would lead to the next tier
+///
+/// The command looks for the fewest answers to change. It doesn't know how much effort a change takes.
+#[derive(Debug, clap::Args)]
+pub(crate) struct LiftCommand {
+    /// Print only the number of answers
+    #[arg(long)]
+    count: bool,
+    /// Use other people's answers even if this review is blind and you haven't submitted yours yet
+    #[arg(long)]
+    early: bool,
+}
+
+impl LiftCommand {
+    pub(crate) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+        let context = session.context()?;
+        context.check_early_look(self.early.into())?;
+        let framework = &context.framework;
+        let inputs = scored_inputs(&context)?;
+        if let Some(partial) = words::partial_result(context.workspace(), &context.review) {
+            out.line(format!("{partial}\n"))?;
+        }
+        let lift = match scoring::find_lift(framework, inputs) {
+            Ok(lift) => lift,
+            Err(NoLift::AtTop) => {
+                out.line(format!("{}.", labels::capitalize(tr!("explain-at-top"))))?;
+                return out.json(json!({ "lift": null, "why": describe_no_lift(&NoLift::AtTop) }));
+            }
+            Err(err @ (NoLift::NoLadder | NoLift::OutOfReach { .. })) => {
+                let remedy = match &err {
+                    NoLift::NoLadder => {
+                        "`muster gaps` shows what each part asks for next, and what is short of its target"
+                    }
+                    NoLift::OutOfReach { .. } | NoLift::AtTop => {
+                        "`muster result --explain` shows every rule with its numbers"
+                    }
+                };
+                return Err(Failure::failed(labels::capitalize(&describe_no_lift(&err)), remedy));
+            }
+        };
+        let coverage = scoring::score_review(framework, inputs).coverage;
+        let unanswered = coverage.applicable.saturating_sub(coverage.answered);
+        if unanswered > 0 {
+            let n = words::count(unanswered, "question is", "questions are");
+            out.line(format!("{n} not answered yet; answers to them may already be enough."))?;
+        }
+        if unanswered > coverage.answered {
+            out.line(format!(
+                "Too few answers to say which of them would lead to {}.",
+                lift.rung.name
+            ))?;
+            return out.json(json!({ "lift": null, "unanswered": unanswered }));
+        }
+        let count = words::count(lift.steps.len(), "answer", "answers");
+        let certainty =
+            if lift.is_smallest { "no smaller set does" } else { "fewer may be enough" };
+        out.line(format!("{} is {count} away ({certainty})", lift.rung.name))?;
+        for step in lift.steps.iter().filter(|_| !self.count) {
+            out.line(format!("  {}", describe_step(framework, step)))?;
+        }
+        out.json(json!({ "lift": lift, "unanswered": unanswered }))
+    }
+}
+
+fn describe_step(framework: &Framework, step: &LiftStep) -> String {
+    let node = framework.node(&step.change.question);
+    let title = node.map_or_else(|| step.change.question.to_string(), words::name);
+    let option = |id| option_name(framework, node, id);
+    // The value of several answers, such as their median, can lie between two levels.
+    let from = match &step.between {
+        Some(value) => {
+            super::round_figure(&framework.as_level_number(&step.change.question, value))
+        }
+        None => step.from.as_ref().map_or_else(|| "not answered".to_owned(), option),
+    };
+    if step.needs_only_proof() {
+        return format!("{title}: keep {from}; add evidence and a test");
+    }
+    let proof = if step.change.proven { ", with proof" } else { "" };
+    format!("{title}: {from} → {}{proof}", option(&step.change.to))
+}
+
+fn option_name(framework: &Framework, node: Option<&Node>, id: &OptionId) -> String {
+    words::value(framework, node, &AnswerValue::Option(id.clone()))
+}
+
+/// Returns the inputs from which the result was computed.
+fn scored_inputs(context: &ReviewContext) -> Result<&ScoringInputs, Failure> {
+    context.review.inputs.as_deref().ok_or_else(|| {
+        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
+    })
+}
+
+/// Computes the result as if all respondents had given the answers in `requests`, each of the form `QUESTION=LEVEL`.
+pub(super) fn what_if(
+    context: &ReviewContext,
+    requests: &[String],
+) -> Result<ReviewOutcome, Failure> {
+    let framework = &context.framework;
+    let mut changes = Vec::new();
+    for request in requests {
+        let (question, level) = request.split_once('=').ok_or_else(|| {
+            let headline = format!("“{request}” is not QUESTION=LEVEL");
+            Failure::usage(headline, "Write it like `--what-if S2=4,S3=3`")
+        })?;
+        let node = find::question(framework, question.trim())?;
+        let to = find::level(framework, node, level.trim())?.id.clone();
+        changes.push(AnswerChange { question: node.id.clone(), to, proven: false });
+    }
+    Ok(scoring::what_if(framework, scored_inputs(context)?, &changes))
+}

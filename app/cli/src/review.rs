@@ -1,0 +1,567 @@
+//! `muster review` and `muster submit`: opens, reveals and closes reviews, and submits answers.
+
+mod ending;
+pub(super) mod late;
+
+use std::collections::BTreeSet;
+
+use clap::Subcommand;
+use muster_model::{
+    answer::AnswerRoute,
+    compare::succession::NextReview,
+    control::op::{Role, Secrecy},
+    edit::Edit,
+    framework::Framework,
+    ids::{MemberId, NodeId, ReviewId},
+    time::Date,
+    workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
+};
+use muster_system::local_time;
+use muster_view::text::{explain::describe_alarm, i18n::tr, labels};
+use serde_json::{Value, json};
+
+use super::{
+    correct,
+    failure::Failure,
+    find,
+    guest::ForGuest,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum ReviewCommand {
+    Open(OpenReview),
+    /// Show each member's progress and who has submitted
+    Status,
+    /// Let all members read all answers
+    Reveal {
+        /// Reveal even if some people have not submitted, or the clock looks wrong
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Let answers count that were submitted too late for the reveal
+    ///
+    /// Facilitators and owners can do this until the review is signed or closed. It can't be undone. Status, X-ray and
+    /// reports say who accepted the answers, and whether their author could read the others' answers first.
+    AcceptLate {
+        /// Member: a name, or the beginning of a name or id
+        who: String,
+        /// Accept even if the clock looks wrong
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Close the review and freeze its result. You can still add comments, targets and actions
+    Close {
+        /// Close even if something is unfinished, or the clock looks wrong
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Rename a review, even a closed one
+    ///
+    /// Future reports use the new title; if the review is signed or closed, they also name the earlier one.
+    #[command(allow_missing_positional = true)]
+    Rename {
+        /// Current title or id [default: the latest one that is not closed]
+        #[arg(value_name = "REVIEW")]
+        which: Option<String>,
+        /// New title
+        #[arg(value_name = "TITLE")]
+        title: String,
+    },
+    /// Move or remove the due date
+    Due {
+        /// New due date, or `none`
+        #[arg(value_name = "DAY|none")]
+        day: correct::DueArgument,
+        /// Accept a day that has passed
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Remove a review that was opened by mistake
+    ///
+    /// Its answers, agreed answers and comments are hidden on every device and no longer count. Targets
+    /// and actions stay. Facilitators can remove an open review; owners can also remove a revealed or closed one. A
+    /// signed review can't be removed.
+    Remove {
+        /// Title or id [default: the latest one that is not closed]
+        #[arg(value_name = "REVIEW")]
+        which: Option<String>,
+        /// Remove it even if it has other people's answers or has ended
+        #[arg(long)]
+        yes: bool,
+    },
+    /// Restore a removed review with its answers
+    Restore {
+        /// Title or id [default: the only one that was removed]
+        #[arg(value_name = "REVIEW")]
+        which: Option<String>,
+    },
+    /// List the reviews
+    List,
+    /// Show when the next review is due: six months after the last
+    Next,
+}
+
+/// Open a review: one pass in time, like “2026 H2”
+///
+/// Without --blind or --strict all members see answers as they come. People and assignments are those of the last
+/// review, or of the one that --like names. Targets belong to the assessment: the current ones always carry over.
+#[derive(Debug, clap::Args)]
+pub(super) struct OpenReview {
+    /// Title
+    title: String,
+    /// Respondents can't see each other's answers before the reveal. Facilitators and owners can
+    #[arg(long, conflicts_with = "strict")]
+    blind: bool,
+    /// No member, not even a facilitator or owner, can see other people's answers before the reveal
+    #[arg(long)]
+    strict: bool,
+    /// Due date of the answers
+    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    due: Option<Date>,
+    /// Assessment, by title or id [default: the only one]
+    #[arg(long, value_name = "TITLE|ID")]
+    assessment: Option<String>,
+    /// Member and the dimensions they answer; can be repeated. `me` is yourself, `all` every dimension, `none` no
+    /// member [default: as last time]
+    #[arg(long, value_name = "MEMBER=DIM,…")]
+    assign: Vec<String>,
+    /// Review whose assessment, people and assignments are used; also its secrecy, without --blind or --strict
+    #[arg(long, value_name = "REVIEW", conflicts_with = "assign")]
+    like: Option<String>,
+}
+
+impl ReviewCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::Open(open) => open.run(session, out).await,
+            Self::Status => print_status(&session.context()?, out),
+            Self::Reveal { yes } => ending::reveal_review(session, yes.into(), out).await,
+            Self::AcceptLate { who, yes } => {
+                late::accept_late(session, &who, yes.into(), out).await
+            }
+            Self::Close { yes } => ending::close_review(session, yes.into(), out).await,
+            Self::Rename { which, title } => {
+                correct::rename_review(session, which.as_deref(), &title, out).await
+            }
+            Self::Due { day, yes } => correct::set_due(session, day.0, yes.into(), out).await,
+            Self::Remove { which, yes } => {
+                correct::remove_review(session, which.as_deref(), yes.into(), out).await
+            }
+            Self::Restore { which } => {
+                correct::restore_review(session, which.as_deref(), out).await
+            }
+            Self::List => list_reviews(&session.synced_workspace()?.workspace, out),
+            Self::Next => print_next_review(&session.synced_workspace()?.workspace, out),
+        }
+    }
+}
+
+impl OpenReview {
+    /// Returns the assessment that the arguments name, or else the latest version of that of the review `like`.
+    fn find_assessment<'a>(
+        &self,
+        workspace: &'a Workspace,
+        like: Option<&Review>,
+    ) -> Result<&'a Assessment, Failure> {
+        match (&self.assessment, like.and_then(|it| workspace.assessments.get(&it.assessment))) {
+            (None, Some(assessment)) => Ok(workspace.successor(assessment).unwrap_or(assessment)),
+            (wanted, _) => find::assessment(workspace, wanted.as_deref()),
+        }
+    }
+
+    async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+        let synced = session.synced_workspace()?;
+        let workspace = &synced.workspace;
+        let like = self.like.as_deref().map(|it| find::review(workspace, Some(it))).transpose()?;
+        let assessment = self.find_assessment(workspace, like.as_deref())?;
+        let framework = workspace.frameworks.get(&assessment.framework).ok_or_else(|| {
+            Failure::failed("The framework of this assessment is not here yet", "Sync first")
+        })?;
+        let secrecy = match (self.blind, self.strict) {
+            (_, true) => Secrecy::Strict,
+            (true, false) => Secrecy::Blind,
+            (false, false) => like.as_ref().map_or(Secrecy::Open, |it| it.secrecy),
+        };
+        let last = workspace.last_review(assessment).filter(|_| self.assign.is_empty());
+        let last = like.as_deref().or(last);
+        let mut assignments = match last {
+            Some(last) => workspace.next_assignments(last, framework, secrecy),
+            None => BTreeSet::new(),
+        };
+        for wanted in self.assign.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
+            assignments.extend(parse_assignments(workspace, framework, wanted)?);
+        }
+        let people = assignments.iter().map(|(member, _)| member).collect::<BTreeSet<_>>().len();
+        let assignments = assignments.into_iter().collect();
+        let edit = Edit::OpenReview {
+            assessment: assessment.id,
+            title: self.title.clone(),
+            secrecy,
+            due: self.due,
+            assignments,
+        };
+        let saved = session.edit(workspace.id, edit).await?;
+        let synced = session.synced_workspace()?;
+        let mut created = saved.into_iter().map(ReviewId::of_op);
+        let created = created.rfind(|it| synced.workspace.reviews.contains_key(it));
+        let assigned = match (people, last) {
+            (0, _) => tr!("assign-nobody").to_owned(),
+            (n, Some(last)) => format!(
+                "{} assigned as in “{}”: `muster assign --list` shows who answers what.",
+                words::count(n, "person is", "people are"),
+                last.title
+            ),
+            (n, None) => format!("{} assigned.", words::count(n, "person is", "people are")),
+        };
+        let access = words::secrecy_means(secrecy);
+        let opened = created.and_then(|it| synced.workspace.reviews.get(&it));
+        let title = opened.map(|it| words::review(&synced.workspace, it));
+        let title = title.unwrap_or_else(|| format!("“{}”", self.title));
+        out.line(format!("Opened {title}. {access} {assigned}"))?;
+        if let Some(opened) = opened {
+            words::note_unassigned(framework, opened, out)?;
+        }
+        words::note_past_due(self.due, out)?;
+        out.json(json!({ "review": created, "title": self.title, "secrecy": secrecy }))
+    }
+}
+
+/// Parses `MEMBER=DIM,…`.
+fn parse_assignments(
+    workspace: &Workspace,
+    framework: &Framework,
+    wanted: &str,
+) -> Result<Vec<(MemberId, NodeId)>, Failure> {
+    let Some((member, places)) = wanted.split_once('=') else {
+        let headline = format!("“{wanted}” does not say who answers what");
+        return Err(Failure::usage(headline, "Write MEMBER=DIM,DIM"));
+    };
+    let member = find::member(workspace, member.trim())?.id;
+    let mut out = Vec::new();
+    for place in places.split(',').map(str::trim).filter(|it| !it.is_empty()) {
+        let parts = find::answered_parts(framework, place, find::place)?;
+        out.extend(parts.into_iter().map(|it| (member, it)));
+    }
+    Ok(out)
+}
+
+fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let review = &context.review;
+    out.line(format!(
+        "{}: {}{}",
+        review.title,
+        words::state(review.state),
+        match review.secrecy {
+            Secrecy::Open => String::new(),
+            Secrecy::Blind | Secrecy::Strict => format!(", {}", words::secrecy(review.secrecy)),
+        }
+    ))?;
+    if review.state == ReviewState::Open {
+        out.line(words::secrecy_means(review.secrecy))?;
+    }
+    if let Some(due) = review.due {
+        out.line(format!("Answers are wanted by {due}"))?;
+    }
+    words::same_titles(context.workspace()).iter().try_for_each(|it| out.line(it))?;
+    let mut rows = vec![["member", "answered", "submitted", ""].map(str::to_owned).into()];
+    let mut people = Vec::new();
+    for lane in review.lanes.values() {
+        rows.push(lane_row(context, lane));
+        people.push(lane_json(context, lane));
+    }
+    out.table(&rows)?;
+    late::print_remarks(context, out)?;
+    if let Some(note) = context.sealed_note() {
+        out.line(note)?;
+    }
+    let coverage = review.result.as_ref().map(|it| it.coverage);
+    if let Some(coverage) = coverage {
+        out.line(format!(
+            "{} of {} questions have an answer that can be read here",
+            coverage.answered, coverage.applicable
+        ))?;
+    }
+    if let Some(unassigned) = words::unassigned(context.workspace(), review) {
+        out.line(unassigned)?;
+    }
+    out.json(json!({
+        "review": review_json(review), "people": people, "coverage": coverage, "sealed": review.sealed,
+        "late_submissions": review.late_submissions, "amendments": review.amendments,
+    }))
+}
+
+/// Returns the number of answered and of assigned questions. For a member without an assignment, it returns the number
+/// of all their answers, and 0.
+fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
+    let questions = context.review.questions_of(&context.framework, lane.member);
+    let answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
+    if questions.is_empty() {
+        return (lane.answers.keys().filter(|it| answered(it)).count(), 0);
+    }
+    (questions.iter().filter(|it| answered(&it.id)).count(), questions.len())
+}
+
+fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
+    let (answered, assigned) = answer_progress(context, lane);
+    let known_progress = match assigned {
+        0 => format!("{answered}, none assigned"),
+        assigned => format!("{answered} of {assigned}"),
+    };
+    let unknown_progress = format!("? of {assigned}");
+    let is_me = context.workspace().me == Some(lane.member);
+    let (progress, remark) = match lane.access {
+        _ if is_me && context.workspace().has_sealed_answers(context.review.id) => {
+            (unknown_progress, "this is you; earlier answers can't be read here")
+        }
+        LaneAccess::Sealed if is_me => (known_progress, "this is you"),
+        LaneAccess::Mine => (known_progress, "this is you"),
+        LaneAccess::Readable => (known_progress, ""),
+        LaneAccess::Sealed => (unknown_progress, "sealed"),
+    };
+    let submitted_at = lane
+        .submitted
+        .as_ref()
+        .map_or_else(|| "no".to_owned(), |(at, _)| local_time::format_minute(*at));
+    let is_removed =
+        context.workspace().members.get(&lane.member).is_some_and(|it| it.removed.is_some());
+    let conflicts = lane.counted.values().filter(|it| it.is_conflict()).count();
+    let remarks = [
+        is_removed.then(|| "removed".to_owned()),
+        Some(remark.to_owned()).filter(|it| !it.is_empty()),
+        lane.alarm.map(|it| describe_alarm(it).to_owned()),
+        (conflicts > 0).then(|| {
+            format!("two answers to {}", words::count(conflicts, "question", "questions"))
+        }),
+        (!lane.late.is_empty()).then(|| {
+            let n = words::count(lane.late.len(), "answer", "answers");
+            format!("{n} changed too late to count")
+        }),
+    ];
+    let remarks = remarks.into_iter().flatten().collect::<Vec<_>>().join("; ");
+    vec![words::member(context.workspace(), lane.member), progress, submitted_at, remarks]
+}
+
+fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
+    let (answered, assigned) = answer_progress(context, lane);
+    let answered = (lane.access != LaneAccess::Sealed).then_some(answered);
+    json!({
+        "member": lane.member,
+        "name": words::member(context.workspace(), lane.member),
+        "access": lane.access,
+        "assigned": assigned,
+        "answered": answered,
+        "submitted": lane.submitted.as_ref().map(|(at, _)| at),
+        "late": lane.late,
+        "alarm": lane.alarm.map(describe_alarm),
+    })
+}
+
+fn review_json(review: &Review) -> Value {
+    json!({
+        "id": review.id, "title": review.title, "state": review.state, "secrecy": review.secrecy,
+        "due": review.due, "opened": review.opened, "assessment": review.assessment,
+    })
+}
+
+fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let mut all: Vec<_> = workspace.reviews.values().collect();
+    all.sort_by_key(|it| it.ordinal);
+    let has_several_assessments = workspace.latest_assessments().len() > 1;
+    let row = |title: &str, assessment: &str, rest: [String; 4]| -> Vec<String> {
+        let assessment = has_several_assessments.then(|| assessment.to_owned());
+        std::iter::once(title.to_owned()).chain(assessment).chain(rest).collect()
+    };
+    let headings = ["id", "state", "secrecy", "submitted"].map(str::to_owned);
+    let mut rows = vec![row("title", "assessment", headings)];
+    for review in &all {
+        let submitted = review.lanes.values().filter(|it| it.submitted.is_some()).count();
+        let assessment = workspace.assessments.get(&review.assessment);
+        let rest = [
+            review.id.short(),
+            words::state(review.state).to_owned(),
+            words::secrecy(review.secrecy).to_owned(),
+            format!("{submitted} of {}", review.lanes.len()),
+        ];
+        rows.push(row(&review.title, assessment.map_or("", |it| it.title.as_str()), rest));
+    }
+    if all.is_empty() {
+        out.line("There is no review yet.")?;
+    } else {
+        out.table(&rows)?;
+    }
+    words::same_titles(workspace).iter().try_for_each(|it| out.line(it))?;
+    for it in workspace.removed_reviews.values() {
+        let (by, day) = (words::member(workspace, it.by), local_time::local_day(it.at));
+        out.line(format!("Removed: {}, by {by} on {day}", it.title))?;
+    }
+    for (last_review, it) in &next_reviews(workspace) {
+        out.line(format!("\n{}", describe_next_review(workspace, *last_review, *it)))?;
+    }
+    let json: Vec<Value> = all.iter().map(|it| review_json(it)).collect();
+    let mut output = json!({ "reviews": json });
+    if let (false, Value::Object(fields)) = (workspace.removed_reviews.is_empty(), &mut output) {
+        let removed = workspace
+            .removed_reviews
+            .iter()
+            .map(|(id, it)| json!({ "id": id, "title": it.title, "by": it.by, "at": it.at }));
+        fields.insert("removed".to_owned(), removed.collect());
+    }
+    out.json(output)
+}
+
+/// Returns the last review of each assessment, with the due date of the next one.
+fn next_reviews(workspace: &Workspace) -> Vec<(ReviewId, NextReview)> {
+    let today = local_time::local_day(muster_sync::node::clock::now());
+    let all = workspace.reviews.values();
+    all.filter_map(|it| Some((it.id, workspace.next_review(it, today)?))).collect()
+}
+
+/// Describes when the review after `last` is due, with its assessment if there are several.
+fn describe_next_review(workspace: &Workspace, last: ReviewId, next: NextReview) -> String {
+    let assessment = workspace.reviews.get(&last).map(|it| it.assessment);
+    let assessment = assessment.and_then(|it| workspace.assessments.get(&it));
+    match assessment.filter(|_| workspace.latest_assessments().len() > 1) {
+        Some(of) => format!("{}: {}", of.title, labels::describe_next_review(next)),
+        None => labels::describe_next_review(next),
+    }
+}
+
+fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let due = next_reviews(workspace);
+    if due.is_empty() {
+        let open = workspace.reviews.values().find(|it| it.state != ReviewState::Closed);
+        out.line(match open {
+            Some(it) => format!("“{}” is still {}.", it.title, words::state(it.state)),
+            None => "No review has taken place yet.".to_owned(),
+        })?;
+    }
+    for (last_review, it) in &due {
+        out.line(describe_next_review(workspace, *last_review, *it))?;
+    }
+    let due: Vec<Value> =
+        due.iter().map(|(id, it)| json!({ "after": id, "due": it.due, "days": it.days })).collect();
+    out.json(json!({ "next": due }))
+}
+
+/// Prints the number of the respondent's questions that have no level and don't count.
+fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let Some(respondent) = context.respondent() else { return Ok(()) };
+    let asked = context.review.questions_of(&context.framework, respondent);
+    match words::open_questions(&context.framework, &asked) {
+        Some(note) => out.line(note),
+        None => Ok(()),
+    }
+}
+
+/// Submit your answers as they are now
+///
+/// This tells the others that your answers are ready to be discussed. You can still change them while the review is
+/// open; a change is submitted automatically. After the reveal, a submission counts only if a facilitator accepts it.
+#[derive(Debug, clap::Args)]
+pub(super) struct SubmitCommand {
+    /// Submit even if two of your devices have different answers
+    #[arg(long)]
+    anyway: bool,
+    /// Submit the answers of a guest, who doesn't use Muster
+    #[arg(long = "for", value_name = "NAME")]
+    guest: Option<String>,
+}
+
+/// Refuses to submit answers that wouldn't count.
+fn check_can_submit(context: &ReviewContext) -> Result<(), Failure> {
+    if context.guest.is_none() && context.workspace().my_role() == Some(Role::Observer) {
+        return Err(Failure::failed("Observers have no answers to submit", ""));
+    }
+    if let (ReviewState::Revealed, Some(at)) = (context.review.state, context.review.revealed)
+        && !context.review.can_be_amended()
+    {
+        let (title, day) = (&context.review.title, local_time::local_day(at));
+        let headline = format!(
+            "“{title}” was revealed on {day} and is signed: later answers are kept, but not counted"
+        );
+        let remedy = "Say it when the group agrees on an answer, or in the next review";
+        return Err(Failure::failed(headline, remedy));
+    }
+    Ok(())
+}
+
+/// Prints whether a submission is late, and whether earlier answers are sealed. `before` is the context before it.
+fn note_submission_state(
+    session: &CliSession,
+    before: &ReviewContext,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let after = session.context()?;
+    if let Some(advice) = before.respondent().and_then(|it| late::late_advice(&after, it)) {
+        out.line(format!("This came after the reveal and doesn't count yet. {advice}"))?;
+    }
+    before.sealed_note().map_or(Ok(()), |it| out.note(it))
+}
+
+impl SubmitCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let guest = ForGuest::named(self.guest);
+        let context = session.context()?.for_guest(&guest, AnswerRoute::Interview)?;
+        check_can_submit(&context)?;
+        let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
+        let conflicts: Vec<String> = lane
+            .into_iter()
+            .flat_map(|it| it.answers.iter())
+            .filter(|(_, it)| it.is_conflict())
+            .map(|(id, _)| context.framework.node(id).map_or_else(|| id.to_string(), words::name))
+            .collect();
+        if !conflicts.is_empty() && !self.anyway {
+            let questions = conflicts.join(", ");
+            let headline = match &context.guest {
+                Some(guest) => {
+                    format!("Different answers of {} were recorded to: {questions}", guest.name)
+                }
+                None => format!("Your devices have different answers to: {questions}"),
+            };
+            let show = format!("muster answer QUESTION{}", context.respondent_option());
+            let remedy = format!("See both with `{show}`, choose with --keep N; or use --anyway");
+            return Err(Failure::decision(headline, remedy));
+        }
+        let (answered, assigned) = lane.map_or((0, 0), |it| answer_progress(&context, it));
+        let answers = lane.into_iter().flat_map(|it| it.answers.iter());
+        let given = answers.filter(|(_, it)| it.now.answer.is_some()).map(|(question, _)| question);
+        let unassigned = context.unassigned(&given.collect::<Vec<_>>()).len();
+        session.edit(context.workspace().id, context.submit_edit()).await?;
+        let (whom, your, done) = match &context.guest {
+            Some(guest) => (guest.name.as_str(), "", format!("Submitted for {}", guest.name)),
+            None => ("you", "your ", "Submitted".to_owned()),
+        };
+        let and_unassigned = match unassigned {
+            0 => String::new(),
+            n => {
+                let n = words::count(n, "answer", "answers");
+                format!(
+                    ", and {n} to questions that aren't assigned to {whom}; they count all the same"
+                )
+            }
+        };
+        out.line(match assigned {
+            0 if unassigned > 0 => format!("{done}: nothing assigned{and_unassigned}"),
+            0 => format!("{done}: {}", words::count(answered, "answer", "answers")),
+            assigned => {
+                format!("{done}: {answered} of {your}{assigned} questions answered{and_unassigned}")
+            }
+        })?;
+        note_open_questions(&context, out)?;
+        note_submission_state(session, &context, out)?;
+        out.json(json!({
+            "review": context.review.id, "answered": answered, "assigned": assigned, "unassigned": unassigned,
+        }))
+    }
+}

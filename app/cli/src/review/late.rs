@@ -1,0 +1,67 @@
+//! `muster review accept-late`, and the advice that leads to it.
+
+use muster_model::{
+    edit::Edit,
+    ids::MemberId,
+    workspace::{ReviewState, amendments::LateRemedy},
+};
+use muster_view::text::{late, remarks};
+use serde_json::json;
+
+use crate::{
+    UserConsent,
+    clock_check::check_clock,
+    failure::Failure,
+    find,
+    out::CliOutput,
+    session::{CliSession, ReviewContext},
+    words,
+};
+
+/// Lets the answers count that `who` submitted too late for the reveal.
+pub(super) async fn accept_late(
+    session: &CliSession,
+    who: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let context = session.selected_review_preferring(|it| it.state == ReviewState::Revealed)?;
+    let (workspace, review) = (context.workspace(), &context.review);
+    let member = find::member(workspace, who)?;
+    if let Some(LateRemedy::Submit | LateRemedy::AwaitSubmission) =
+        workspace.late_remedy(review, member.id)
+    {
+        let headline = format!("{} has late answers, but hasn't submitted them", member.name);
+        return Err(Failure::failed(headline, "Run `muster submit` on their device, and sync"));
+    }
+    let edit = Edit::AcceptLate { review: review.id, member: member.id };
+    check_clock(workspace, &edit, consent, Ok(()), out)?;
+    session.edit(workspace.id, edit).await?;
+    let synced = session.synced_workspace()?;
+    let amendment = synced.workspace.reviews.get(&review.id).and_then(|it| it.amendments.last());
+    let name = |it| words::member(workspace, it);
+    for sentence in remarks::describe_amendments(amendment.copied().as_slice(), &name) {
+        out.line(sentence)?;
+    }
+    out.line(format!("They count in “{}” now, and reports say that they were late", review.title))?;
+    out.json(json!({ "review": review.id, "amendment": amendment }))
+}
+
+/// Says how the late answers of `member` can still count, with the command; `None` if there are none, or they can't.
+pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<String> {
+    let (workspace, review) = (context.workspace(), &context.review);
+    let command = match workspace.late_remedy(review, member)? {
+        LateRemedy::Submit | LateRemedy::AwaitSubmission => "muster submit".to_owned(),
+        LateRemedy::Accept | LateRemedy::AwaitAcceptance => {
+            format!("muster review accept-late \"{}\"", words::member(workspace, member))
+        }
+    };
+    Some(format!("{} Command: `{command}`", late::describe_remedy(workspace, review, member)?))
+}
+
+/// Prints the remarks about the result of the review, and how late answers can still count.
+pub(crate) fn print_remarks(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
+    let advice = context.review.lanes.keys().filter_map(|it| late_advice(context, *it));
+    let remarks = remarks::review_remarks(context.workspace(), &context.review);
+    remarks.into_iter().chain(advice).try_for_each(|it| out.line(it))
+}

@@ -1,0 +1,206 @@
+//! `muster room`: lets phones in the local network answer during a meeting.
+
+use std::net::IpAddr;
+
+use muster_guests::{
+    intake::{page::PageRequest, page_answers::PageAnswers},
+    room::{
+        self, RoomServer,
+        intake::{RoomDifference, RoomIntake},
+    },
+};
+use muster_model::{
+    control::op::{Role, Secrecy},
+    workspace::ReviewState,
+};
+use muster_sync::node::{
+    clock,
+    command::{CommandReply, NodeCommand},
+};
+use muster_view::text::i18n::tr;
+use qrcode::{QrCode, render::unicode::Dense1x2};
+use serde_json::json;
+
+use super::{
+    UserConsent,
+    failure::Failure,
+    network::{go_online, parse_timeout},
+    out::CliOutput,
+    serve::{end_signal, switched_off, wait_for_timeout},
+    session::{CliSession, ReviewContext, unexpected_reply},
+    words,
+};
+
+/// Let phones in this network answer during a meeting
+///
+/// Phones open a page with the questions by scanning the QR code. What they submit is recorded immediately, and people
+/// with a new name become guests. The answers are encrypted on the phone. The page itself isn't: an attacker who
+/// controls the network could replace it. The command ends with Ctrl-C, at the reveal, or with `muster network off`.
+///
+/// Any phone can give any name, so every answer that differs from a recorded one is listed. It replaces an earlier
+/// answer from the room. An answer that came by another route, such as mail, stays unless you use --yes.
+#[derive(Debug, clap::Args)]
+pub(super) struct RoomCommand {
+    /// Address of this computer in the network of the phones [default: detected]
+    #[arg(long, value_name = "IP")]
+    address: Option<IpAddr>,
+    /// Time to keep running, such as 30m or 2h
+    #[arg(long = "for", value_name = "TIME", value_parser = parse_timeout)]
+    timeout_ms: Option<u64>,
+    /// Let phones also replace answers that came by another route
+    #[arg(long)]
+    yes: bool,
+}
+
+impl RoomCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let context = session.unclosed_context()?;
+        check_review(&context)?;
+        // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
+        let end_signal = end_signal()?;
+        let workspace = context.workspace().id;
+        let remedy = "To switch it on: `muster network lan`";
+        go_online(session, workspace, UserConsent::Missing, remedy).await?;
+        let address = self.address.or_else(|| local_address(session)).ok_or_else(|| {
+            let remedy = "Connect this computer to the network of the phones, or give its address with --address";
+            Failure::failed("This computer has no address that phones could reach", remedy)
+        })?;
+        let reply = session.call_node(NodeCommand::AnswerOpener { workspace }).await?;
+        let CommandReply::AnswerOpener { opener, .. } = reply else {
+            return Err(unexpected_reply(&reply));
+        };
+        let request =
+            PageRequest::for_room(context.workspace(), &context.review, &context.framework);
+        let server = RoomServer::for_review(&request, opener, address)?;
+        show_address(&server.url, out)?;
+        let workspaces = [workspace];
+        tokio::select! {
+            result = record_answers(session, &context, server, self.yes.into(), out) => result,
+            () = wait_for_timeout(self.timeout_ms) => Ok(()),
+            () = end_signal => Ok(()),
+            () = switched_off(session, &workspaces) => Ok(()),
+        }
+    }
+}
+
+/// Fails if phones can't answer in the review, or if the user can't record their answers.
+fn check_review(context: &ReviewContext) -> Result<(), Failure> {
+    let title = &context.review.title;
+    if context.workspace().my_role() < Some(Role::Facilitator) {
+        let headline = "Only a facilitator or an owner can let phones in";
+        return Err(Failure::failed(headline, "Ask one of them"));
+    }
+    if context.review.secrecy == Secrecy::Strict {
+        let headline = format!("“{title}” is strict, and strict reviews have no guests");
+        return Err(Failure::failed(headline, "Everybody in it answers with Muster"));
+    }
+    if context.review.state != ReviewState::Open {
+        let headline = format!("“{title}” is revealed: nobody can answer any more");
+        return Err(Failure::failed(headline, "Open a new review with `muster review open TITLE`"));
+    }
+    Ok(())
+}
+
+/// Returns the address of this computer in the local network.
+fn local_address(session: &CliSession) -> Option<IpAddr> {
+    let synced = session.synced_workspace().ok()?;
+    room::local_address(synced.sync.address.as_ref()?)
+}
+
+fn show_address(url: &str, out: &mut CliOutput) -> Result<(), Failure> {
+    if out.is_json() {
+        return out.json(json!({ "url": url }));
+    }
+    let code = QrCode::new(url.as_bytes());
+    if let Ok(code) = code {
+        out.line(code.render::<Dense1x2>().build())?;
+    }
+    out.line(url)?;
+    out.note(
+        "Phones in this network can answer now. The answers are encrypted; the page is not, so an attacker in this \
+         network could replace it.",
+    )
+}
+
+/// Records the answers that phones send, until the reveal.
+async fn record_answers(
+    session: &CliSession,
+    context: &ReviewContext,
+    mut server: RoomServer<PageAnswers>,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let mut intake = RoomIntake::new(context.review.id);
+    let mut states = session.node().watch_state();
+    let (mut reported, mut refused) = (0, 0);
+    loop {
+        // A change of the workspace wakes the loop too: newly added guests may now be in it, so that their answers can
+        // be recorded, or the review may have been revealed.
+        tokio::select! {
+            Some((answers, receipt)) = server.deliveries.recv() => intake.receive(answers, receipt),
+            watched = states.changed() => if watched.is_err() { return Ok(()) },
+        }
+        let synced = session.synced_workspace()?;
+        let review = synced.workspace.reviews.get(&context.review.id);
+        if review.is_none_or(|it| it.state != ReviewState::Open) {
+            return out.note("The review was revealed. Phones can’t answer any more");
+        }
+        let mut edits = intake.take_edits(&synced.workspace, clock::now());
+        if consent == UserConsent::Given {
+            edits.extend(intake.differences.iter().filter_map(|it| it.replacement.clone()));
+        }
+        for edit in edits {
+            if let Err(failure) = session.edit(synced.workspace.id, edit).await {
+                out.print_failure(&failure)?;
+            }
+        }
+        if intake.handled > reported {
+            reported = intake.handled;
+            show_latest_guest(&intake, out)?;
+        }
+        if intake.refused > refused {
+            refused = intake.refused;
+            out.note(format!("! {}", tr!("room-refused", n = refused)))?;
+        }
+        for difference in std::mem::take(&mut intake.differences) {
+            show_difference(&difference, consent, out)?;
+        }
+    }
+}
+
+fn show_difference(
+    difference: &RoomDifference,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let needs_consent = difference.replacement.is_some();
+    if needs_consent && consent == UserConsent::Given {
+        out.note(format!(
+            "! A phone replaced answers of {} that came by another route:",
+            difference.name
+        ))?;
+    } else {
+        out.note(format!("! {}:", difference.headline()))?;
+    }
+    for line in &difference.lines {
+        out.note(format!("  {line}"))?;
+    }
+    if needs_consent && consent != UserConsent::Given {
+        let name = &difference.name;
+        out.note(format!(
+            "  To take one over: `muster answer QUESTION LEVEL --for \"{name}\" --via room`"
+        ))?;
+    }
+    Ok(())
+}
+
+fn show_latest_guest(intake: &RoomIntake, out: &mut CliOutput) -> Result<(), Failure> {
+    let Some(latest) = intake.guests.last() else { return Ok(()) };
+    let answers = words::count(latest.answers, "answer", "answers");
+    let note = if latest.is_recorded { "" } else { ", not recorded: they answer with Muster" };
+    out.line(format!("{}: {answers}{note} ({} submitted)", latest.name, intake.guests.len()))
+}

@@ -1,0 +1,637 @@
+//! The session of a command: the node of the data directory, and the chosen workspace.
+//!
+//! [`CliSession`] talks to the node. [`ReviewContext`] and [`PlanningContext`] hold the review or the assessment that a
+//! command works on.
+
+mod received;
+
+use std::{
+    convert::Infallible,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use muster_model::intent::{Caution, EditPlan, Intent, IntentContext};
+use muster_model::{
+    answer::{Answer, AnswerRoute},
+    edit::{Edit, GuestEdit},
+    framework::{Framework, Node},
+    ids::{AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
+    setting::ReviewSettings,
+    time::Timestamp,
+    workspace::{LaneAccess, Review, ReviewState, Workspace},
+};
+use muster_sync::node::command::Committed;
+use muster_sync::node::{
+    self, NodeHandle, clock,
+    command::{CommandReply, NetworkMode, NodeCommand},
+    state::{NodeState, SyncedWorkspace},
+};
+use muster_system::{keychain, local_time};
+use muster_view::text::{advice::Advice, caution::describe_caution};
+use muster_view::{
+    review::early_access,
+    text::{
+        i18n::tr,
+        labels::{self, join_names},
+    },
+};
+use tokio::sync::broadcast::error::RecvError;
+
+use super::{
+    GlobalOptions, NetworkNeed, UserConsent,
+    failure::Failure,
+    find,
+    guest::{ForGuest, RecordedGuest},
+    language::LanguageOption,
+    network::device_owner,
+    out::{CliOutput, OutputFormat},
+    remedies, words,
+};
+
+/// An opened data directory.
+pub(super) struct CliSession {
+    node: NodeHandle,
+    workspace_name: Option<String>,
+    review_name: Option<String>,
+    mode: Option<NetworkMode>,
+    verbose: bool,
+    data_dir: PathBuf,
+}
+
+/// A review with its workspace and framework.
+#[derive(Clone)]
+pub(super) struct ReviewContext {
+    /// The workspace, with the names that members have in the review.
+    pub(super) synced: Arc<SyncedWorkspace>,
+    /// The review.
+    pub(super) review: Arc<Review>,
+    /// Its framework.
+    pub(super) framework: Arc<Framework>,
+    /// The guest whose answers the command reads or changes; `None` for the user's own.
+    pub(super) guest: Option<RecordedGuest>,
+}
+
+/// An assessment whose targets and actions are read or changed.
+pub(super) struct PlanningContext {
+    /// The workspace.
+    pub(super) synced: Arc<SyncedWorkspace>,
+    /// The assessment.
+    pub(super) assessment: AssessmentId,
+    /// Its framework.
+    pub(super) framework: Arc<Framework>,
+    /// Its review; `None` if there is none yet with this version of the framework.
+    pub(super) review: Option<Arc<Review>>,
+}
+
+impl PlanningContext {
+    /// Returns the workspace.
+    pub(super) fn workspace(&self) -> &Workspace {
+        &self.synced.workspace
+    }
+
+    /// Returns the id of its review, if it has one.
+    pub(super) fn review_id(&self) -> Option<ReviewId> {
+        self.review.as_ref().map(|it| it.id)
+    }
+
+    /// Returns the settings of its review. If there is no review yet, returns those that the first review will start
+    /// with.
+    pub(super) fn settings(&self) -> ReviewSettings {
+        let next = || self.workspace().settings.get(&self.assessment).cloned().unwrap_or_default();
+        self.review.as_ref().map_or_else(next, |it| it.settings.clone())
+    }
+
+    /// Returns a note that a change applies only from the next review on; `None` if there is a review, so that it
+    /// applies immediately.
+    pub(super) fn describe_start(&self) -> Option<String> {
+        let version = &self.framework.pack().version;
+        let has_no_review = self.review.is_none();
+        has_no_review.then(|| format!("It applies from the next review, with version {version}"))
+    }
+
+    /// Returns its review as a context, or an error that explains how to open one.
+    pub(super) fn context(self) -> Result<ReviewContext, Failure> {
+        let Self { synced, framework, review, .. } = self;
+        let Some(review) = review else {
+            let version = &framework.pack().version;
+            let headline = format!("There is no review by version {version} of the framework yet");
+            let remedy =
+                "Open one with `muster review open TITLE`, or name the one before with --review";
+            return Err(Failure::failed(headline, remedy));
+        };
+        Ok(ReviewContext { synced: synced.with_names_of(&review), review, framework, guest: None })
+    }
+}
+
+impl ReviewContext {
+    /// Returns the workspace.
+    pub(super) fn workspace(&self) -> &Workspace {
+        &self.synced.workspace
+    }
+
+    /// Returns the context for the answers of the guest that the options name, if they name one. `default_route` is
+    /// used if they name no route.
+    pub(super) fn for_guest(
+        self,
+        guest: &ForGuest,
+        default_route: AnswerRoute,
+    ) -> Result<Self, Failure> {
+        let guest = guest.find(self.workspace(), default_route)?;
+        Ok(Self { guest, ..self })
+    }
+
+    /// Returns the member whose answers the command reads or changes.
+    pub(super) fn respondent(&self) -> Option<MemberId> {
+        self.guest.as_ref().map(|it| it.id).or(self.workspace().me)
+    }
+
+    /// Returns the option that a command about the same respondent needs: ` --for "NAME"`; empty for one's own answers.
+    pub(super) fn respondent_option(&self) -> String {
+        self.guest.as_ref().map(RecordedGuest::command_option).unwrap_or_default()
+    }
+
+    /// Returns the edit that writes `answers` of the respondent.
+    pub(super) fn answer_edit(&self, answers: Vec<(NodeId, Option<Answer>)>) -> Edit {
+        let review = self.review.id;
+        match &self.guest {
+            Some(guest) => guest.answer_edit(review, answers),
+            None => Edit::Answer { review, answers },
+        }
+    }
+
+    /// Returns the edit that submits the answers of the respondent.
+    pub(super) fn submit_edit(&self) -> Edit {
+        let review = self.review.id;
+        match &self.guest {
+            Some(guest) => Edit::Guest(GuestEdit::Submit { guest: guest.id, review }),
+            None => Edit::Submit(review),
+        }
+    }
+
+    /// Returns the sentence that confirms that answers were saved, and says whether they count.
+    pub(super) fn saved_notice(&self) -> String {
+        match self.review.revealed {
+            None => "Saved here".to_owned(),
+            Some(at) => {
+                let day = local_time::local_day(at);
+                let title = &self.review.title;
+                let remedy = match &self.guest {
+                    _ if !self.review.can_be_amended() => String::new(),
+                    Some(guest) => {
+                        format!(". `muster review accept-late \"{}\"` lets it count", guest.name)
+                    }
+                    None => ". A facilitator can still accept it: `muster review status` shows how"
+                        .to_owned(),
+                };
+                format!("Saved, but not counted: “{title}” was revealed on {day}{remedy}")
+            }
+        }
+    }
+
+    /// Returns a remark if this device can't decrypt the respondent's answers.
+    pub(super) fn sealed_note(&self) -> Option<&'static str> {
+        let Some(guest) = &self.guest else {
+            return labels::sealed_note(self.workspace(), &self.review);
+        };
+        let lane = self.review.lanes.get(&guest.id);
+        let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
+        is_sealed
+            .then_some("The answers of this guest are sealed: this device can't read them yet.")
+    }
+
+    /// Returns those of `answered` that count although they aren't assigned to the respondent. In a review without
+    /// assignments there are none: every member may answer.
+    pub(super) fn unassigned<'a>(&'a self, answered: &[&NodeId]) -> Vec<&'a Node> {
+        let review = &self.review;
+        let Some(me) = self.respondent() else { return Vec::new() };
+        if review.assignments.is_empty() || review.revealed.is_some() {
+            return Vec::new();
+        }
+        let mine = review.questions_of(&self.framework, me);
+        let mut others = review.questions(&self.framework);
+        others.retain(|it| answered.contains(&&it.id) && mine.iter().all(|own| own.id != it.id));
+        others
+    }
+
+    /// Returns a remark with those of `answered` that aren't assigned to the respondent; `None` if all are.
+    pub(super) fn unassigned_note(&self, answered: &[&NodeId]) -> Option<String> {
+        const MAX_LISTED: usize = 3;
+        let questions = self.unassigned(answered);
+        let mut names: Vec<String> =
+            questions.iter().take(MAX_LISTED).map(|it| words::name(it)).collect();
+        let more = questions.len().saturating_sub(MAX_LISTED);
+        names.extend((more > 0).then(|| format!("{more} more")));
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        let (whom, whose) = match &self.guest {
+            Some(guest) => (guest.name.as_str(), "the"),
+            None => ("you", "your"),
+        };
+        match names.as_slice() {
+            [] => None,
+            [only] => Some(format!(
+                "{only} isn't assigned to {whom}; {whose} answer counts all the same."
+            )),
+            several => {
+                let names = join_names(several);
+                Some(format!(
+                    "{names} aren't assigned to {whom}; {whose} answers count all the same."
+                ))
+            }
+        }
+    }
+
+    /// Returns the context with the framework's texts in `language`, for a file.
+    pub(super) fn in_language(self, language: LanguageOption) -> Self {
+        let framework = self.framework.in_language(language.locale().code());
+        Self { framework, ..self }
+    }
+
+    /// Calls [`check_early_look`] for this review.
+    pub(super) fn check_early_look(&self, consent: UserConsent) -> Result<(), Failure> {
+        check_early_look(self.workspace(), &self.review, consent)
+    }
+}
+
+/// Fails if `review` is blind and the user, a facilitator or owner, would read other people's answers before submitting
+/// their own. `consent` (`--early`) allows it.
+pub(super) fn check_early_look(
+    workspace: &Workspace,
+    review: &Review,
+    consent: UserConsent,
+) -> Result<(), Failure> {
+    if consent == UserConsent::Given || !early_access::should_answer_first(workspace, review) {
+        return Ok(());
+    }
+    let title = &review.title;
+    let headline = format!("“{title}” is blind, and you haven't submitted your own answers yet");
+    let remedy = "As a facilitator or owner you can read other people's answers already, but they can influence \
+                  yours. Answer first and run `muster submit`, or add --early";
+    Err(Failure::decision(headline, remedy))
+}
+
+impl CliSession {
+    /// Opens the data directory.
+    pub(super) async fn open(globals: &GlobalOptions, need: NetworkNeed) -> Result<Self, Failure> {
+        let options = globals.node_options(need)?;
+        let data_dir = options.data_dir.clone();
+        let node = node::start_node(options).await?;
+        unlock_workspaces(&node, globals).await?;
+        Ok(Self {
+            node,
+            workspace_name: globals.workspace.clone(),
+            review_name: globals.review.clone(),
+            mode: globals.mode(),
+            verbose: globals.verbose,
+            data_dir,
+        })
+    }
+
+    /// Closes the session. Returns when everything is on disk and connections are closed.
+    pub(super) async fn close(self) {
+        self.node.stop().await;
+    }
+
+    /// Returns messages about repairs that were made when the data directory was opened.
+    pub(super) fn repair_notices(&self) -> Vec<String> {
+        let sentence = |it: &Arc<SyncedWorkspace>| {
+            let name = Some(it.workspace.name.as_str()).filter(|it| !it.is_empty());
+            it.sync
+                .repair_notice
+                .as_ref()
+                .map(|it| format!("{}: {it}", name.unwrap_or("A workspace")))
+        };
+        let node_state = self.node_state();
+        node_state.workspaces.values().filter_map(sentence).collect()
+    }
+
+    /// Returns a warning if another device reported that this one was removed from the workspace.
+    pub(super) fn removal_warning(&self) -> Option<String> {
+        let synced = self.synced_workspace().ok()?;
+        let by = device_owner(&synced.workspace, synced.removal_reporter()?);
+        let name = &synced.workspace.name;
+        Some(format!(
+            "{by}'s device said that this device was removed from “{name}”. What you write here no longer reaches others"
+        ))
+    }
+
+    /// Returns the data directory.
+    pub(super) fn data_dir(&self) -> &Path {
+        &self.data_dir
+    }
+
+    /// Returns the folder of a workspace. Its content is deleted with the workspace.
+    pub(super) fn folder_of(&self, workspace: WorkspaceId) -> PathBuf {
+        node::workspace_folder(&self.data_dir, workspace)
+    }
+
+    /// Returns the folders with imported frameworks: one for all workspaces, one for the chosen workspace.
+    pub(super) fn library_folders(&self) -> Vec<PathBuf> {
+        let own = self.synced_workspace().ok().map(|it| self.folder_of(it.workspace.id));
+        std::iter::once(self.data_dir.clone()).chain(own).collect()
+    }
+
+    /// Returns the folder for an imported framework: that of the workspace, if there is one.
+    pub(super) fn import_folder(&self) -> Result<PathBuf, Failure> {
+        let node_state = self.node_state();
+        if node_state.workspaces.is_empty() && node_state.unopened.is_empty() {
+            return Ok(self.data_dir.clone());
+        }
+        Ok(self.folder_of(self.synced_workspace()?.workspace.id))
+    }
+
+    /// Returns the network mode for this run, if an option overrides those of the workspaces.
+    pub(super) fn mode(&self) -> Option<NetworkMode> {
+        self.mode
+    }
+
+    /// Returns the current state of the node.
+    pub(super) fn node_state(&self) -> Arc<NodeState> {
+        Arc::clone(&self.node.watch_state().borrow())
+    }
+
+    /// Returns the workspace that the arguments name, or the only one.
+    pub(super) fn synced_workspace(&self) -> Result<Arc<SyncedWorkspace>, Failure> {
+        find::workspace(&self.node_state(), self.workspace_name.as_deref())
+    }
+
+    /// Returns the workspace called `name`. Without a name it is the same as [`Self::synced_workspace`].
+    pub(super) fn find_workspace(
+        &self,
+        name: Option<&str>,
+    ) -> Result<Arc<SyncedWorkspace>, Failure> {
+        find::workspace(&self.node_state(), name.or(self.workspace_name.as_deref()))
+    }
+
+    /// Returns the name of the review given by the user, if any.
+    pub(super) fn review_name(&self) -> Option<&str> {
+        self.review_name.as_deref()
+    }
+
+    /// Returns the review that the arguments name, or the current one, with its workspace and framework.
+    pub(super) fn context(&self) -> Result<ReviewContext, Failure> {
+        let synced = self.synced_workspace()?;
+        let review = find::review(&synced.workspace, self.review_name.as_deref())?;
+        Self::context_of(synced, review)
+    }
+
+    /// Like [`Self::context`], but if several assessments have a current review, returns the one opened last instead of
+    /// failing. For imports, whose files can name their own review.
+    pub(super) fn default_context(&self) -> Result<ReviewContext, Failure> {
+        let synced = self.synced_workspace()?;
+        let current = synced.workspace.current_reviews();
+        let latest = current.into_iter().max_by_key(|it| it.ordinal).cloned();
+        match latest.filter(|_| self.review_name.is_none()) {
+            Some(review) => Self::context_of(synced, review),
+            None => self.context(),
+        }
+    }
+
+    /// Returns the review for an irreversible step: the one that the arguments name, else the only one for which
+    /// `is_waiting` holds. If it holds for none, returns the default review.
+    pub(super) fn selected_review_preferring(
+        &self,
+        is_waiting: impl Fn(&Review) -> bool,
+    ) -> Result<ReviewContext, Failure> {
+        let synced = self.synced_workspace()?;
+        let review =
+            find::review_for_step(&synced.workspace, self.review_name.as_deref(), is_waiting)?;
+        Self::context_of(synced, review)
+    }
+
+    fn context_of(
+        synced: Arc<SyncedWorkspace>,
+        review: Arc<Review>,
+    ) -> Result<ReviewContext, Failure> {
+        let framework = Arc::clone(find::framework_of(&synced.workspace, &review)?);
+        Ok(ReviewContext { synced: synced.with_names_of(&review), review, framework, guest: None })
+    }
+
+    /// Returns the same review as [`Self::context`]. Fails if it is closed.
+    pub(super) fn unclosed_context(&self) -> Result<ReviewContext, Failure> {
+        let context = self.context()?;
+        if context.review.state == ReviewState::Closed {
+            let headline =
+                format!("“{}” is closed: nothing in it changes any more", context.review.title);
+            return Err(Failure::failed(headline, "`muster review open TITLE` opens the next one"));
+        }
+        Ok(context)
+    }
+
+    /// Returns the assessment whose targets and actions are read or changed: that of the current review. If it was
+    /// moved to another version of its framework, the newer assessment is returned, unless a review was named.
+    pub(super) fn planning(&self) -> Result<PlanningContext, Failure> {
+        let ReviewContext { review, framework, .. } = self.context()?;
+        // The plan outlives the review, so it uses current names.
+        let synced = self.synced_workspace()?;
+        let workspace = &synced.workspace;
+        let successor =
+            workspace.assessments.get(&review.assessment).and_then(|it| workspace.successor(it));
+        let Some(next) = successor.filter(|_| self.review_name.is_none()) else {
+            let assessment = review.assessment;
+            return Ok(PlanningContext { synced, assessment, framework, review: Some(review) });
+        };
+        let assessment = next.id;
+        let framework = workspace.frameworks.get(&next.framework).cloned().ok_or_else(|| {
+            Failure::failed("The framework of this assessment is not here yet", "Sync first")
+        })?;
+        let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment);
+        let review = reviews.max_by_key(|it| it.ordinal).cloned();
+        Ok(PlanningContext { synced, assessment, framework, review })
+    }
+
+    /// Returns the review as it was at `moment`, by the times that the authors of changes recorded.
+    pub(super) async fn review_at(
+        &self,
+        current: &ReviewContext,
+        moment: Timestamp,
+    ) -> Result<ReviewContext, Failure> {
+        let workspace = current.workspace().id;
+        let reply = self.call_node(NodeCommand::WorkspaceAt { workspace, moment }).await?;
+        let CommandReply::PastWorkspace(past) = reply else { return Err(unexpected_reply(&reply)) };
+        let review = past.reviews.get(&current.review.id).cloned().ok_or_else(|| {
+            let (title, minute) = (&current.review.title, local_time::format_minute(moment));
+            let headline = format!("{title} was not open at {minute}");
+            Failure::failed(headline, "Name a later moment; `muster history` lists them")
+        })?;
+        let sync = current.synced.sync.clone();
+        let synced =
+            Arc::new(SyncedWorkspace { workspace: past, sync }).with_names_of(&current.review);
+        let framework = Arc::clone(&current.framework);
+        Ok(ReviewContext { synced, review, framework, guest: current.guest.clone() })
+    }
+
+    /// Returns the name of the workspace given by the user, if any.
+    pub(super) fn workspace_name(&self) -> Option<&str> {
+        self.workspace_name.as_deref()
+    }
+
+    /// Returns the node, for code that the window uses too.
+    pub(super) fn node(&self) -> &NodeHandle {
+        &self.node
+    }
+
+    pub(super) async fn call_node(&self, command: NodeCommand) -> Result<CommandReply, Failure> {
+        Ok(self.node.call(command).await?)
+    }
+
+    /// Carries out an intent. Returns once its edits are on disk. Without `consent`, a caution changes nothing and asks
+    /// for a decision; with it, the caution is printed as a note.
+    pub(super) async fn commit(
+        &self,
+        workspace: &Workspace,
+        intent: &impl Intent,
+        consent: UserConsent,
+    ) -> Result<Committed, Failure> {
+        let plan = plan(workspace, intent)?;
+        confirm_cautions(workspace, plan.cautions(), consent)?;
+        self.commit_confirmed(workspace.id, plan).await
+    }
+
+    /// Writes a plan whose cautions were accepted. Returns once its edits are on disk.
+    pub(super) async fn commit_confirmed(
+        &self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+    ) -> Result<Committed, Failure> {
+        let changed_object =
+            plan.edits().iter().find_map(|it| self.describe_ambiguous_object(workspace, it));
+        let committed = self.node.commit(workspace, plan).await?;
+        if let Some(changed_object) = changed_object {
+            CliOutput::standard(OutputFormat::Text).note(format!("In {changed_object}:"))?;
+        }
+        Ok(committed)
+    }
+
+    /// Changes the workspace. Returns once the change is on disk.
+    pub(super) async fn edit(
+        &self,
+        workspace: WorkspaceId,
+        edit: Edit,
+    ) -> Result<Vec<EnvelopeId>, Failure> {
+        Ok(self.commit_confirmed(workspace, EditPlan::unchecked(vec![edit])).await?.envelopes)
+    }
+
+    /// Names the review or plan that an edit changes if there are several assessments or open reviews, so that the user
+    /// notices a mistake.
+    fn describe_ambiguous_object(&self, workspace: WorkspaceId, edit: &Edit) -> Option<String> {
+        let node_state = self.node_state();
+        let workspace = &node_state.workspaces.get(&workspace)?.workspace;
+        let has_several_assessments = workspace.latest_assessments().len() > 1;
+        if let Edit::Answer { review, .. }
+        | Edit::Guest(GuestEdit::Answer { review, .. } | GuestEdit::Submit { review, .. })
+        | Edit::Agree { review, .. }
+        | Edit::Comment { review, .. }
+        | Edit::Submit(review)
+        | Edit::AskToSign { review, .. }
+        | Edit::SignOff { review, .. } = edit
+        {
+            let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
+            let is_ambiguous = has_several_assessments || open.count() > 1;
+            let review = workspace.reviews.get(review).filter(|_| is_ambiguous);
+            return review.map(|it| words::review(workspace, it));
+        }
+        if let Edit::Set { assessment, .. }
+        | Edit::Plan { assessment, .. }
+        | Edit::CommentAction { assessment, .. } = edit
+        {
+            let assessment =
+                workspace.assessments.get(assessment).filter(|_| has_several_assessments);
+            return assessment.map(|it| format!("“{}”", it.title));
+        }
+        None
+    }
+
+    /// Prints events to standard error if `--verbose` is set. Never returns.
+    pub(super) async fn print_events_if_verbose(&self) -> Infallible {
+        if self.verbose {
+            self.print_events(|line| line).await
+        } else {
+            std::future::pending().await
+        }
+    }
+
+    /// Prints events with their time to standard error, unless `--verbose` prints them already. Never
+    /// returns.
+    pub(super) async fn print_dated_events(&self) -> Infallible {
+        let add_date = |line: String| format!("{} {line}", local_time::format_minute(clock::now()));
+        if self.verbose { std::future::pending().await } else { self.print_events(add_date).await }
+    }
+
+    /// Prints each event to standard error. Never returns.
+    async fn print_events(&self, format_line: impl Fn(String) -> String) -> Infallible {
+        let mut events = self.node.subscribe_events();
+        let mut out = CliOutput::standard(OutputFormat::Text);
+        loop {
+            let line = match events.recv().await {
+                Ok(event) => words::describe_event(&event, &self.node_state()),
+                Err(RecvError::Lagged(missed)) => format!("{missed} events were not printed"),
+                Err(RecvError::Closed) => std::future::pending().await,
+            };
+            if out.note(format_line(line)).is_err() {
+                std::future::pending::<()>().await;
+            }
+        }
+    }
+}
+
+/// Plans an intent at the current time.
+pub(super) fn plan(workspace: &Workspace, intent: &impl Intent) -> Result<EditPlan, Failure> {
+    let now = clock::now();
+    Ok(intent.plan(&IntentContext { workspace, now, today: local_time::local_day(now) })?)
+}
+
+/// Asks for a decision about all `cautions` at once. With `consent` it prints them as notes instead.
+pub(super) fn confirm_cautions(
+    workspace: &Workspace,
+    cautions: &[Caution],
+    consent: UserConsent,
+) -> Result<(), Failure> {
+    let (mut headlines, mut sentences) = (Vec::new(), Vec::new());
+    for caution in cautions {
+        let Advice { headline, remedy } = describe_caution(workspace, caution);
+        headlines.push(headline);
+        sentences
+            .extend((!remedy.is_empty()).then(|| format!("{}.", remedy.trim_end_matches('.'))));
+        sentences.extend(remedies::for_caution(caution).map(str::to_owned));
+    }
+    if consent == UserConsent::Given || cautions.is_empty() {
+        let mut out = CliOutput::standard(OutputFormat::Text);
+        return headlines.iter().try_for_each(|it| out.note(format!("{it}.")));
+    }
+    sentences.push("To go on, use --yes".to_owned());
+    Err(Failure::decision(headlines.join(". "), sentences.join(" ")))
+}
+
+/// Unlocks the workspaces that the given passphrase opens. Fails if it opens none.
+async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result<(), Failure> {
+    let node_state = Arc::clone(&node.watch_state().borrow());
+    let locked: Vec<WorkspaceId> = node_state.unopened.iter().filter_map(|it| it.locked).collect();
+    if locked.is_empty() {
+        return Ok(());
+    }
+    let Some(passphrase) = globals.passphrase()? else {
+        // Workspaces that stay locked are reported when a command needs one.
+        let _still_locked = keychain::open_locked(node).await;
+        return Ok(());
+    };
+    let mut last_error = None;
+    let mut opened = 0_usize;
+    for workspace in locked {
+        let passphrase = passphrase.clone();
+        match node.call(NodeCommand::Unlock { workspace, passphrase }).await {
+            Ok(_done) => opened = opened.saturating_add(1),
+            Err(err) => last_error = Some(err),
+        }
+    }
+    match last_error {
+        Some(err) if opened == 0 => Err(err.into()),
+        Some(_) | None => Ok(()),
+    }
+}
+
+/// Creates the error for a reply of a type that the command doesn't expect.
+pub(super) fn unexpected_reply(reply: &CommandReply) -> Failure {
+    tracing::error!(?reply, "unexpected reply");
+    Failure::failed("The node returned an unexpected reply", tr!("advice-report-this"))
+}

@@ -1,0 +1,65 @@
+//! The window, as far as the command line needs it. The program supplies it, so the two don't depend on each other.
+
+use std::path::{Path, PathBuf};
+
+use muster_sync::node::command::NodeOptions;
+use muster_view::text::{advice::Advice, screen::Screen};
+
+use super::{Failure, GlobalOptions, NetworkNeed, files::quote_for_shell};
+
+/// The window of the program.
+pub trait Window {
+    /// Opens the window on `page` or the last shown page, with `file` if there is one. Returns when it is closed.
+    fn open(
+        &self,
+        node: NodeOptions,
+        page: Option<Screen>,
+        file: Option<PathBuf>,
+    ) -> Result<(), WindowFailure>;
+
+    /// Returns the keyboard shortcuts that work on every page, with their effects, for the manual page.
+    fn shortcuts(&self) -> Vec<(String, &'static str)>;
+
+    /// Returns the common scripts, such as Thai, for which the window finds no font on this computer.
+    fn missing_scripts(&self) -> Vec<&'static str>;
+}
+
+/// Reason why the window didn't open.
+#[derive(Debug)]
+pub enum WindowFailure {
+    /// There is no display. The command line can do the same work.
+    NoDisplay(Advice),
+    /// The data directory can't be opened.
+    Data(Advice),
+}
+
+/// Opens the window. Without a display, the error names the command that handles `file`.
+pub(super) fn open_window(
+    window: &dyn Window,
+    globals: &GlobalOptions,
+    page: Option<Screen>,
+    file: Option<&Path>,
+) -> Result<(), Failure> {
+    let node = globals.node_options(NetworkNeed::Network)?;
+    window.open(node, page, file.map(Path::to_owned)).map_err(|failure| {
+        Failure::Failed(match (failure, file) {
+            (WindowFailure::NoDisplay(advice), Some(file)) => {
+                Advice::new(advice.headline, format!("Without a window: `{}`", file_command(file)))
+            }
+            (WindowFailure::NoDisplay(advice) | WindowFailure::Data(advice), _) => advice,
+        })
+    })
+}
+
+/// Returns the command that handles `file` on the command line, for the error message if there is no display.
+fn file_command(file: &Path) -> String {
+    let extension = file.extension().map(|it| it.to_string_lossy().to_lowercase());
+    let path = quote_for_shell(file);
+    match extension.as_deref() {
+        Some("ticket" | "txt") => format!("muster join {path} --me NAME"),
+        Some("bundle") => format!("muster bundle import {path}"),
+        Some("request") => format!("muster members accept {path}"),
+        Some("card") => format!("muster sites import {path}"),
+        Some(_) | None => format!("muster framework import {path}"),
+    }
+}

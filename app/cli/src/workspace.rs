@@ -1,0 +1,385 @@
+//! `muster workspace`: creates, lists, shows and removes workspaces.
+
+use std::path::{Path, PathBuf};
+
+use clap::Subcommand;
+use muster_model::{
+    ids::{AssessmentId, ReviewId, WorkspaceId},
+    refusal::Refusal,
+};
+use muster_sync::{
+    bundle::Passphrase,
+    identity::RecoverySecret,
+    node::{
+        command::{CommandError, CommandReply, NodeCommand},
+        state::SyncedWorkspace,
+    },
+};
+use muster_system::{desktop, keychain};
+use muster_view::text::explain;
+use serde_json::{Value, json};
+
+use super::{
+    UserConsent, correct,
+    failure::Failure,
+    files::{self, Overwrite},
+    find,
+    out::CliOutput,
+    session::{CliSession, unexpected_reply},
+    words,
+};
+
+#[derive(Debug, Subcommand)]
+pub(super) enum WorkspaceCommand {
+    /// Create a workspace: the members, keys and assessments of one organisation
+    Create {
+        /// Name of the workspace
+        name: String,
+        /// Your name, as others will see it
+        #[arg(long, value_name = "NAME")]
+        me: String,
+        /// Name of this device [default: the name of this computer]
+        #[arg(long, value_name = "NAME")]
+        device: Option<String>,
+        /// Write the recovery code to this file instead of the screen
+        #[arg(long, value_name = "FILE")]
+        recovery_out: Option<PathBuf>,
+    },
+    /// List the workspaces on this device
+    List,
+    /// Show a workspace: its members, assessments and reviews, and the state of synchronisation
+    Show {
+        /// Name or id [default: the only one]
+        name: Option<String>,
+    },
+    /// Rename a workspace for all members
+    ///
+    /// Only owners can do this. Future reports use the new name; `muster history` keeps the previous one.
+    #[command(allow_missing_positional = true)]
+    Rename {
+        /// Current name or id [default: the only one]
+        #[arg(value_name = "WORKSPACE")]
+        which: Option<String>,
+        /// New name
+        #[arg(value_name = "NAME")]
+        name: String,
+    },
+    /// Replace the recovery code, for example if it was lost or seen by others
+    ///
+    /// For owners only. The old code stops working on every device that has received the new one. A thief with an
+    /// owner's device can do this too: if one is lost, revoke it first.
+    NewRecoveryCode {
+        /// Name or id [default: the only one]
+        name: Option<String>,
+        /// Write the code to this file instead of the screen
+        #[arg(long, value_name = "FILE")]
+        recovery_out: Option<PathBuf>,
+    },
+    /// Protect the key file of a workspace on this device with a passphrase, or remove the protection
+    ///
+    /// From then on every start needs the passphrase: `--unlock -` reads it from standard input,
+    /// `MUSTER_PASSPHRASE_FILE` names a file that holds it, and the window asks for it. It can't be recovered; other
+    /// devices and the recovery code are not affected. With --keychain it needn't be typed: the workspace opens for the
+    /// user who is logged in here, not for a thief who copies the disk.
+    #[command(group(clap::ArgGroup::new("how").required(true).args(["passphrase", "keychain", "none"])))]
+    Protect {
+        /// Name or id [default: the only one]
+        name: Option<String>,
+        /// The passphrase, read from standard input
+        #[arg(long, value_name = "-", value_parser = files::parse_stdin_mark)]
+        passphrase: Option<String>,
+        /// Generate a random passphrase and store it in this computer's keychain
+        #[arg(long)]
+        keychain: bool,
+        /// Remove the passphrase
+        #[arg(long)]
+        none: bool,
+    },
+    /// Permanently delete a workspace from this device
+    Remove {
+        /// Name or id
+        name: String,
+        /// Remove without asking
+        #[arg(long)]
+        yes: bool,
+    },
+}
+
+impl WorkspaceCommand {
+    pub(super) async fn run(
+        self,
+        session: &CliSession,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        match self {
+            Self::Create { name, me, device, recovery_out } => {
+                let device = device.unwrap_or_else(device_name);
+                let command = NodeCommand::CreateWorkspace { name: name.clone(), me, device };
+                let (workspace, code) =
+                    request_code(session, command, recovery_out.as_deref()).await?;
+                out.line(format!("Created workspace “{name}” ({workspace})"))?;
+                code.print(json!({ "workspace": workspace, "name": name }), out)
+            }
+            Self::NewRecoveryCode { name, recovery_out } => {
+                let synced = session.find_workspace(name.as_deref())?;
+                let command = NodeCommand::ReplaceRecoveryCode { workspace: synced.workspace.id };
+                let (workspace, code) =
+                    request_code(session, command, recovery_out.as_deref()).await?;
+                let name = &synced.workspace.name;
+                out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
+                code.print(json!({ "workspace": workspace, "name": name }), out)
+            }
+            Self::List => list_workspaces(session, out),
+            Self::Show { name } => {
+                let synced = session.find_workspace(name.as_deref())?;
+                show_workspace(&synced, out)
+            }
+            Self::Rename { which, name } => {
+                correct::rename_workspace(session, which.as_deref(), &name, out).await
+            }
+            Self::Protect { name, passphrase, keychain, .. } => {
+                let name = name.as_deref();
+                if keychain {
+                    return store_in_keychain(session, name, out).await;
+                }
+                let passphrase = passphrase.map(|_| files::read_passphrase()).transpose()?;
+                protect_key(session, name, passphrase, out).await
+            }
+            Self::Remove { name, yes } => remove_workspace(session, &name, yes.into(), out).await,
+        }
+    }
+}
+
+/// A new recovery code. It is shown only once.
+pub(super) struct NewCode<'a> {
+    pub(super) text: String,
+    /// The file that it was written to.
+    pub(super) file: Option<&'a Path>,
+}
+
+/// Runs a command that makes a recovery code, and writes the code to `file`, if one is given.
+async fn request_code<'a>(
+    session: &CliSession,
+    command: NodeCommand,
+    file: Option<&'a Path>,
+) -> Result<(WorkspaceId, NewCode<'a>), Failure> {
+    if let Some(path) = file {
+        // A code that can't be written would be lost.
+        files::check_can_write(path, Overwrite::Never)?;
+    }
+    let reply = session.call_node(command).await?;
+    let CommandReply::Created { workspace, recovery } = reply else {
+        return Err(unexpected_reply(&reply));
+    };
+    if let Some(path) = file {
+        let name =
+            session.node_state().workspaces.get(&workspace).map(|it| it.workspace.name.clone());
+        let text = RecoverySecret::file_text(&recovery, &name.unwrap_or_default());
+        files::write_file(path, text.as_bytes(), Overwrite::Never)?;
+    }
+    Ok((workspace, NewCode { text: recovery, file }))
+}
+
+impl NewCode<'_> {
+    /// Prints the recovery code or the path of its file, then `json`. Without a file the code is added to
+    /// `json`.
+    pub(super) fn print(self, mut json: Value, out: &mut CliOutput) -> Result<(), Failure> {
+        if let Some(path) = self.file {
+            out.line(format!(
+                "The recovery code is in {}. Move it off this computer.",
+                path.display()
+            ))?;
+        } else {
+            out.line("Recovery code, shown only now. Write it down and store it separately:")?;
+            out.line(format!("  {}", self.text))?;
+            if let Value::Object(fields) = &mut json {
+                fields.insert("recovery".to_owned(), self.text.into());
+            }
+        }
+        out.note(
+            "Make backups with `muster bundle export FILE`. If this computer is lost, `muster restore FILE` and the code \
+             bring the workspace back.",
+        )?;
+        out.json(json)
+    }
+}
+
+/// Encrypts the key file with `passphrase`, or removes its passphrase.
+async fn protect_key(
+    session: &CliSession,
+    name: Option<&str>,
+    passphrase: Option<Passphrase>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let is_protected = passphrase.is_some();
+    let synced = session.find_workspace(name)?;
+    let workspace = synced.workspace.id;
+    session.call_node(NodeCommand::Protect { workspace, passphrase }).await?;
+    let name = &synced.workspace.name;
+    if is_protected {
+        out.line(format!(
+            "The key file of “{name}” opens with this passphrase only, on this device"
+        ))?;
+        out.note("Nobody can recover it. Copies of the former key file, in backups too, open without it.")?;
+    } else {
+        out.line(format!("The key file of “{name}” is no longer protected by a passphrase"))?;
+    }
+    out.json(json!({ "workspace": workspace, "protected": is_protected }))
+}
+
+/// Encrypts the key file with a random passphrase that is kept in this computer's keychain.
+async fn store_in_keychain(
+    session: &CliSession,
+    name: Option<&str>,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.find_workspace(name)?;
+    let workspace = synced.workspace.id;
+    let passphrase = keychain::make_passphrase(workspace).map_err(|err| {
+        let remedy = "Log in to a desktop that has one, or choose a passphrase: --passphrase -";
+        Failure::failed(format!("The key file stays as it is: {err}"), remedy)
+    })?;
+    session.call_node(NodeCommand::Protect { workspace, passphrase: Some(passphrase) }).await?;
+    out.line(format!(
+        "The key file of “{}” opens with a passphrase stored in this computer's keychain",
+        synced.workspace.name
+    ))?;
+    out.note("Copies of the former key file, in backups too, open without it. A copy of this one opens nowhere else.")?;
+    out.json(json!({ "workspace": workspace, "protected": true, "keychain": true }))
+}
+
+/// Returns the name of this computer, or a default if it has none.
+pub(super) fn device_name() -> String {
+    desktop::computer_name().unwrap_or_else(|| "computer".to_owned())
+}
+
+fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
+    let node_state = session.node_state();
+    let mut rows =
+        vec![["name", "id", "me", "role", "review", "network"].map(str::to_owned).into()];
+    for synced in node_state.workspaces.values() {
+        let workspace = &synced.workspace;
+        let review = workspace.current_review();
+        rows.push(vec![
+            workspace.name.clone(),
+            workspace.id.short(),
+            workspace.own_member().map_or_else(String::new, |it| it.name.clone()),
+            workspace.my_role().map_or("not admitted yet", words::role).to_owned(),
+            review.map_or_else(String::new, |it| it.title.clone()),
+            words::mode(synced.sync.mode).to_owned(),
+        ]);
+    }
+    if node_state.workspaces.is_empty() && node_state.unopened.is_empty() {
+        out.line("There is no workspace here yet.")?;
+    } else if !node_state.workspaces.is_empty() {
+        out.table(&rows)?;
+    }
+    for unopened in &node_state.unopened {
+        out.line(match unopened.locked {
+            Some(id) => format!("locked: {}. Open it with `--unlock -`", id.short()),
+            None => format!("damaged: {}: {}", unopened.path.display(), unopened.sentence),
+        })?;
+    }
+    let workspaces: Vec<Value> =
+        node_state.workspaces.values().map(|it| workspace_json(it)).collect();
+    let unopened: Vec<Value> = node_state
+        .unopened
+        .iter()
+        .map(|it| json!({ "path": it.path.display().to_string(), "sentence": it.sentence, "locked": it.locked }))
+        .collect();
+    out.json(json!({ "workspaces": workspaces, "unopened": unopened }))
+}
+
+fn workspace_json(synced: &SyncedWorkspace) -> Value {
+    let workspace = &synced.workspace;
+    json!({
+        "id": workspace.id,
+        "name": workspace.name,
+        "me": workspace.me,
+        "role": workspace.my_role(),
+        "mode": synced.sync.mode,
+        "members": workspace.members.len(),
+        "only_here": synced.sync.only_here,
+        "read_only": synced.sync.read_only,
+        "warnings": explain::describe_notes(workspace),
+    })
+}
+
+fn show_workspace(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Failure> {
+    let workspace = &synced.workspace;
+    out.line(format!("{}  ({})", workspace.name, workspace.id))?;
+    if let Some(me) = workspace.own_member() {
+        out.line(format!("You are {}, {}", me.name, words::role(me.role)))?;
+    }
+    out.line(format!("Network: {}", words::mode(synced.sync.mode)))?;
+    out.line(sync_status(synced))?;
+    if let Some(why) = &synced.sync.read_only {
+        out.line(format!("Read-only: {why}"))?;
+    }
+    out.line(words::count(workspace.members.len(), "member", "members"))?;
+    for assessment in workspace.assessments.values() {
+        out.line(match assessment.scope.as_str() {
+            "" => format!("Assessment: {}", assessment.title),
+            scope => format!("Assessment: {} ({scope})", assessment.title),
+        })?;
+    }
+    for review in workspace.reviews.values() {
+        out.line(format!("Review: {}, {}", review.title, words::state(review.state)))?;
+    }
+    for note in explain::describe_notes(workspace) {
+        out.line(format!("Note: {note}"))?;
+    }
+    let mut json = workspace_json(synced);
+    if let Value::Object(fields) = &mut json {
+        let assessments: Vec<&AssessmentId> = workspace.assessments.keys().collect();
+        let reviews: Vec<&ReviewId> = workspace.reviews.keys().collect();
+        fields.insert("assessments".to_owned(), json!(assessments));
+        fields.insert("reviews".to_owned(), json!(reviews));
+    }
+    out.json(json)
+}
+
+/// Describes the state of synchronisation: `Saved here · 2 of 3 other devices have everything · …`.
+pub(super) fn sync_status(synced: &SyncedWorkspace) -> String {
+    let sync = &synced.sync;
+    let all = sync.peers.len();
+    let up_to_date = sync.peers.values().filter(|it| it.has_everything).count();
+    let others = (all > 0).then(|| format!("{up_to_date} of {all} other devices have everything"));
+    let waiting = words::count(sync.only_here, "change", "changes");
+    let waiting = (sync.only_here > 0).then(|| format!("{waiting} only here"));
+    let parts = [Some("Saved here".to_owned()), others, waiting, sync.network_problem.clone()];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+}
+
+async fn remove_workspace(
+    session: &CliSession,
+    name: &str,
+    consent: UserConsent,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let synced = session.find_workspace(Some(name))?;
+    let workspace = synced.workspace.id;
+    find::check_full_name("workspace", name, &synced.workspace.name, &workspace.short())?;
+    if synced.workspace.is_last_owner_here() && !muster_demo::is_example(&synced.workspace.name) {
+        return Err(Failure::Command(CommandError::Refused(Refusal::LastOwner)));
+    }
+    let destruction_progress = words::destruction_progress(&synced);
+    if consent == UserConsent::Missing {
+        let lost = match synced.sync.only_here {
+            0 => "Others have all of your changes".to_owned(),
+            n => {
+                format!("{} exist only here", words::count(n, "of your changes", "of your changes"))
+            }
+        };
+        let headline =
+            format!("“{}” would be deleted from this device for good", synced.workspace.name);
+        let progress = destruction_progress.map(|it| format!("{it}. ")).unwrap_or_default();
+        return Err(Failure::decision(headline, format!("{progress}{lost}. To go on, use --yes")));
+    }
+    if let Some(progress) = destruction_progress {
+        out.line(format!("{progress}, and this device can no longer pass it on."))?;
+    }
+    session.call_node(NodeCommand::RemoveWorkspace { workspace }).await?;
+    out.line(format!("“{}” is gone from this device", synced.workspace.name))?;
+    out.json(json!({ "removed": workspace }))
+}

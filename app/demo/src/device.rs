@@ -1,0 +1,160 @@
+//! A device of the example: a data directory with a running node.
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use muster_model::intent::EditPlan;
+use muster_model::{
+    edit::Edit,
+    ids::{EnvelopeId, WorkspaceId},
+    workspace::{Review, Workspace},
+};
+use muster_sync::node::{
+    self, NodeHandle,
+    command::{CommandReply, DeviceAddress, NetworkMode, NodeCommand, NodeOptions, SyncSummary},
+    state::SyncedWorkspace,
+};
+use muster_view::text::advice::english_refusal;
+
+use super::{DemoError, content::DemoPerson};
+
+/// A running device.
+pub(super) struct DemoDevice {
+    /// The person who uses the device.
+    pub(super) person: &'static DemoPerson,
+    node: NodeHandle,
+}
+
+/// Network of a device while it runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum DemoNetwork {
+    /// No network: no endpoint is opened.
+    Off,
+    /// Connections within this machine.
+    Loopback,
+}
+
+impl DemoDevice {
+    /// Starts the device of `person`.
+    pub(super) async fn start(
+        dir: &Path,
+        person: &'static DemoPerson,
+        net: DemoNetwork,
+    ) -> Result<Self, DemoError> {
+        let (mode, network) = match net {
+            DemoNetwork::Off => (NetworkMode::Off, false),
+            DemoNetwork::Loopback => (NetworkMode::Loopback, true),
+        };
+        let data_dir = dir.join(person.folder);
+        let node = node::start_node(NodeOptions {
+            data_dir,
+            mode: Some(mode),
+            network,
+            describe_refusal: english_refusal,
+        })
+        .await
+        .map_err(|err| DemoError::Command(person.name.to_owned(), err))?;
+        Ok(Self { person, node })
+    }
+
+    /// Stops the node.
+    pub(super) async fn stop(self) {
+        self.node.stop().await;
+    }
+
+    /// Sends a command to the node.
+    pub(super) async fn call(&self, command: NodeCommand) -> Result<CommandReply, DemoError> {
+        self.node
+            .call(command)
+            .await
+            .map_err(|err| DemoError::Command(self.person.name.to_owned(), err))
+    }
+
+    /// Changes the workspace.
+    pub(super) async fn edit(
+        &self,
+        workspace: WorkspaceId,
+        edit: Edit,
+    ) -> Result<Vec<EnvelopeId>, DemoError> {
+        let reply = self
+            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
+            .await?;
+        let CommandReply::Saved { envelopes } = reply else { return Err(unexpected_reply(&reply)) };
+        Ok(envelopes)
+    }
+
+    /// Returns the address at which other devices reach this one.
+    pub(super) async fn address(&self, workspace: WorkspaceId) -> Result<DeviceAddress, DemoError> {
+        let reply = self.call(NodeCommand::Address { workspace }).await?;
+        let CommandReply::Address(address) = reply else { return Err(unexpected_reply(&reply)) };
+        Ok(address)
+    }
+
+    /// Exchanges changes with all connected devices until all have the same changes.
+    pub(super) async fn sync(&self, workspace: WorkspaceId) -> Result<SyncSummary, DemoError> {
+        let reply = self.call(NodeCommand::SyncUntilIdle { workspace, timeout_ms: 20_000 }).await?;
+        let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
+        Ok(summary)
+    }
+
+    /// Returns this device's snapshot of the workspace.
+    pub(super) fn workspace(&self, id: WorkspaceId) -> Result<Arc<Workspace>, DemoError> {
+        let synced: Option<Arc<SyncedWorkspace>> =
+            self.node.watch_state().borrow().workspaces.get(&id).cloned();
+        synced
+            .map(|it| Arc::clone(&it.workspace))
+            .ok_or_else(|| DemoError::Missing(format!("the workspace on {}", self.person.device)))
+    }
+
+    /// Returns the current review of the workspace `id`, as this device sees it.
+    pub(super) fn review(&self, id: WorkspaceId) -> Result<Arc<Review>, DemoError> {
+        let workspace = self.workspace(id)?;
+        workspace
+            .current_review()
+            .cloned()
+            .ok_or_else(|| DemoError::Missing(format!("the review on {}", self.person.device)))
+    }
+}
+
+/// Creates the error for a reply of an unexpected type.
+pub(super) fn unexpected_reply(reply: &CommandReply) -> DemoError {
+    DemoError::UnexpectedReply(format!("{reply:?}").chars().take(80).collect())
+}
+
+/// Returns the error for a folder that can't be used.
+pub(super) fn folder_error(path: &Path, err: &io::Error) -> DemoError {
+    DemoError::Folder { path: path.to_owned(), why: err.to_string() }
+}
+
+/// Creates `dir`. Fails if it exists and isn't empty.
+pub(super) fn create_empty_folder(dir: &Path) -> Result<(), DemoError> {
+    create_folder(dir)?;
+    let mut entries = fs::read_dir(dir).map_err(|err| folder_error(dir, &err))?;
+    if entries.next().is_none() {
+        return Ok(());
+    }
+    Err(DemoError::Folder {
+        path: dir.to_owned(),
+        why: "there is something in it already".to_owned(),
+    })
+}
+
+/// Creates `dir` if it doesn't exist.
+pub(super) fn create_folder(dir: &Path) -> Result<(), DemoError> {
+    fs::create_dir_all(dir).map_err(|err| folder_error(dir, &err))
+}
+
+/// Moves every workspace of one data directory to another.
+pub(super) fn move_workspaces(from: &Path, to: &Path) -> Result<(), DemoError> {
+    let (from, to): (PathBuf, PathBuf) = (from.join("workspaces"), to.join("workspaces"));
+    create_folder(&to)?;
+    for entry in fs::read_dir(&from).map_err(|err| folder_error(&from, &err))? {
+        let entry = entry.map_err(|err| folder_error(&from, &err))?;
+        let target = to.join(entry.file_name());
+        fs::rename(entry.path(), &target).map_err(|err| folder_error(&target, &err))?;
+    }
+    Ok(())
+}

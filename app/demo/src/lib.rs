@@ -1,0 +1,119 @@
+//! The example workspace: four people of a fictional company answer on four devices and agree on a result.
+//!
+//! Each device is a real node with its own data directory and keys. They connect on this computer only.
+
+mod content;
+mod device;
+mod earlier_reviews;
+mod play;
+
+use std::path::{Path, PathBuf};
+
+use muster_model::ids::WorkspaceId;
+use muster_sync::node::command::{CommandError, NetworkMode, NodeCommand};
+
+use self::device::{DemoDevice, DemoNetwork};
+pub use self::play::{DemoResult, DeviceExchange, DeviceResult};
+use muster_view::text::{
+    advice::{self, Advice},
+    i18n::tr,
+};
+
+/// Error that ended the example early.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.advice().headline)]
+pub enum DemoError {
+    /// The device of the named person failed to run a command.
+    #[error("{}: {}", .0, muster_view::text::advice::english_error(.1))]
+    Command(String, #[source] CommandError),
+    /// A device sent another kind of reply than expected.
+    UnexpectedReply(String),
+    /// Data that the example needs is missing.
+    Missing(String),
+    /// The devices of the two named people did not exchange everything in time.
+    ExchangeIncomplete(String, String),
+    /// The folder for the example isn't empty or can't be used.
+    Folder {
+        /// Folder of the example.
+        path: PathBuf,
+        /// Reason from the operating system.
+        why: String,
+    },
+}
+
+impl DemoError {
+    /// Returns the cause and a remedy.
+    pub fn advice(&self) -> Advice {
+        match self {
+            Self::Command(who, err) => {
+                let Advice { headline, remedy } = advice::on_command(err);
+                Advice::new(tr!("advice-demo-failed", who = who, why = headline), remedy)
+            }
+            Self::UnexpectedReply(what) => {
+                Advice::new(tr!("advice-demo-unexpected", what = what), tr!("advice-report-this"))
+            }
+            Self::Missing(what) => {
+                Advice::new(tr!("advice-demo-missing", what = what), tr!("advice-report-this"))
+            }
+            Self::ExchangeIncomplete(one, other) => Advice::new(
+                tr!("advice-demo-unfinished", one = one, other = other),
+                tr!("advice-demo-busy"),
+            ),
+            Self::Folder { path, why } => Advice::new(
+                tr!("advice-demo-place", path = path.display().to_string(), why = why),
+                tr!("advice-demo-empty-dir"),
+            ),
+        }
+    }
+}
+
+/// Returns whether a workspace with this name is the one that [`create_example_workspace`] creates.
+pub fn is_example(name: &str) -> bool {
+    name == content::EXAMPLE_WORKSPACE
+}
+
+/// Returns whether the window can open on a display.
+pub fn has_display() -> bool {
+    let is_set = |name: &str| std::env::var_os(name).is_some_and(|it| !it.is_empty());
+    is_set("WAYLAND_DISPLAY") || is_set("DISPLAY") || cfg!(any(target_os = "macos", windows))
+}
+
+/// Runs the example in `dir`, which must be empty or missing, and reports each step.
+pub async fn play_example(
+    dir: &Path,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<DemoResult, DemoError> {
+    device::create_empty_folder(dir)?;
+    play::play_all(dir, content::DEMO_WORKSPACE, &[], report_step).await
+}
+
+/// Runs the example with two earlier reviews, and leaves the facilitator's workspace in `data_dir`, for the window.
+/// Reports each step, and returns the workspace's id.
+///
+/// All devices run in a temporary folder, which is removed at the end. A running node finds the new workspace with
+/// `Refresh`.
+pub async fn create_example_workspace(
+    data_dir: &Path,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<WorkspaceId, DemoError> {
+    device::create_folder(data_dir)?;
+    let temporary = tempfile::Builder::new()
+        .prefix(".example-")
+        .tempdir_in(data_dir)
+        .map_err(|err| device::folder_error(data_dir, &err))?;
+    let result = play::play_all(
+        temporary.path(),
+        content::EXAMPLE_WORKSPACE,
+        &earlier_reviews::EARLIER_REVIEWS,
+        report_step,
+    )
+    .await?;
+    let [founder, ..] = &content::PEOPLE;
+    let device = DemoDevice::start(temporary.path(), founder, DemoNetwork::Off).await?;
+    // The other members aren't reachable any more.
+    let (workspace, mode) = (result.workspace, NetworkMode::Off);
+    device.call(NodeCommand::SetMode { workspace, mode }).await?;
+    device.stop().await;
+    device::move_workspaces(&temporary.path().join(founder.folder), data_dir)?;
+    Ok(result.workspace)
+}

@@ -1,0 +1,422 @@
+//! The steps of the example: create, invite, answer offline, synchronise in pairs, reveal, synchronise again.
+
+use std::{collections::BTreeMap, path::Path, sync::Arc};
+
+use muster_formats::sheet;
+use muster_model::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    control::op::{Role, Secrecy},
+    edit::Edit,
+    framework::{self, Framework},
+    ids::{MemberId, NodeId, WorkspaceId},
+    time::Timestamp,
+    workspace::Workspace,
+};
+use muster_sync::{
+    node::{
+        clock,
+        command::{CommandReply, NetworkMode, NodeCommand, TicketOptions},
+    },
+    ticket::Ticket,
+};
+use serde::Serialize;
+
+use super::{
+    DemoError,
+    content::{
+        ASSESSMENT, DemoAnswer, DemoBasis, DemoPerson, DemoStatement, FRAMEWORK, PEOPLE, REVIEW,
+        SCOPE,
+    },
+    device::{DemoDevice, DemoNetwork, unexpected_reply},
+    earlier_reviews::{self, EarlierReview},
+};
+
+const DAY_MS: u64 = 86_400_000;
+
+/// Result of the example.
+#[derive(Debug)]
+pub struct DemoResult {
+    /// The workspace.
+    pub workspace: WorkspaceId,
+    /// Result on each device.
+    pub devices: Vec<DeviceResult>,
+    /// Exchanges after answering, in order.
+    pub exchanges: Vec<DeviceExchange>,
+    /// Number of questions on which people disagree.
+    pub disagreements: usize,
+    /// Number of disagreements in which the tier depends on whose answer is taken.
+    pub tier_splits: usize,
+    /// Duration of each part in milliseconds: `setting_up`, `answering`, `meeting` (the exchanges in pairs).
+    pub duration_ms: BTreeMap<&'static str, u64>,
+}
+
+impl DemoResult {
+    /// Returns whether all devices show the same tier and fingerprint, and can read all answers.
+    pub fn is_shared(&self) -> bool {
+        let Some((first, rest)) = self.devices.split_first() else { return false };
+        let is_complete =
+            |it: &DeviceResult| it.tier.is_some() && !it.fingerprint.is_empty() && !it.sealed;
+        is_complete(first)
+            && rest.iter().all(|it| {
+                is_complete(it) && it.tier == first.tier && it.fingerprint == first.fingerprint
+            })
+    }
+}
+
+/// Result on one device.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeviceResult {
+    /// Owner of the device.
+    pub person: &'static str,
+    /// Job of the owner.
+    pub post: &'static str,
+    /// Its data directory, within the directory of the example.
+    pub folder: &'static str,
+    /// The tier.
+    pub tier: Option<String>,
+    /// The fingerprint.
+    pub fingerprint: String,
+    /// Number of answered questions.
+    pub answered: usize,
+    /// Number of questions that apply.
+    pub applicable: usize,
+    /// Whether the device can't decrypt some of the answers that count.
+    pub sealed: bool,
+    /// Owners of the devices that it exchanged changes with.
+    pub partners: Vec<&'static str>,
+}
+
+/// An exchange of two devices.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct DeviceExchange {
+    /// Device that connected.
+    pub from: &'static str,
+    /// Device that was connected to.
+    pub to: &'static str,
+    /// Number of envelopes that the connecting device received.
+    pub received: usize,
+    /// Number of envelopes that the connecting device sent.
+    pub sent: usize,
+    /// Duration in milliseconds.
+    pub duration_ms: u64,
+}
+
+/// Runs the whole example in `dir`, in a workspace called `name`. The reviews `past` are held before the main one.
+pub(super) async fn play_all(
+    dir: &Path,
+    name: &str,
+    past: &[EarlierReview],
+    report_step: &mut dyn FnMut(&str),
+) -> Result<DemoResult, DemoError> {
+    let started = clock::now();
+    let workspace = set_up_workspace(dir, name, past, report_step).await?;
+    let set_up = clock::now();
+    answer_offline(dir, workspace, report_step).await?;
+    let answered = clock::now();
+    let exchanges = exchange_in_pairs(dir, workspace, report_step).await?;
+    let synced = clock::now();
+    let mut devices = Vec::new();
+    for person in &PEOPLE {
+        devices.push(read_result(dir, workspace, person, &exchanges).await?);
+    }
+    let [founder, ..] = &PEOPLE;
+    let (disagreements, tier_splits) = count_disagreements(dir, workspace, founder).await?;
+    let duration_ms = [
+        ("setting_up", set_up.0.saturating_sub(started.0)),
+        ("answering", answered.0.saturating_sub(set_up.0)),
+        ("meeting", synced.0.saturating_sub(answered.0)),
+    ];
+    let duration_ms = duration_ms.into_iter().collect();
+    Ok(DemoResult { workspace, devices, exchanges, disagreements, tier_splits, duration_ms })
+}
+
+/// Creates the workspace on the facilitator's device, lets the others join, holds the reviews `past`, and opens the
+/// blind review.
+async fn set_up_workspace(
+    dir: &Path,
+    name: &str,
+    past: &[EarlierReview],
+    report_step: &mut dyn FnMut(&str),
+) -> Result<WorkspaceId, DemoError> {
+    let [founder, others @ ..] = &PEOPLE;
+    let facilitator = DemoDevice::start(dir, founder, DemoNetwork::Loopback).await?;
+    let command = NodeCommand::CreateWorkspace {
+        name: name.to_owned(),
+        me: founder.name.to_owned(),
+        device: founder.device.to_owned(),
+    };
+    let reply = facilitator.call(command).await?;
+    let CommandReply::Created { workspace, .. } = reply else {
+        return Err(unexpected_reply(&reply));
+    };
+    facilitator.call(NodeCommand::SetMode { workspace, mode: NetworkMode::Loopback }).await?;
+    let framework = default_framework()?;
+    let pack = framework.canonical_bytes();
+    let edit =
+        Edit::CreateAssessment { pack, title: ASSESSMENT.to_owned(), scope: SCOPE.to_owned() };
+    facilitator.edit(workspace, edit).await?;
+    report_step(&format!("{} ({}) begins the workspace “{name}”", founder.name, founder.post));
+    let mut joined = Vec::new();
+    for person in others {
+        let ticket = invite_member(&facilitator, workspace, person).await?;
+        let device = DemoDevice::start(dir, person, DemoNetwork::Loopback).await?;
+        join_workspace(&device, ticket).await?;
+        report_step(&format!("{} ({}) joins with a ticket", person.name, person.post));
+        joined.push(device);
+    }
+    for it in past {
+        earlier_reviews::play_review(it, workspace, &facilitator, &joined, &framework).await?;
+        report_step(&format!("The “{}” is held, and closed", it.title));
+    }
+    report_step(&format!(
+        "{} devices made, each with its own keys and data directory",
+        PEOPLE.len()
+    ));
+    open_review(&facilitator, workspace).await?;
+    report_step(&format!("{} opens “{REVIEW}”: blind, until she reveals it", founder.name));
+    let address = facilitator.address(workspace).await?;
+    for device in &joined {
+        device.call(NodeCommand::Dial { workspace, address: address.clone() }).await?;
+        device.sync(workspace).await?;
+        device.review(workspace)?;
+    }
+    for device in joined {
+        device.stop().await;
+    }
+    facilitator.stop().await;
+    report_step("All devices go off the network");
+    Ok(workspace)
+}
+
+fn default_framework() -> Result<Arc<Framework>, DemoError> {
+    framework::shipped_framework(FRAMEWORK)
+        .ok_or_else(|| DemoError::Missing(format!("the framework {FRAMEWORK}")))
+}
+
+async fn invite_member(
+    facilitator: &DemoDevice,
+    workspace: WorkspaceId,
+    person: &DemoPerson,
+) -> Result<Ticket, DemoError> {
+    let ticket = TicketOptions {
+        role: Role::Respondent,
+        own_device: false,
+        dimensions: find_nodes(person)?,
+        uses: 1,
+        valid_ms: DAY_MS,
+        note: person.name.to_owned(),
+    };
+    let reply = facilitator.call(NodeCommand::MakeTicket { workspace, ticket }).await?;
+    let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
+    Ok(ticket)
+}
+
+async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoError> {
+    let command = NodeCommand::Join {
+        ticket,
+        name: device.person.name.to_owned(),
+        device: device.person.device.to_owned(),
+        mode: NetworkMode::Loopback,
+    };
+    let reply = device.call(command).await?;
+    if matches!(reply, CommandReply::Joined { .. }) {
+        Ok(())
+    } else {
+        Err(unexpected_reply(&reply))
+    }
+}
+
+async fn open_review(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
+    let snapshot = facilitator.workspace(workspace)?;
+    let assessment = snapshot.assessments.keys().next().copied();
+    let assessment = assessment.ok_or_else(|| DemoError::Missing("the assessment".to_owned()))?;
+    let edit = Edit::OpenReview {
+        assessment,
+        title: REVIEW.to_owned(),
+        secrecy: Secrecy::Blind,
+        due: None,
+        assignments: assignments(&snapshot)?,
+    };
+    facilitator.edit(workspace, edit).await?;
+    Ok(())
+}
+
+/// Returns the assignments, the same in every review of the example.
+pub(super) fn assignments(snapshot: &Workspace) -> Result<Vec<(MemberId, NodeId)>, DemoError> {
+    let mut assignments: Vec<(MemberId, NodeId)> = Vec::new();
+    for person in &PEOPLE {
+        let member = find_member(snapshot, person)?;
+        assignments.extend(find_nodes(person)?.into_iter().map(|it| (member, it)));
+    }
+    Ok(assignments)
+}
+
+fn find_member(workspace: &Workspace, person: &DemoPerson) -> Result<MemberId, DemoError> {
+    let found = workspace.members.values().find(|it| it.name == person.name);
+    found.map(|it| it.id).ok_or_else(|| DemoError::Missing(format!("{} as a member", person.name)))
+}
+
+fn find_nodes(person: &DemoPerson) -> Result<Vec<NodeId>, DemoError> {
+    person.dimensions.iter().map(|it| find_node(it)).collect()
+}
+
+pub(super) fn find_node(id: &str) -> Result<NodeId, DemoError> {
+    id.parse().map_err(|_not_a_name| DemoError::Missing(format!("“{id}” as a name")))
+}
+
+/// Answers and submits on each device, without any network.
+async fn answer_offline(
+    dir: &Path,
+    workspace: WorkspaceId,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<(), DemoError> {
+    let framework = default_framework()?;
+    for person in &PEOPLE {
+        let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
+        let review = device.review(workspace)?.id;
+        for demo_answer in person.answers {
+            let answer = build_answer(&framework, demo_answer, clock::now())?;
+            let answers = vec![(find_node(demo_answer.question)?, Some(answer))];
+            device.edit(workspace, Edit::Answer { review, answers }).await?;
+        }
+        device.edit(workspace, Edit::Submit(review)).await?;
+        let n = person.answers.len();
+        report_step(&format!("{} answers {n} questions offline and submits", person.name));
+        device.stop().await;
+    }
+    Ok(())
+}
+
+pub(super) fn build_answer(
+    framework: &Framework,
+    demo_answer: &DemoAnswer,
+    now: Timestamp,
+) -> Result<Answer, DemoError> {
+    let value = match demo_answer.statement {
+        DemoStatement::Level(level) => {
+            let question = framework.node(&find_node(demo_answer.question)?);
+            let scale = question.and_then(|it| framework.scale_of(it));
+            let option = scale.and_then(|it| sheet::find_option(it, level));
+            let missing =
+                || DemoError::Missing(format!("level {level} of {}", demo_answer.question));
+            AnswerValue::Option(option.ok_or_else(missing)?.id.clone())
+        }
+        DemoStatement::NotApplicable(reason) => {
+            AnswerValue::NotApplicable { reason: reason.to_owned() }
+        }
+        DemoStatement::DontKnow => AnswerValue::DontKnow,
+        DemoStatement::Text(words) => AnswerValue::Text(words.to_owned()),
+        DemoStatement::Number(number) => AnswerValue::Number(number.to_owned()),
+    };
+    let basis = match demo_answer.basis {
+        DemoBasis::Claimed => AnswerBasis::Claimed,
+        DemoBasis::Documented => AnswerBasis::Documented,
+        DemoBasis::Tested(days) => {
+            AnswerBasis::Tested(Timestamp(now.0.saturating_sub(days * DAY_MS)).date())
+        }
+    };
+    let evidence = demo_answer.evidence.iter().map(|it| (*it).into()).collect();
+    Ok(Answer { note: demo_answer.note.to_owned(), basis, evidence, ..Answer::new(value) })
+}
+
+/// Lets the devices exchange changes in pairs while the others are off. Mara's device only ever connects with Priya's.
+async fn exchange_in_pairs(
+    dir: &Path,
+    workspace: WorkspaceId,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<Vec<DeviceExchange>, DemoError> {
+    let [mara, jonas, priya, tomasz] = &PEOPLE;
+    let mut exchanges = Vec::new();
+    for (from, to) in [(jonas, tomasz), (tomasz, priya), (priya, mara)] {
+        exchanges.push(exchange_pair(dir, workspace, from, to, report_step).await?);
+    }
+    report_step("Mara never met Jonas or Tomasz: Priya carried their sealed answers to her");
+    let device = DemoDevice::start(dir, mara, DemoNetwork::Off).await?;
+    let review = device.review(workspace)?;
+    let missing = review.lanes.values().filter(|it| it.submitted.is_none()).count();
+    if missing > 0 {
+        return Err(DemoError::Missing(format!("what {missing} people submitted")));
+    }
+    device.edit(workspace, Edit::Reveal(review.id)).await?;
+    device.stop().await;
+    report_step(&format!("{} has what everybody submitted, and reveals the review", mara.name));
+    for (from, to) in [(mara, priya), (priya, tomasz), (tomasz, jonas)] {
+        exchanges.push(exchange_pair(dir, workspace, from, to, report_step).await?);
+    }
+    Ok(exchanges)
+}
+
+async fn exchange_pair(
+    dir: &Path,
+    workspace: WorkspaceId,
+    from: &'static DemoPerson,
+    to: &'static DemoPerson,
+    report_step: &mut dyn FnMut(&str),
+) -> Result<DeviceExchange, DemoError> {
+    let listening = DemoDevice::start(dir, to, DemoNetwork::Loopback).await?;
+    let dialling = DemoDevice::start(dir, from, DemoNetwork::Loopback).await?;
+    let started = clock::now();
+    let address = listening.address(workspace).await?;
+    dialling.call(NodeCommand::Dial { workspace, address }).await?;
+    let summary = dialling.sync(workspace).await?;
+    let duration_ms = clock::now().0.saturating_sub(started.0);
+    dialling.stop().await;
+    listening.stop().await;
+    if summary.reached.is_empty() || !summary.idle {
+        return Err(DemoError::ExchangeIncomplete(from.name.to_owned(), to.name.to_owned()));
+    }
+    let (received, sent) = (summary.received, summary.sent);
+    report_step(&format!(
+        "{} meets {}: {received} changes came, {sent} went, in {duration_ms} ms",
+        from.name, to.name
+    ));
+    Ok(DeviceExchange { from: from.name, to: to.name, received, sent, duration_ms })
+}
+
+/// Reads the result from a single device.
+async fn read_result(
+    dir: &Path,
+    workspace: WorkspaceId,
+    person: &'static DemoPerson,
+    exchanges: &[DeviceExchange],
+) -> Result<DeviceResult, DemoError> {
+    let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
+    let review = device.review(workspace)?;
+    device.stop().await;
+    let result = review.result.as_ref();
+    let coverage = result.map(|it| it.coverage).unwrap_or_default();
+    let mut partners: Vec<&'static str> = exchanges
+        .iter()
+        .filter_map(|it| match person.name {
+            name if name == it.from => Some(it.to),
+            name if name == it.to => Some(it.from),
+            _ => None,
+        })
+        .collect();
+    partners.sort_unstable();
+    partners.dedup();
+    Ok(DeviceResult {
+        person: person.name,
+        post: person.post,
+        folder: person.folder,
+        tier: result.and_then(|it| it.tier.as_ref()).map(|it| it.name.clone()),
+        fingerprint: review.fingerprint.clone(),
+        answered: coverage.answered,
+        applicable: coverage.applicable,
+        sealed: review.sealed,
+        partners,
+    })
+}
+
+/// Returns the number of disagreements, and the number of those in which the tier depends on whose answer is taken.
+async fn count_disagreements(
+    dir: &Path,
+    workspace: WorkspaceId,
+    person: &'static DemoPerson,
+) -> Result<(usize, usize), DemoError> {
+    let device = DemoDevice::start(dir, person, DemoNetwork::Off).await?;
+    let review = device.review(workspace)?;
+    device.stop().await;
+    let disputed = review.disagreements.iter().filter(|it| it.is_any());
+    Ok((disputed.clone().count(), disputed.filter(|it| it.splits_tier).count()))
+}

@@ -1,0 +1,230 @@
+//! Sentences about received responses, for the window and the command line.
+
+use muster_model::{
+    answer::{Answer, AnswerBasis, AnswerRoute},
+    framework::Framework,
+    workspace::{ReviewState, Workspace},
+};
+use muster_sync::answer_opener::OpenAnswersError;
+use muster_view::text::{explain::describe_answer_error, i18n::tr, labels};
+
+use super::{
+    ReceivedResponse, UnreadLine, UnreadReason,
+    page_answers::PageAnswersError,
+    preview::{AnswerChange, IntakeObstacle, PreviewedResponse},
+    response_reader::{FileProblem, FileProblemReason},
+    sender::{DoubtReason, SenderDoubt},
+};
+
+/// Summarizes a response: “9 answers by Ben Adler, 1 line not understood, 2 differ from earlier ones”.
+pub fn summarize(workspace: &Workspace, preview: &PreviewedResponse) -> String {
+    let response = &preview.response;
+    let name = match response.respondent {
+        Some(member) => labels::member_label(workspace, member).name,
+        None => tr!("ask-unknown").to_owned(),
+    };
+    let n = preview.changes.len() + preview.same + preview.outdated.len();
+    let mut parts = vec![tr!("ask-answers", n = n, name = &name)];
+    parts.extend((preview.repeated > 0).then(|| tr!("ask-repeated", n = preview.repeated)));
+    let (unread, differing) = (preview.unread.len(), preview.differing());
+    parts.extend((unread > 0).then(|| tr!("ask-not-understood", n = unread)));
+    parts.extend((differing > 0).then(|| tr!("ask-differ", n = differing)));
+    parts.extend((preview.same > 0).then(|| tr!("ask-same", n = preview.same)));
+    let outdated = preview.outdated.len();
+    parts.extend((outdated > 0).then(|| tr!("ask-outdated", n = outdated)));
+    parts.extend(preview.is_complete.then(|| tr!("ask-complete").to_owned()));
+    let open_reviews = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+    let is_review_obvious = response.is_review_named && open_reviews.count() < 2;
+    let is_unclear = preview.obstacle == Some(IntakeObstacle::UnclearReview);
+    let review =
+        workspace.reviews.get(&response.review).filter(|_| !is_review_obvious && !is_unclear);
+    parts.extend(review.map(|it| tr!("ask-for-review", review = &it.title)));
+    parts.join(", ")
+}
+
+/// Names the file of a response and, for a mail, its sender: “reply.eml, sent from ben@example.com (“Ben Adler”)”.
+///
+/// The address comes first, because the name can imitate one.
+pub fn origin(response: &ReceivedResponse) -> String {
+    let ReceivedResponse { source, sender, address, .. } = response;
+    if address.is_empty() {
+        source.clone()
+    } else if sender == address {
+        tr!("ask-from", file = source, address = address)
+    } else {
+        tr!("ask-from-named", file = source, address = address, name = sender)
+    }
+}
+
+/// Explains why a response doesn't prove whose answers it contains; `None` if it does.
+pub fn doubt(workspace: &Workspace, response: &ReceivedResponse) -> Option<String> {
+    let (asked, reason) = match response.doubt.as_ref()? {
+        SenderDoubt::NoCode { name } if name.is_empty() => {
+            return Some(tr!("ask-doubt-no-code").to_owned());
+        }
+        SenderDoubt::NoCode { name } => return Some(tr!("ask-doubt-only-name", name = name)),
+        SenderDoubt::Unconfirmed { asked, reason } => (*asked, reason),
+    };
+    let name = labels::member_label(workspace, asked).name;
+    Some(match reason {
+        DoubtReason::SharedCode => tr!("ask-doubt-shared-code", name = name),
+        DoubtReason::NoAddress => tr!("ask-doubt-no-address", name = name),
+        DoubtReason::AskedWithoutAddress => tr!("ask-doubt-unknown-address", name = name),
+        DoubtReason::OtherAddress(address) => {
+            tr!("ask-doubt-other-address", name = name, address = address)
+        }
+        DoubtReason::SeveralSenders => tr!("ask-doubt-several-senders", name = name),
+        DoubtReason::FailedCheck => tr!("ask-doubt-failed-check", name = name),
+        DoubtReason::Forwarded(by) => tr!("ask-doubt-forwarded", name = name, address = by),
+    })
+}
+
+/// Explains why a response can’t be imported.
+pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<String> {
+    let member = preview.response.respondent;
+    let name = member.map(|it| labels::member_label(workspace, it).name).unwrap_or_default();
+    Some(match preview.obstacle? {
+        IntakeObstacle::UnknownRespondent => {
+            doubt(workspace, &preview.response).unwrap_or_else(|| tr!("ask-who").to_owned())
+        }
+        IntakeObstacle::OtherWorkspace => tr!("ask-other-workspace").to_owned(),
+        IntakeObstacle::UnclearReview => tr!("ask-which-review").to_owned(),
+        IntakeObstacle::NotAGuest => tr!("ask-not-a-guest", name = name),
+        IntakeObstacle::Removed => tr!("ask-removed", name = name),
+        IntakeObstacle::Strict => tr!("ask-strict").to_owned(),
+        IntakeObstacle::NotOpen => {
+            let review = workspace.reviews.get(&preview.response.review);
+            tr!("ask-not-open", review = review.map_or("", |it| it.title.as_str()))
+        }
+    })
+}
+
+/// Returns a line for each unparsed line and each outdated answer, which aren’t imported: “S2: 2 or 3 (unclear)”.
+pub fn lines_to_read(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<String> {
+    let unread = preview.unread.iter().map(|line| {
+        let UnreadLine { question, text, .. } = line;
+        let is_named = question.is_empty() || text.contains(question.as_str());
+        let text = if is_named { text.clone() } else { format!("{question}: {text}") };
+        format!("{text} ({})", reason(line.reason))
+    });
+    let framework = framework_of(workspace, preview);
+    let outdated = preview.outdated.iter().filter_map(|it| Some(kept_answer(framework?, it)));
+    unread.chain(outdated).collect()
+}
+
+/// Returns a line for the new answers that the user should check: all from a mail, whose text can be misread, and
+/// otherwise those with a comment.
+pub fn new_answers(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<String> {
+    let Some(framework) = framework_of(workspace, preview) else { return Vec::new() };
+    let is_mail = preview.response.route == AnswerRoute::Mail;
+    let is_listed =
+        |it: &&AnswerChange| it.before.is_none() && (is_mail || !it.after.note.is_empty());
+    let describe = |change: &AnswerChange| {
+        let answer = describe_with_details(framework, change, Some(&change.after));
+        format!("{}: {answer}", labels::node_title(framework, &change.question))
+    };
+    preview.changes.iter().filter(is_listed).map(describe).collect()
+}
+
+/// Returns a line for every recorded answer that a response would replace.
+pub fn replaced_answers(workspace: &Workspace, preview: &PreviewedResponse) -> Vec<String> {
+    let Some(framework) = framework_of(workspace, preview) else { return Vec::new() };
+    let replaced = preview.changes.iter().filter(|it| it.before.is_some());
+    replaced.map(|it| replaced_answer(framework, it)).collect()
+}
+
+fn framework_of<'a>(
+    workspace: &'a Workspace,
+    preview: &PreviewedResponse,
+) -> Option<&'a Framework> {
+    let review = workspace.reviews.get(&preview.response.review)?;
+    workspace.framework_of(review).map(AsRef::as_ref)
+}
+
+/// Describes an answer that would be replaced: “S2 Is there enough capacity?: level 5, Optimizing → level 3, Defined”.
+pub fn replaced_answer(framework: &Framework, change: &AnswerChange) -> String {
+    let [before, after] = [change.before.as_ref(), Some(&change.after)]
+        .map(|it| describe_with_details(framework, change, it));
+    format!("{}: {before} → {after}", labels::node_title(framework, &change.question))
+}
+
+/// Describes an answer that isn’t imported, because a later one is recorded.
+pub fn kept_answer(framework: &Framework, change: &AnswerChange) -> String {
+    let recorded = describe_with_details(framework, change, change.before.as_ref());
+    let answer = describe_with_details(framework, change, Some(&change.after));
+    let name = labels::node_title(framework, &change.question);
+    format!("{name}: {answer} ({})", tr!("ask-reason-older", answer = recorded))
+}
+
+/// Describes an answer with its basis, note and evidence.
+fn describe_with_details(
+    framework: &Framework,
+    change: &AnswerChange,
+    answer: Option<&Answer>,
+) -> String {
+    let Some((question, it)) = framework.node(&change.question).zip(answer) else {
+        return tr!("words-no-answer").to_owned();
+    };
+    let mut parts = vec![labels::describe_statement(framework, question, &it.value)];
+    parts.extend(
+        (it.basis != AnswerBasis::Claimed).then(|| labels::describe_basis(it.basis, &it.evidence)),
+    );
+    parts.extend((!it.note.is_empty()).then(|| tr!("words-quoted", text = &it.note)));
+    parts.extend(it.evidence.iter().map(ToString::to_string));
+    parts.join(", ")
+}
+
+/// Returns the title of the lines without answers: “3 lines without answers”. `None` if there are none.
+pub fn remarks_title(preview: &PreviewedResponse) -> Option<String> {
+    let n = preview.response.remarks.len();
+    (n > 0).then(|| tr!("ask-remarks", n = n))
+}
+
+/// Explains why a line isn’t recognised.
+pub fn reason(reason: UnreadReason) -> &'static str {
+    match reason {
+        UnreadReason::Unclear => tr!("ask-reason-unclear"),
+        UnreadReason::NoSuchLevel => tr!("ask-reason-level"),
+        UnreadReason::NoReason => tr!("ask-reason-reason"),
+        UnreadReason::AlwaysApplies => tr!("ask-reason-applies"),
+        UnreadReason::NoAnswer => tr!("ask-reason-answer"),
+        UnreadReason::Twice => tr!("ask-reason-twice"),
+        UnreadReason::NoLastAnswer => tr!("ask-reason-no-last"),
+        UnreadReason::Quoted => tr!("ask-reason-quoted"),
+        UnreadReason::UnknownColumn => tr!("ask-reason-column"),
+        UnreadReason::Hidden => tr!("ask-reason-hidden"),
+        UnreadReason::Invalid => tr!("ask-reason-invalid"),
+    }
+}
+
+/// Explains why a file contains no response.
+pub fn file_problem(problem: &FileProblem) -> String {
+    let name = &problem.source;
+    match &problem.reason {
+        FileProblemReason::Unreadable(why) => tr!("ask-file-unreadable", name = name, why = why),
+        FileProblemReason::TooLarge => tr!("ask-file-large", name = name),
+        FileProblemReason::TooManyFiles => tr!("ask-file-many", name = name),
+        FileProblemReason::NoFile => tr!("ask-file-link", name = name),
+        FileProblemReason::Unknown => tr!("ask-file-unknown", name = name),
+        FileProblemReason::OutlookMail => tr!("ask-file-outlook", name = name),
+        FileProblemReason::NoFramework => tr!("ask-file-framework", name = name),
+        FileProblemReason::Page(err) => {
+            let why = match err {
+                PageAnswersError::Encrypted(OpenAnswersError::Damaged)
+                | PageAnswersError::Content => tr!("page-file-damaged").to_owned(),
+                PageAnswersError::Encrypted(OpenAnswersError::OtherDevices) => {
+                    tr!("page-file-other-devices").to_owned()
+                }
+                PageAnswersError::Incomplete => tr!("page-file-incomplete").to_owned(),
+                PageAnswersError::Newer => tr!("page-file-newer").to_owned(),
+                PageAnswersError::OtherReview => tr!("page-file-other-review").to_owned(),
+                PageAnswersError::Answer(err) => describe_answer_error(err),
+            };
+            format!("{name}: {why}")
+        }
+        FileProblemReason::Sheet(problems) => {
+            let why: Vec<String> = problems.iter().take(3).map(ToString::to_string).collect();
+            tr!("ask-file-sheet", name = name, why = why.join("; "))
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Files that ask members for their answers: a mail draft for each member, and a calendar reminder for the due day.
+
+use std::{
+    collections::BTreeSet,
+    fs, io,
+    path::{Path, PathBuf},
+};
+
+use muster_model::{ids::MemberId, time::Timestamp};
+use muster_report::CalendarReminder;
+use muster_view::text::i18n::tr;
+
+use super::{
+    mail::AttachedFile,
+    mail_draft::MailDraft,
+    request::{MAX_IN_TEXT, MissingRespondent, RequestContext},
+};
+
+/// A file that is ready to be written.
+#[derive(Debug, Clone)]
+pub struct OutgoingFile {
+    pub name: String,
+    pub bytes: Vec<u8>,
+    /// The recipient; `None` for the reminder.
+    pub member: Option<MemberId>,
+}
+
+/// Returns the folder for requests in the folder of a workspace. Its files are replaced each time.
+pub fn folder(workspace: &Path) -> PathBuf {
+    workspace.join(muster_sync::node::REQUESTS_FOLDER)
+}
+
+/// Composes a mail for each of `respondents`, and a reminder if the review has a due day.
+pub fn compose(
+    context: RequestContext<'_>,
+    respondents: &[MissingRespondent<'_>],
+    now: Timestamp,
+) -> io::Result<Vec<OutgoingFile>> {
+    let (mut files, mut names) = (Vec::new(), BTreeSet::new());
+    for respondent in respondents {
+        let member = respondent.member;
+        let name = unique_name(&member.name, &mut names);
+        let needs_sheet = member.guest && respondent.questions.len() > MAX_IN_TEXT;
+        let sheet = if needs_sheet { Some(context.sheet(respondent)?) } else { None };
+        let draft = MailDraft {
+            name: member.name.clone(),
+            address: context.requests.address(context.review.id, member.id).to_owned(),
+            text: context.write(respondent),
+            sheet: sheet.map(|bytes| AttachedFile { name: format!("{name}.xlsx"), bytes }),
+        };
+        let bytes = draft.to_text().into_bytes();
+        files.push(OutgoingFile { name: format!("{name}.eml"), bytes, member: Some(member.id) });
+    }
+    if let Some(due) = context.review.due.filter(|_| !files.is_empty()) {
+        let names: Vec<&str> = respondents.iter().map(|it| it.member.name.as_str()).collect();
+        let (title, review) = (context.title(), &context.review.title);
+        let title = tr!("ask-reminder", title = title, review = review);
+        let about = tr!("ask-reminder-about", names = names.join(", "));
+        let id = format!("muster-request-{}", context.review.id);
+        let reminder = CalendarReminder { id: &id, due, now, title: &title, about: &about };
+        files.push(OutgoingFile {
+            name: format!("{due}.ics"),
+            bytes: reminder.to_text().into_bytes(),
+            member: None,
+        });
+    }
+    Ok(files)
+}
+
+/// Composes a workbook for each guest.
+pub fn compose_sheets(
+    context: RequestContext<'_>,
+    respondents: &[MissingRespondent<'_>],
+) -> io::Result<Vec<OutgoingFile>> {
+    let mut names = BTreeSet::new();
+    let guests = respondents.iter().filter(|it| it.member.guest);
+    guests
+        .map(|it| {
+            let name = format!("{}.xlsx", unique_name(&it.member.name, &mut names));
+            Ok(OutgoingFile { name, bytes: context.sheet(it)?, member: Some(it.member.id) })
+        })
+        .collect()
+}
+
+/// Writes files to the folder for requests and removes those written before.
+pub fn replace(folder: &Path, files: &[OutgoingFile]) -> io::Result<Vec<PathBuf>> {
+    if folder.exists() {
+        fs::remove_dir_all(folder)?;
+    }
+    fs::create_dir_all(folder)?;
+    let write = |it: &OutgoingFile| {
+        let path = folder.join(&it.name);
+        fs::write(&path, &it.bytes).map(|()| path)
+    };
+    files.iter().map(write).collect()
+}
+
+/// Returns a file name for a member, without characters that a system refuses.
+fn unique_name(member: &str, taken: &mut BTreeSet<String>) -> String {
+    let is_kept = |it: &char| it.is_alphanumeric() || matches!(it, ' ' | '-' | '\'' | '’');
+    let plain: String = member.chars().filter(is_kept).take(60).collect();
+    let plain = if plain.trim().is_empty() { "muster" } else { plain.trim() };
+    let candidates =
+        std::iter::once(plain.to_owned()).chain((2..).map(|it| format!("{plain} {it}")));
+    let free = candidates.into_iter().find(|it| !taken.contains(&it.to_lowercase()));
+    let name = free.unwrap_or_else(|| plain.to_owned());
+    taken.insert(name.to_lowercase());
+    name
+}

@@ -1,0 +1,477 @@
+//! Preview of received responses: the answers that each changes, and the edits that import them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_formats::sheet::{AnswerEntry, SheetProblem};
+use muster_model::{
+    answer::{Answer, AnswerRoute, AnswerValue, AnswerVersion, Recording},
+    control::op::Secrecy,
+    edit::{Edit, GuestEdit},
+    ids::{MemberId, NodeId, ReviewId},
+    workspace::{GuestHistory, ReviewState, Workspace},
+};
+use muster_sync::node::command::AttachedFile;
+use muster_view::text::explain::describe_answer_error;
+
+use super::{ReceivedResponse, RepeatedAnswer, UnreadLine, UnreadReason, question_text, request};
+
+/// Changes that received responses would make.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct IntakePreview {
+    /// Responses in the order of sending.
+    pub responses: Vec<PreviewedResponse>,
+}
+
+/// A response, compared with the recorded answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PreviewedResponse {
+    pub response: ReceivedResponse,
+    /// Reason why it can’t be imported, if there is one.
+    pub obstacle: Option<IntakeObstacle>,
+    /// Answers that are new or differ.
+    pub changes: Vec<AnswerChange>,
+    /// Number of answers that an earlier import or interview already recorded, even if they were corrected since.
+    pub same: usize,
+    /// Received answers that may be older than the recorded ones, or not the guest's own. They are imported only with
+    /// the user's consent.
+    pub outdated: Vec<AnswerChange>,
+    /// Whether every question of the respondent has an answer after the import, so that the answers are submitted.
+    pub is_complete: bool,
+    /// Number of answers that repeat those of the previous review.
+    pub repeated: usize,
+    /// Lines that couldn't be parsed, for the user to read.
+    pub unread: Vec<UnreadLine>,
+}
+
+/// An answer that a response changes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AnswerChange {
+    pub question: NodeId,
+    /// The answer that is currently recorded.
+    pub before: Option<Answer>,
+    /// The answer after the import.
+    pub after: Answer,
+}
+
+/// A reason why a response can’t be imported.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IntakeObstacle {
+    /// The file doesn't prove whose answers it contains, and the user hasn't said so.
+    UnknownRespondent,
+    /// The file answers a request that isn't known here, such as one of another workspace.
+    OtherWorkspace,
+    /// Several reviews are open, and neither the file nor the user names one.
+    UnclearReview,
+    /// The member isn't a guest, and must answer on their own device.
+    NotAGuest,
+    /// The member was removed.
+    Removed,
+    /// A strict review has no guests.
+    Strict,
+    /// The review is revealed or closed.
+    NotOpen,
+}
+
+impl IntakePreview {
+    /// Compares responses with the current answers. Responses of one person are applied in the order of sending.
+    pub fn new(workspace: &Workspace, responses: Vec<ReceivedResponse>) -> Self {
+        Self::with_history(workspace, &GuestHistory::new(), responses)
+    }
+
+    /// Compares responses with all answers that were ever recorded, so that importing a file again changes nothing.
+    pub fn with_history(
+        workspace: &Workspace,
+        history: &GuestHistory,
+        mut responses: Vec<ReceivedResponse>,
+    ) -> Self {
+        responses.sort_by(|a, b| (a.at, &a.source).cmp(&(b.at, &b.source)));
+        let mut recorded = RecordedAnswers { workspace, history, changed: BTreeMap::new() };
+        Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
+    }
+
+    /// Turns the outdated answers into changes, so that the import also overwrites newer recorded answers.
+    pub fn replace_newer(&mut self) {
+        for response in &mut self.responses {
+            response.changes.append(&mut response.outdated);
+        }
+    }
+
+    /// Returns the number of answers that aren't imported, because a newer one is recorded.
+    pub fn count_outdated(&self) -> usize {
+        let accepted = self.responses.iter().filter(|it| it.obstacle.is_none());
+        accepted.map(|it| it.outdated.len()).sum()
+    }
+
+    /// Returns the number of answers that the import changes.
+    pub fn count_changes(&self) -> usize {
+        let accepted = self.responses.iter().filter(|it| it.obstacle.is_none());
+        accepted.map(|it| it.changes.len()).sum()
+    }
+
+    /// Returns the edits that import the responses: one for each response that changes something.
+    pub fn edits(&self) -> Vec<Edit> {
+        self.responses.iter().filter_map(PreviewedResponse::edit).collect()
+    }
+
+    /// Returns the original of each response as evidence for the first answer that it changes. Attach them after
+    /// [`Self::edits`].
+    pub fn originals(&self) -> Vec<AttachedFile> {
+        self.responses.iter().filter_map(PreviewedResponse::original).collect()
+    }
+
+    /// Returns the edits that submit the answers of respondents who have answered every question.
+    pub fn submissions(&self) -> Vec<Edit> {
+        let complete = self.responses.iter().filter(|it| it.is_complete);
+        let lanes: BTreeSet<(MemberId, ReviewId)> =
+            complete.filter_map(|it| Some((it.response.respondent?, it.response.review))).collect();
+        let submit = |(guest, review)| Edit::Guest(GuestEdit::Submit { guest, review });
+        lanes.into_iter().map(submit).collect()
+    }
+}
+
+impl PreviewedResponse {
+    /// Returns the edit that records the changes; `None` if there are none, or if the response can't be imported.
+    pub fn edit(&self) -> Option<Edit> {
+        let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
+        let recording = Some(self.response.recording(guest));
+        let recorded = |it: &AnswerChange| Answer { recording, ..it.after.clone() };
+        let answers = self.changes.iter().map(|it| (it.question.clone(), Some(recorded(it))));
+        let ReceivedResponse { review, route, on, .. } = self.response;
+        let answers: Vec<_> = answers.collect();
+        let edit = GuestEdit::Answer { guest, review, answers, route, date: on };
+        (!self.changes.is_empty()).then_some(Edit::Guest(edit))
+    }
+
+    fn original(&self) -> Option<AttachedFile> {
+        let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
+        let (change, file) = (self.changes.first()?, self.response.original.as_ref()?);
+        Some(AttachedFile {
+            review: self.response.review,
+            guest: Some(guest),
+            question: change.question.clone(),
+            name: file.name.clone(),
+            bytes: file.bytes.clone(),
+            // With a date, the file would count as the record of a test.
+            kind: String::new(),
+            date: None,
+        })
+    }
+
+    /// Returns the number of answers that differ from earlier ones.
+    pub fn differing(&self) -> usize {
+        self.changes.iter().filter(|it| it.before.is_some()).count()
+    }
+}
+
+/// Answers in a workspace, updated with those of the responses before the current one.
+struct RecordedAnswers<'a> {
+    workspace: &'a Workspace,
+    history: &'a GuestHistory,
+    changed: BTreeMap<(MemberId, ReviewId, NodeId), Answer>,
+}
+
+/// Relation of a received answer to the recorded one.
+enum AnswerAge {
+    /// The received answer is already recorded, or was recorded and then corrected.
+    Recorded,
+    /// The received answer may be older than the recorded one, or not the guest's own.
+    Outdated,
+    /// The received answer is the first one, or newer than the recorded one.
+    New,
+}
+
+impl RecordedAnswers<'_> {
+    /// Returns the answer of the respondent after the previous responses.
+    fn answer(&self, response: &ReceivedResponse, question: &NodeId) -> Option<Answer> {
+        let member = response.respondent?;
+        let changed = self.changed.get(&(member, response.review, question.clone()));
+        changed.cloned().or_else(|| self.version(response, question)?.answer.as_deref().cloned())
+    }
+
+    /// Returns the answer that is recorded in the workspace.
+    fn version(&self, response: &ReceivedResponse, question: &NodeId) -> Option<&AnswerVersion> {
+        let lane =
+            self.workspace.reviews.get(&response.review)?.lanes.get(&response.respondent?)?;
+        lane.answers.get(question).map(|it| &it.now)
+    }
+
+    /// Compares a response with the recorded answers, and remembers its changes for the next ones.
+    fn preview(&mut self, response: ReceivedResponse) -> PreviewedResponse {
+        let mut preview = PreviewedResponse {
+            obstacle: self.obstacle(&response),
+            changes: Vec::new(),
+            same: 0,
+            outdated: Vec::new(),
+            is_complete: false,
+            repeated: 0,
+            unread: response.unread.clone(),
+            response,
+        };
+        let response = &preview.response;
+        let (repeated, without_answer) = self.repeated_answers(response);
+        preview.repeated = repeated.len();
+        preview.unread.extend(without_answer);
+        for (question, entry) in response.answers.iter().chain(&repeated) {
+            let before = self.answer(response, question);
+            let after = match apply_entry(entry, before.as_ref()) {
+                Ok(Some(after)) => after,
+                Ok(None) => continue,
+                Err(_) => {
+                    preview.unread.push(self.incomplete_line(response, question, entry));
+                    continue;
+                }
+            };
+            if let Some(line) = self.invalid_line(response, question, &after) {
+                preview.unread.push(line);
+                continue;
+            }
+            let change = AnswerChange { question: question.clone(), before, after };
+            match self.age(response, entry, &change) {
+                AnswerAge::Recorded => preview.same += 1,
+                AnswerAge::Outdated => preview.outdated.push(change),
+                AnswerAge::New => preview.changes.push(change),
+            }
+        }
+        for quoted in &response.quoted {
+            let before = self.answer(response, &quoted.question);
+            let after = apply_entry(&quoted.entry, before.as_ref()).ok().flatten();
+            let is_recorded = before.is_some() && before == after;
+            if !is_recorded && !self.was_recorded(response, &quoted.question, &quoted.entry) {
+                preview.unread.push(quoted.line.clone());
+            }
+        }
+        if let (Some(member), None) = (response.respondent, preview.obstacle) {
+            for change in &preview.changes {
+                let recording = response.recording(member);
+                let after = Answer { recording: Some(recording), ..change.after.clone() };
+                self.changed.insert((member, response.review, change.question.clone()), after);
+            }
+            preview.is_complete = self.is_complete(&preview);
+        }
+        preview
+    }
+
+    /// Returns the answers of the previous review that a response repeats, and the “as last time” lines for which
+    /// that review has no answer. Notes and evidence aren't repeated.
+    fn repeated_answers(
+        &self,
+        response: &ReceivedResponse,
+    ) -> (Vec<(NodeId, AnswerEntry)>, Vec<UnreadLine>) {
+        let (mut answers, mut unread) = (Vec::new(), Vec::new());
+        let review = self.workspace.reviews.get(&response.review);
+        let framework = review.and_then(|it| self.workspace.framework_of(it));
+        let (Some(member), Some(review), Some(framework)) =
+            (response.respondent, review, framework)
+        else {
+            return (answers, unread);
+        };
+        if response.repeated.is_empty() && response.repeats_rest.is_none() {
+            return (answers, unread);
+        }
+        let last = request::last_answers(self.workspace, review, member);
+        for RepeatedAnswer { question, comment, line } in &response.repeated {
+            match last.get(question) {
+                Some(value) => answers.push((question.clone(), repeat_answer(value, comment))),
+                None => unread.push(line.clone()),
+            }
+        }
+        let Some(text) = &response.repeats_rest else { return (answers, unread) };
+        let is_given = |id: &NodeId| {
+            response.answers.iter().any(|it| it.0 == *id)
+                || response.repeated.iter().any(|it| it.question == *id)
+        };
+        for question in request::questions_for(review, framework, member) {
+            let Some(value) = last.get(&question.id).filter(|_| !is_given(&question.id)) else {
+                continue;
+            };
+            // Answers that were already given in this review stay.
+            if self.answer(response, &question.id).is_none_or(|it| it.value == *value) {
+                answers.push((question.id.clone(), repeat_answer(value, "")));
+            }
+        }
+        if last.is_empty() {
+            let (question, reason) = (String::new(), UnreadReason::NoLastAnswer);
+            unread.push(UnreadLine { question, text: text.clone(), reason });
+        }
+        (answers, unread)
+    }
+
+    /// Returns whether the import should submit the respondent's answers: every question has one, and they are either
+    /// changed by this response or not yet submitted.
+    fn is_complete(&self, preview: &PreviewedResponse) -> bool {
+        let response = &preview.response;
+        let review = self.workspace.reviews.get(&response.review);
+        let framework = review.and_then(|it| self.workspace.framework_of(it));
+        let (Some(review), Some(framework), Some(member)) =
+            (review, framework, response.respondent)
+        else {
+            return false;
+        };
+        let lane = review.lanes.get(&member);
+        let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
+        let questions = request::questions_for(review, framework, member);
+        let changes_nothing = preview.changes.is_empty() && is_submitted;
+        if changes_nothing || !response.has_answers() || questions.is_empty() {
+            return false;
+        }
+        questions.iter().all(|it| self.answer(response, &it.id).is_some())
+    }
+
+    /// Decides whether a received answer replaces the recorded one. An older answer never does.
+    fn age(
+        &self,
+        response: &ReceivedResponse,
+        entry: &AnswerEntry,
+        change: &AnswerChange,
+    ) -> AnswerAge {
+        let AnswerChange { question, before, after } = change;
+        let Some(before) = before else { return AnswerAge::New };
+        let recording = before.recording;
+        // A web page shows the guest a short hash of all its answers. For Muster to arrive at the same hash,
+        // an unchanged answer is recorded again unless it already came by the same route on the same day.
+        let can_keep_recording = !response.route.is_page()
+            || recording.is_some_and(|it| (it.route, it.date) == (response.route, response.on));
+        let sent = recording.and_then(|it| it.sent).filter(|_| response.is_dated);
+        // A later block of a web page is recorded with its time, so that an earlier one can't replace it afterwards.
+        let is_later_block =
+            response.route == AnswerRoute::WebPage && sent.is_some_and(|it| response.at > it);
+        if before == after && can_keep_recording && !is_later_block {
+            return AnswerAge::Recorded;
+        }
+        // Any visitor of a page can enter a guest's name. So a phone doesn't replace what came by another route, and an
+        // answer that a page has replaced can be restored from its file. The user decides both.
+        let is_contested = before != after && recording.is_none_or(|it| it.route != response.route);
+        if is_contested && response.route == AnswerRoute::Room {
+            return AnswerAge::Outdated;
+        }
+        let recorded_at = self.version(response, question).map(|it| it.at);
+        let was_sent_later =
+            response.is_dated && sent.or(recorded_at).is_some_and(|it| response.at > it);
+        if !was_sent_later && self.was_recorded(response, question, entry) {
+            let can_restore = is_contested && recording.is_some_and(|it| it.route.is_page());
+            return if can_restore { AnswerAge::Outdated } else { AnswerAge::Recorded };
+        }
+        // A row of an exported sheet remembers the answer that it was exported with. The row counts as new if the guest
+        // edited it and the exported answer is still the recorded one.
+        if entry.exported.is_some() {
+            let is_new = !entry.is_unedited() && entry.is_based_on(Some(before));
+            return if is_new { AnswerAge::New } else { AnswerAge::Outdated };
+        }
+        // The recorded answer wins if it was sent later, or given in an interview later on the same day (interviews
+        // are usually recorded as they take place). It also wins over an undated file that came by another route,
+        // because such a file can be of any age.
+        let is_recorded_later = recording.is_some_and(|it| {
+            let is_interview = it.route == AnswerRoute::Interview && it.date == response.on;
+            it.date > response.on
+                || sent.is_some_and(|it| it > response.at)
+                || (is_interview && recorded_at > Some(response.at))
+                || (!response.is_dated && it.route != response.route)
+        });
+        if is_recorded_later { AnswerAge::Outdated } else { AnswerAge::New }
+    }
+
+    /// Returns whether the history has the same answer, received by the same route on the same day. For an undated
+    /// file the day is ignored, because copying a file changes its modification time.
+    fn was_recorded(
+        &self,
+        response: &ReceivedResponse,
+        question: &NodeId,
+        entry: &AnswerEntry,
+    ) -> bool {
+        let Some(member) = response.respondent else { return false };
+        let history = self.history.get(&(response.review, member, question.clone()));
+        let answers = history.into_iter().flatten().filter_map(|it| it.value.answer.as_deref());
+        let mut recorded = answers.filter(|it| {
+            it.recording.is_some_and(|it| {
+                it.route == response.route && (!response.is_dated || it.date == response.on)
+            })
+        });
+        recorded
+            .any(|it| apply_entry(entry, Some(it)).is_ok_and(|after| after.as_ref() == Some(it)))
+    }
+
+    /// Returns the unread line for an answer that can't be recorded, such as one with too long a comment. Its edit would
+    /// be refused, and that would end the import of all other replies.
+    fn invalid_line(
+        &self,
+        response: &ReceivedResponse,
+        question: &NodeId,
+        answer: &Answer,
+    ) -> Option<UnreadLine> {
+        let framework =
+            self.workspace.framework_of(self.workspace.reviews.get(&response.review)?)?;
+        let err = framework.check_answer(question, answer).err()?;
+        let text = describe_answer_error(&err);
+        Some(UnreadLine { question: String::new(), text, reason: UnreadReason::Invalid })
+    }
+
+    /// Returns the unread line for an entry that has a comment or other details, but no answer.
+    fn incomplete_line(
+        &self,
+        response: &ReceivedResponse,
+        question: &NodeId,
+        entry: &AnswerEntry,
+    ) -> UnreadLine {
+        let review = self.workspace.reviews.get(&response.review);
+        let framework = review.and_then(|it| self.workspace.framework_of(it));
+        let names = framework.map(|it| question_text::question_names(it));
+        let name = names.and_then(|it| it.get(question).map(|name| (*name).to_owned()));
+        UnreadLine {
+            question: name.unwrap_or_else(|| question.to_string()),
+            text: entry.note.clone().unwrap_or_default(),
+            reason: UnreadReason::NoAnswer,
+        }
+    }
+
+    /// Returns the reason why a response can't be imported, if there is one.
+    fn obstacle(&self, response: &ReceivedResponse) -> Option<IntakeObstacle> {
+        if response.is_foreign {
+            return Some(IntakeObstacle::OtherWorkspace);
+        }
+        let open = self.workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+        if !response.is_review_named && open.count() > 1 {
+            return Some(IntakeObstacle::UnclearReview);
+        }
+        let member = response.respondent.and_then(|it| self.workspace.members.get(&it));
+        let Some(member) = member else { return Some(IntakeObstacle::UnknownRespondent) };
+        let review = self.workspace.reviews.get(&response.review)?;
+        // A reply that comes after the reveal is recorded as late, so that a facilitator can accept it.
+        let takes_late_replies = review.can_be_amended() && response.route != AnswerRoute::Room;
+        if member.removed.is_some() {
+            Some(IntakeObstacle::Removed)
+        } else if !member.guest {
+            Some(IntakeObstacle::NotAGuest)
+        } else if review.secrecy == Secrecy::Strict {
+            Some(IntakeObstacle::Strict)
+        } else if review.state != ReviewState::Open && !takes_late_replies {
+            Some(IntakeObstacle::NotOpen)
+        } else {
+            None
+        }
+    }
+}
+
+impl ReceivedResponse {
+    fn recording(&self, by: MemberId) -> Recording {
+        Recording { route: self.route, by, date: self.on, sent: self.is_dated.then_some(self.at) }
+    }
+}
+
+/// Returns the entry that gives an answer of the previous review again.
+fn repeat_answer(value: &AnswerValue, comment: &str) -> AnswerEntry {
+    let note = Some(comment.to_owned()).filter(|it| !it.is_empty());
+    AnswerEntry::new(value.clone(), note)
+}
+
+/// Returns the answer after `entry` is applied to `before`; `None` if there is none. If the value changes and the
+/// entry has no note, the old note is dropped.
+fn apply_entry(
+    entry: &AnswerEntry,
+    before: Option<&Answer>,
+) -> Result<Option<Answer>, SheetProblem> {
+    let Some(mut after) = entry.applied_to(before)? else { return Ok(None) };
+    if entry.note.is_none() && before.is_some_and(|it| it.value != after.value) {
+        after.note.clear();
+    }
+    Ok(Some(after))
+}

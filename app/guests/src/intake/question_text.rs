@@ -1,0 +1,182 @@
+//! Texts of questions in mails to guests, and the same texts for parsing the replies.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use muster_model::{
+    answer::AnswerValue,
+    framework::{Framework, Node, OpenAnswerKind, Permission, ScaleOption},
+    ids::NodeId,
+};
+use muster_view::text::i18n::{Locale, tr, with_locale};
+
+use super::reply::{AnswerForm, AskedLevel, AskedQuestion, AskedQuestions};
+
+/// Languages in which mails are written.
+const LANGUAGES: [Locale; 2] = [Locale::English, Locale::German];
+
+/// Returns the names of questions in mails: the reference, or the id if several questions share a reference.
+pub(crate) fn question_names(framework: &Framework) -> BTreeMap<&NodeId, &str> {
+    let questions = framework.questions();
+    let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
+    for question in &questions {
+        *uses.entry(question.reference.as_str()).or_default() += 1;
+    }
+    let has_own_reference =
+        |it: &Node| !it.reference.is_empty() && uses.get(it.reference.as_str()) == Some(&1);
+    questions
+        .into_iter()
+        .map(|it| {
+            (&it.id, if has_own_reference(it) { it.reference.as_str() } else { it.id.as_str() })
+        })
+        .collect()
+}
+
+/// Returns the lines for a question in a mail: its text, then its levels or the number that it takes.
+pub(crate) fn question_lines(framework: &Framework, question: &Node, name: &str) -> Vec<String> {
+    let mut lines = vec![format!("{name}  {}", framework.localized(&question.text))];
+    let Some(scale) = framework.scale_of(question) else {
+        lines.extend(expected_number(question).map(str::to_owned));
+        return lines;
+    };
+    lines.extend(scale.numbered_levels().map(|(number, choice)| {
+        let name = level_name(framework, number, choice);
+        let anchor =
+            question.anchors.get(&choice.id).map(|it| framework.localized(it)).unwrap_or_default();
+        if anchor.is_empty() { name } else { format!("{name}: {anchor}") }
+    }));
+    lines
+}
+
+/// Describes the number that a question takes; `None` if it takes none.
+pub(crate) fn expected_number(question: &Node) -> Option<&'static str> {
+    match question.answer.as_ref()? {
+        OpenAnswerKind::Percent => Some(tr!("ask-expects-percent")),
+        OpenAnswerKind::Number => Some(tr!("ask-expects-number")),
+        OpenAnswerKind::Text => None,
+    }
+}
+
+/// Returns number and label of a level: `3 = Defined`.
+fn level_name(framework: &Framework, number: usize, choice: &ScaleOption) -> String {
+    let label = framework.localized(&choice.label);
+    let label = if label.is_empty() { choice.id.as_str() } else { label };
+    format!("{number} = {label}")
+}
+
+/// Returns the line with the answer of the previous review: `Last time: 3 = Defined`.
+///
+/// Texts and numbers get no such line: in a reply that quotes it, it couldn't be told from a new answer.
+pub(crate) fn last_answer_line(
+    framework: &Framework,
+    question: &Node,
+    last: &AnswerValue,
+) -> Option<String> {
+    let answer = match last {
+        AnswerValue::Option(option) => {
+            let mut levels = framework.scale_of(question)?.numbered_levels();
+            let (number, choice) = levels.find(|it| it.1.id == *option)?;
+            level_name(framework, number, choice)
+        }
+        AnswerValue::NotApplicable { .. } => tr!("page-not-applicable").to_owned(),
+        AnswerValue::DontKnow => tr!("ask-sheet-unknown").to_owned(),
+        AnswerValue::Text(_) | AnswerValue::Number(_) => return None,
+    };
+    Some(tr!("ask-last-time", answer = answer))
+}
+
+/// Returns all lines that [`last_answer_line`] can return, in every language. `translated` has the framework in each of
+/// [`LANGUAGES`].
+fn last_answer_lines(translated: &[Arc<Framework>]) -> BTreeSet<String> {
+    let lines_of = |framework: &Framework| {
+        let lines = framework.questions().into_iter().flat_map(|question| {
+            let options = framework.scale_of(question).into_iter().flat_map(|it| &it.options);
+            let levels = options.map(|it| AnswerValue::Option(it.id.clone()));
+            let others =
+                [AnswerValue::DontKnow, AnswerValue::NotApplicable { reason: String::new() }];
+            let values = levels.chain(others);
+            values
+                .filter_map(|it| last_answer_line(framework, question, &it))
+                .collect::<Vec<String>>()
+        });
+        lines.collect::<BTreeSet<String>>()
+    };
+    let languages = LANGUAGES.iter().zip(translated);
+    languages.flat_map(|(locale, framework)| with_locale(*locale, || lines_of(framework))).collect()
+}
+
+/// Prepares the questions of a framework for parsing replies in any supported language.
+pub(crate) fn prepare_questions(framework: &Arc<Framework>) -> AskedQuestions {
+    let translated = LANGUAGES.map(|it| framework.in_language(it.code()));
+    let names = question_names(framework);
+    let questions = framework.questions();
+    let asked = questions.into_iter().map(|question| {
+        let name = names.get(&question.id).copied().unwrap_or_default();
+        let texts = LANGUAGES.iter().zip(&translated).flat_map(|(locale, framework)| {
+            with_locale(*locale, || question_lines(framework, question, name))
+        });
+        AskedQuestion {
+            name: name.to_owned(),
+            form: answer_form(framework, question, &translated),
+            always_applies: framework
+                .scale_of(question)
+                .is_some_and(|it| it.na == Permission::Deny),
+            texts: texts.collect(),
+        }
+    });
+    let asked = asked.collect();
+    let in_all_languages = |get_texts: fn() -> Vec<&'static str>| {
+        let all = LANGUAGES.iter().flat_map(move |it| with_locale(*it, get_texts));
+        all.map(str::to_owned).collect::<Vec<String>>()
+    };
+    let mut phrases = in_all_languages(|| {
+        vec![
+            tr!("ask-how"),
+            tr!("ask-else"),
+            tr!("ask-read-open"),
+            tr!("ask-read-blind"),
+            tr!("ask-thanks"),
+            tr!("ask-sheet"),
+            tr!("ask-repeat"),
+            tr!("ask-repeat-sheet"),
+        ]
+    });
+    let dimensions =
+        translated.iter().flat_map(|it| it.dimensions().iter().map(|at| it.localized(&at.text)));
+    let titles: Vec<String> = dimensions.map(str::to_owned).collect();
+    phrases.extend(last_answer_lines(&translated));
+    AskedQuestions::new(asked, &titles, in_all_languages(|| vec![tr!("ask-answer")]), &phrases)
+        .with_openings(&LANGUAGES.map(|it| with_locale(it, opening_words)))
+}
+
+/// Returns the words that the first paragraph of every request has: those between the sender and the title.
+fn opening_words() -> String {
+    let opening = tr!("ask-intro", name = "|", title = "|", review = "", n = 1_usize);
+    opening.split('|').nth(1).unwrap_or(&opening).to_owned()
+}
+
+fn answer_form(
+    framework: &Framework,
+    question: &Node,
+    translated: &[Arc<Framework>],
+) -> AnswerForm {
+    let Some(scale) = framework.scale_of(question) else {
+        return match question.answer {
+            Some(OpenAnswerKind::Percent | OpenAnswerKind::Number) => AnswerForm::Number,
+            Some(OpenAnswerKind::Text) | None => AnswerForm::Words,
+        };
+    };
+    let level = |(number, choice): (usize, &ScaleOption)| {
+        let anchor = question.anchors.get(&choice.id);
+        let in_all_languages =
+            |text| translated.iter().map(|it| it.localized(text).to_owned()).collect();
+        AskedLevel {
+            number: number.to_string(),
+            labels: in_all_languages(&choice.label),
+            descriptions: anchor.map(in_all_languages).unwrap_or_default(),
+        }
+    };
+    AnswerForm::Levels(scale.numbered_levels().map(level).collect())
+}

@@ -1,0 +1,240 @@
+//! Requests to the members who still have questions to answer: a mail for each, and a reminder for the due day.
+
+use std::{collections::BTreeMap, io, sync::Arc};
+
+use muster_formats::sheet::{QuestionnaireHeadings, QuestionnaireTexts, write_questionnaire};
+use muster_model::{
+    answer::AnswerValue,
+    compare::versions::QuestionChange,
+    control::op::{Role, Secrecy},
+    framework::{Framework, Node},
+    ids::{MemberId, NodeId},
+    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+};
+use muster_sync::request_book::RequestBook;
+use muster_view::text::{i18n::tr, labels};
+
+use super::question_text;
+
+/// Maximum number of questions in the text of a mail. More are asked in an attached sheet.
+pub const MAX_IN_TEXT: usize = 20;
+
+/// A member with questions that have no answer yet.
+#[derive(Debug, Clone)]
+pub struct MissingRespondent<'a> {
+    pub member: &'a Member,
+    pub questions: Vec<&'a Node>,
+    pub has_submitted: bool,
+}
+
+/// Returns the members who still have questions to answer in `review`, in the order of joining.
+pub fn missing<'a>(
+    workspace: &'a Workspace,
+    review: &Review,
+    framework: &'a Framework,
+) -> Vec<MissingRespondent<'a>> {
+    let is_asked = |it: &&Member| {
+        it.role >= Role::Respondent
+            && it.removed.is_none()
+            && Some(it.id) != workspace.me
+            && !(it.guest && review.secrecy == Secrecy::Strict)
+    };
+    let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
+    members.sort_by_key(|it| it.seniority);
+    let unanswered = |member: &'a Member| {
+        let lane = review.lanes.get(&member.id);
+        let questions = questions_for(review, framework, member.id);
+        let is_unanswered = |it: &&Node| {
+            let stated = lane.and_then(|lane| lane.answers.get(&it.id));
+            stated.is_none_or(|it| it.now.answer.is_none())
+        };
+        let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
+        let has_submitted = lane.is_some_and(|it| it.submitted.is_some());
+        let questions: Vec<&Node> = questions.into_iter().filter(is_unanswered).collect();
+        // The number of answers in a sealed lane is unknown.
+        let is_done = questions.is_empty() || (is_sealed && has_submitted);
+        (!is_done).then_some(MissingRespondent { member, questions, has_submitted })
+    };
+    members.into_iter().filter_map(unanswered).collect()
+}
+
+/// Returns the questions that a member is asked: those assigned, or all in a review without assignments.
+pub fn questions_for<'a>(
+    review: &Review,
+    framework: &'a Framework,
+    member: MemberId,
+) -> Vec<&'a Node> {
+    if review.assignments.is_empty() {
+        review.questions(framework)
+    } else {
+        review.questions_of(framework, member)
+    }
+}
+
+/// Returns a member’s answers of the previous review to questions that haven't changed since. Returns none
+/// while the previous review is open or secret.
+pub fn last_answers(
+    workspace: &Workspace,
+    review: &Review,
+    member: MemberId,
+) -> BTreeMap<NodeId, AnswerValue> {
+    let has_ended = workspace.review_before(review).is_some_and(|it| it.state != ReviewState::Open);
+    let Some(framework) = workspace.framework_of(review).filter(|_| has_ended) else {
+        return BTreeMap::new();
+    };
+    let answer = |question: &Node| {
+        let last = workspace.previous_answer(review, member, &question.id)?;
+        let is_same = last.change == QuestionChange::Same;
+        is_same.then(|| (question.id.clone(), last.answer.value))
+    };
+    review.questions(framework).into_iter().filter_map(answer).collect()
+}
+
+/// Subject and text of a request to one member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RequestText {
+    pub subject: String,
+    /// Paragraphs are single lines: mail programs wrap them.
+    pub body: String,
+}
+
+/// Properties that all requests of a review share.
+#[derive(Debug, Clone, Copy)]
+pub struct RequestContext<'a> {
+    pub workspace: &'a Workspace,
+    pub review: &'a Review,
+    /// In the language of the mails.
+    pub framework: &'a Arc<Framework>,
+    /// Codes and addresses. The requests must have been recorded.
+    pub requests: &'a RequestBook,
+}
+
+impl RequestContext<'_> {
+    /// Title of the assessment.
+    pub(super) fn title(&self) -> &str {
+        let assessment = self.workspace.assessments.get(&self.review.assessment);
+        assessment.map_or("", |it| it.title.as_str())
+    }
+
+    /// Writes the request to a member, in the current language.
+    pub fn write(&self, respondent: &MissingRespondent<'_>) -> RequestText {
+        let member = respondent.member;
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
+        let (n, title, review) = (respondent.questions.len(), self.title(), &self.review.title);
+        let subject = tr!("ask-subject", title = title, review = review, n = n);
+        let mut paragraphs = vec![tr!("ask-hello", name = &member.name), self.opening(respondent)];
+        if !member.guest {
+            paragraphs.push(tr!("ask-member").to_owned());
+            return RequestText { subject, body: paragraphs.join("\n\n") + "\n" };
+        }
+        let last = last_answers(self.workspace, self.review, member.id);
+        let has_last = respondent.questions.iter().any(|it| last.contains_key(&it.id));
+        let is_short = n <= MAX_IN_TEXT;
+        if is_short {
+            paragraphs.extend([tr!("ask-how"), tr!("ask-else")].map(str::to_owned));
+        } else {
+            paragraphs.push(tr!("ask-sheet").to_owned());
+        }
+        let repeat = if is_short { tr!("ask-repeat") } else { tr!("ask-repeat-sheet") };
+        paragraphs.extend(has_last.then(|| repeat.to_owned()));
+        paragraphs.push(self.readers().to_owned());
+        if is_short {
+            paragraphs.extend(write_questions(self.framework, &respondent.questions, &last));
+        }
+        paragraphs.push(format!("{} {code}", tr!("ask-thanks")));
+        RequestText { subject: format!("{subject} [{code}]"), body: paragraphs.join("\n\n") + "\n" }
+    }
+
+    /// Returns a workbook with the guest's questions.
+    pub fn sheet(&self, respondent: &MissingRespondent<'_>) -> io::Result<Vec<u8>> {
+        let member = respondent.member;
+        let last = last_answers(self.workspace, self.review, member.id);
+        let last_time = respondent.questions.iter().filter_map(|question| {
+            let value = last.get(&question.id)?;
+            let words = labels::describe_statement(self.framework, question, value);
+            Some((question.id.clone(), words))
+        });
+        let code = self.requests.code(self.review.id, member.id).unwrap_or_default();
+        let mut titles = vec![
+            self.opening(respondent),
+            tr!("ask-sheet-how").to_owned(),
+            self.readers().to_owned(),
+        ];
+        titles.push(tr!("ask-sheet-code", code = code));
+        let expected_numbers = respondent.questions.iter().filter_map(|question| {
+            let (expected, column) =
+                (question_text::expected_number(question)?, tr!("ask-sheet-words"));
+            Some((
+                question.id.clone(),
+                tr!("ask-sheet-expects", expected = expected, column = column),
+            ))
+        });
+        let texts = QuestionnaireTexts {
+            name: tr!("ask-sheet-name"),
+            titles,
+            headings: QuestionnaireHeadings {
+                id: tr!("ask-sheet-id"),
+                question: tr!("ask-sheet-question"),
+                levels: tr!("ask-sheet-levels"),
+                last_time: tr!("ask-sheet-last"),
+                level: tr!("ask-sheet-level"),
+                comment: tr!("ask-sheet-comment"),
+                not_applicable: tr!("ask-sheet-applies"),
+                words: tr!("ask-sheet-words"),
+                basis: tr!("ask-sheet-basis"),
+            },
+            bases: [tr!("words-basis-claimed"), tr!("words-basis-documented")],
+            dont_know: tr!("ask-sheet-unknown"),
+            expected_numbers: expected_numbers.collect(),
+        };
+        let last_time = last_time.collect();
+        write_questionnaire(self.framework, &respondent.questions, &last_time, &texts)
+            .map_err(io::Error::other)
+    }
+
+    /// Returns the first paragraph: the sender, the subject and the due date.
+    fn opening(&self, respondent: &MissingRespondent<'_>) -> String {
+        let sender = self.workspace.own_member().map_or("", |it| it.name.as_str());
+        let (n, title, review) = (respondent.questions.len(), self.title(), &self.review.title);
+        let opening = tr!("ask-intro", name = sender, n = n, title = title, review = review);
+        match self.review.due {
+            Some(due) => format!("{opening} {}", tr!("ask-due", day = labels::format_day(due))),
+            None => opening,
+        }
+    }
+
+    /// Returns the sentence about the members who can read the answers.
+    fn readers(&self) -> &'static str {
+        match self.review.secrecy {
+            Secrecy::Open => tr!("ask-read-open"),
+            Secrecy::Blind | Secrecy::Strict => tr!("ask-read-blind"),
+        }
+    }
+}
+
+/// Writes questions, each with its levels, the answer of the last review and a line for the new one, below the titles
+/// of their dimensions. `framework` is in the language of the mail.
+pub(super) fn write_questions(
+    framework: &Framework,
+    questions: &[&Node],
+    last: &BTreeMap<NodeId, AnswerValue>,
+) -> Vec<String> {
+    let names = question_text::question_names(framework);
+    let (mut paragraphs, mut dimension) = (Vec::new(), None);
+    for question in questions {
+        let question_dimension = labels::dimension_of(framework, &question.id).map(|it| it.1);
+        if question_dimension.map(|it| &it.id) != dimension {
+            paragraphs
+                .extend(question_dimension.map(|it| framework.localized(&it.text).to_owned()));
+            dimension = question_dimension.map(|it| &it.id);
+        }
+        let name = names.get(&question.id).copied().unwrap_or_default();
+        let mut lines = question_text::question_lines(framework, question, name);
+        let answer = last.get(&question.id);
+        lines
+            .extend(answer.and_then(|it| question_text::last_answer_line(framework, question, it)));
+        lines.push(format!("{} {name}: ", tr!("ask-answer")));
+        paragraphs.push(lines.join("\n"));
+    }
+    paragraphs
+}

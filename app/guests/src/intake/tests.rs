@@ -1,0 +1,325 @@
+//! Tests of the reply parser, with replies as mail programs write them and with random ones.
+
+mod hostile_replies;
+mod sample_replies;
+
+use std::sync::Arc;
+
+use muster_model::{
+    answer::AnswerValue,
+    framework::{self, Framework, Node},
+};
+use muster_view::text::i18n::{Locale, tr, with_locale};
+use proptest::prelude::*;
+
+use super::{
+    mail, question_text,
+    reply::{AskedQuestions, ParsedReply, Statement},
+    request, response_reader,
+};
+
+/// Returns the text of a request, without greeting and code. It asks the questions `names`, or all if that is empty.
+fn request_text(framework: &Arc<Framework>, language: Locale, names: &[&str]) -> String {
+    let framework = framework.in_language(language.code());
+    let mut questions: Vec<&Node> = framework.questions();
+    questions.retain(|it| names.is_empty() || names.contains(&it.reference.as_str()));
+    with_locale(language, || {
+        let fixed = [tr!("ask-how"), tr!("ask-else"), tr!("ask-repeat"), tr!("ask-read-blind")];
+        let mut paragraphs: Vec<String> = fixed.map(str::to_owned).into();
+        let second_level = |it: &&Node| {
+            let level = framework.scale_of(it)?.options.get(1)?;
+            Some((it.id.clone(), AnswerValue::Option(level.id.clone())))
+        };
+        let last = questions.iter().filter_map(second_level).collect();
+        paragraphs.extend(request::write_questions(&framework, &questions, &last));
+        paragraphs.push(tr!("ask-thanks").to_owned());
+        paragraphs.join("\n\n")
+    })
+}
+
+/// Wraps lines at `width` characters, each behind `mark`.
+fn wrap_lines(text: &str, mark: &str, width: usize) -> String {
+    let mut out = String::new();
+    for line in text.lines() {
+        let mut row = String::new();
+        for word in line.split(' ').filter(|it| !it.is_empty()) {
+            if !row.is_empty() && row.chars().count() + word.chars().count() >= width {
+                out.push_str(mark);
+                out.push_str(&row);
+                out.push('\n');
+                row.clear();
+            }
+            row.push_str(if row.is_empty() { "" } else { " " });
+            row.push_str(word);
+        }
+        out.push_str(format!("{mark}{row}").trim_end());
+        out.push('\n');
+    }
+    out
+}
+
+/// Describes the parsed reply: `S1=3 (comment); S2=n/a (reason); ? line`.
+fn summary(asked: &AskedQuestions, read: &ParsedReply) -> String {
+    let mut parts = Vec::new();
+    for it in &read.answers {
+        let name = &asked.get(it.question).unwrap().name;
+        let value = match &it.statement {
+            Statement::Level(level) => (level + 1).to_string(),
+            Statement::NotApplicable(reason) => format!("n/a {reason}"),
+            Statement::DontKnow => "unknown".to_owned(),
+            Statement::Words(words) => words.clone(),
+            Statement::AsLastTime => "same".to_owned(),
+        };
+        let comment =
+            if it.comment.is_empty() { String::new() } else { format!(" ({})", it.comment) };
+        parts.push(format!("{name}={value}{comment}"));
+    }
+    parts.extend(read.repeats_rest.iter().map(|_| "rest=same".to_owned()));
+    parts.extend(read.unread.iter().map(|it| format!("? {}", it.text)));
+    parts.join("; ")
+}
+
+#[test]
+fn a_quoted_request_contains_no_answers_and_no_unread_lines() {
+    let check = |language: Locale| {
+        for framework in framework::shipped_frameworks() {
+            let asked = question_text::prepare_questions(&framework);
+            let text = request_text(&framework, language, &[]);
+            let is_short = framework.questions().len() < 60;
+            let narrow: &[(&str, usize)] =
+                if is_short { &[("> > ", 60), ("", 30), ("", 12)] } else { &[] };
+            for (mark, width) in [("> ", 76), ("", 1000)].iter().chain(narrow) {
+                let read = asked.parse_reply(&wrap_lines(&text, mark, *width), "");
+                let name = &framework.pack().id;
+                assert_eq!(read.answers, [], "{name}, {language:?}, {mark}{width}");
+                if *width >= 60 {
+                    assert_eq!(read.unread, [], "{name}, {language:?}, {mark}{width}");
+                }
+            }
+        }
+    };
+    std::thread::scope(|scope| {
+        scope.spawn(|| check(Locale::German));
+        check(Locale::English);
+    });
+}
+
+#[test]
+fn a_mail_without_a_date_has_no_time() {
+    let sent = |header: &str| {
+        let mail = format!("From: ben@example.org\r\n{header}Subject: Re\r\n\r\nS1 3\r\n");
+        mail::read(mail.as_bytes()).unwrap().sent_ms
+    };
+    assert_eq!(sent("Date: Fri, 2 Jan 1970 00:00:00 +0000\r\n"), Some(86_400_000));
+    assert_eq!((sent(""), sent("Date: yesterday\r\n")), (None, None));
+}
+
+#[test]
+fn sample_replies_give_the_expected_answers() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    let samples = sample_replies::sample_replies(&framework);
+    assert!(samples.len() >= 40, "{}", samples.len());
+    let mut wrong = Vec::new();
+    for sample in samples {
+        assert!(mail::is_mail(&sample.mail), "{}", sample.name);
+        let mail = mail::read(&sample.mail).unwrap();
+        let read = response_reader::parse_shown_text(&asked, &mail.sender, &mail.texts, "");
+        let summary = summary(&asked, &read);
+        if summary != sample.expected {
+            wrong
+                .push(format!("{}\nexpected {}\n   found {summary}", sample.name, sample.expected));
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_number_that_may_count_something_or_is_contradicted_is_unclear() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for line in [
+        "S5: 4 people were trained last year",
+        "S5: 4 external people",
+        "S5: 3 defined roles",
+        "S7: 2 of our 5 sites have one",
+        "S7: 2 von 5 Standorten",
+        "S5: 3 times a year",
+        "S5: 3 mal im Jahr",
+        "S8: 2 weeks delay usually",
+        "S9: 1 last year, now 3",
+        "S9: 1, last year, now 3",
+        "Answer S4: 4 no wait, 2",
+        "Answer S4: 4 (or 2)",
+        "Answer S6: 3 = Partial",
+        "S6 3 (Teilweise)",
+        "S6 3 but rather partial",
+        "S10: 1,5 days",
+    ] {
+        assert_eq!(summary(&asked, &asked.parse_reply(line, "")), format!("? {line}"));
+    }
+}
+
+#[test]
+fn a_comment_that_is_set_off_or_begins_a_new_statement_is_kept() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for (line, expected) in [
+        ("S1 3 two vacancies", "S1=3 (two vacancies)"),
+        ("S1 3 we have a rota", "S1=3 (we have a rota)"),
+        ("S1 level 3 rota in place", "S1=3 (rota in place)"),
+        ("S1 3, only 2 posts are filled", "S1=3 (only 2 posts are filled)"),
+        ("S1 3 - partial cover at night", "S1=3 (partial cover at night)"),
+        ("S1 3 Defined, mostly", "S1=3 (mostly)"),
+        ("S1 3 S2 1", "S1=3; S2=1"),
+        ("S10 40 % of my time", "S10=40 (of my time)"),
+        ("S10 40 Prozent", "S10=40"),
+        ("S10 40, roughly", "S10=40 (roughly)"),
+    ] {
+        assert_eq!(summary(&asked, &asked.parse_reply(line, "")), expected);
+    }
+}
+
+#[test]
+fn the_first_paragraph_of_a_request_is_not_an_unread_line() {
+    let framework = framework::shipped_framework("five-dimensions").unwrap();
+    let asked = question_text::prepare_questions(&framework);
+    for opening in [
+        "Ana asks for your view on “Sec”, H2: 10 questions.",
+        "Ana bittet um Ihre Einschätzung zu „Sec“,\nH2: 10 Fragen. Bitte antworten Sie bis 15. Mai.",
+    ] {
+        let read = asked.parse_reply(&format!("S1 3\n\n{opening}\n\nS2 is 2"), "");
+        assert_eq!(summary(&asked, &read), "S1=3; ? S2 is 2");
+    }
+}
+
+/// Generates parts of replies, including texts that could be mistaken for answers.
+fn fragment() -> impl Strategy<Value = String> {
+    let fixed = [
+        "S1",
+        "S2",
+        "s3",
+        "L1",
+        "S 1",
+        "1",
+        "2",
+        "3",
+        "5",
+        "7",
+        "12",
+        "2.5",
+        "3/4",
+        "2027",
+        ":",
+        "-",
+        "–",
+        ",",
+        ".",
+        "(",
+        ")",
+        "?",
+        "or",
+        "bis",
+        "n/a",
+        "don't know",
+        "Ad hoc",
+        "Defined",
+        "Teilweise",
+        "Answer",
+        "Antwort",
+        "level",
+        "vacancies",
+        "we have",
+        "\n",
+        "\n",
+        "\n\n",
+        "\n> ",
+        "=",
+        "%",
+        "not",
+        "and",
+        "since May",
+        "as last time",
+        "everything",
+        "except",
+    ];
+    prop::sample::select(fixed.to_vec()).prop_map(str::to_owned)
+}
+
+/// Returns whether a line states `level`, as number or label, as the answer to the question `name`.
+fn states_level(line: &str, name: &str, level: usize, labels: &[&str]) -> bool {
+    let plain = line.replace(['–', '—'], "-").to_lowercase().replace("s ", "s");
+    let Some((_, after)) = plain.split_once(&name.to_lowercase()) else { return false };
+    let signs: &[char] = &[' ', ':', '=', '-', ',', '.', '(', ')', ';', '>'];
+    let after = after.trim_start_matches(signs);
+    let after = after.strip_prefix("level").unwrap_or(after).trim_start_matches(signs);
+    after.starts_with(&level.to_string())
+        || labels.iter().any(|it| after.starts_with(&it.to_lowercase()))
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(2000))]
+
+    #[test]
+    fn no_text_is_mistaken_for_an_answer(parts in prop::collection::vec(fragment(), 1..14)) {
+        thread_local! {
+            static QUESTIONS: AskedQuestions = question_text::prepare_questions(&framework::shipped_framework("five-dimensions").unwrap());
+        }
+        let text = parts.join(" ");
+        QUESTIONS.with(|asked| {
+            for answer in asked.parse_reply(&text, "").answers {
+                let name = &asked.get(answer.question).unwrap().name;
+                let Statement::Level(level) = answer.statement else { continue };
+                let labels: [&[&str]; 5] =
+                    [&["Ad hoc"], &["Partial", "Teilweise"], &["Defined", "Definiert"], &["Managed"], &["Optimizing"]];
+                // The answer may be on the next line with text, also behind an empty quoted line.
+                let is_empty = |line: &str| line.trim_start_matches([' ', '>']).is_empty();
+                let lines: Vec<&str> = text.lines().filter(|it| !is_empty(it)).collect();
+                let pairs = lines.iter().zip(lines.iter().skip(1)).map(|it| format!("{} {}", it.0, it.1));
+                let mut places = lines.iter().map(|it| (*it).to_owned()).chain(pairs);
+                prop_assert!(places.any(|it| states_level(&it, name, level + 1, labels[level])), "{text:?}: {answer:?}");
+            }
+            Ok(())
+        })?;
+    }
+
+    #[test]
+    fn no_line_with_an_answer_is_lost(parts in prop::collection::vec((answer_line(), courtesy_line()), 1..5)) {
+        thread_local! {
+            static QUESTIONS: AskedQuestions = question_text::prepare_questions(&framework::shipped_framework("five-dimensions").unwrap());
+        }
+        let text: Vec<String> = parts.iter().flat_map(|it| [it.1, it.0]).map(str::to_owned).collect();
+        QUESTIONS.with(|asked| {
+            let read = asked.parse_reply(&text.join("\n"), "Ben Adler");
+            let mut found = read.unread.iter().map(|it| it.text.clone()).collect::<Vec<String>>();
+            found.extend(read.answers.iter().flat_map(|it| [it.line.clone(), it.comment.clone()]));
+            for (line, _) in &parts {
+                prop_assert!(found.iter().any(|it| it.contains(line)), "{line:?} of {text:?}: {read:?}");
+            }
+            Ok(())
+        })?;
+    }
+}
+
+/// Generates lines that could be meant as answers.
+fn answer_line() -> impl Strategy<Value = &'static str> {
+    let lines = [
+        "S1 3",
+        "Hi Ana, S2 is 3",
+        "Thanks, S2: 3",
+        "For S4 I would say partial",
+        "3",
+        "Defined",
+        "Level 3, I think",
+        "Same as last year, I guess",
+        "Best ask Tom about S3",
+    ];
+    prop::sample::select(lines.to_vec())
+}
+
+/// Generates greetings and other lines without an answer.
+fn courtesy_line() -> impl Strategy<Value = &'static str> {
+    let lines =
+        ["", "Hi Ana,", "here are my answers:", "Sorry for the delay.", "Have a nice weekend"];
+    prop::sample::select(lines.to_vec())
+}

@@ -1,0 +1,4 @@
+//! People who answer without Muster: requests to them, their replies, and the room in which they answer on their phones.
+
+pub mod intake;
+pub mod room;

@@ -1,0 +1,178 @@
+//! The plan of action as a file: CSV, workbook, calendar, or OSCAL plan of action and milestones.
+//!
+//! **Invariant:** the same plan gives the same bytes on the same day. Each file is parsed again and its
+//! actions are counted before it is saved.
+
+pub(super) mod calendar;
+mod poam;
+
+use muster_formats::sheet;
+use muster_model::{plan, scoring, time::Date};
+use muster_view::text::i18n::Locale;
+
+use super::{
+    ReportError, ReportSource, check,
+    facts::{self, ActionFacts},
+    options::PeopleNaming,
+    pseudonyms::Pseudonyms,
+    workbook,
+};
+
+/// File format of a plan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PlanFormat {
+    /// A sheet.
+    Csv,
+    /// A workbook.
+    Xlsx,
+    /// Tasks and due days for a calendar.
+    Ics,
+    /// An OSCAL plan of action and milestones.
+    Poam,
+}
+
+impl PlanFormat {
+    /// All formats.
+    pub const ALL: [Self; 4] = [Self::Csv, Self::Xlsx, Self::Ics, Self::Poam];
+
+    /// Returns its name for people.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Csv => "CSV sheet",
+            Self::Xlsx => "Excel workbook",
+            Self::Ics => "Calendar",
+            Self::Poam => "OSCAL plan of action",
+        }
+    }
+
+    /// Returns the extension of its files.
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Csv => "csv",
+            Self::Xlsx => "xlsx",
+            Self::Ics => "ics",
+            Self::Poam => "json",
+        }
+    }
+}
+
+/// A plan whose file was parsed again and found complete.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FinishedPlan {
+    /// The file.
+    pub bytes: Vec<u8>,
+    /// Number of actions in the file.
+    pub actions: usize,
+}
+
+/// Input of the writers for each format.
+struct PlanSource<'a> {
+    source: ReportSource<'a>,
+    /// Title of the assessment.
+    title: String,
+    actions: Vec<ActionFacts>,
+}
+
+/// Makes the file and verifies its content. Actions are overdue relative to `today`. The file is in English,
+/// whatever the window's language is.
+pub fn make_plan_file(
+    source: ReportSource<'_>,
+    format: PlanFormat,
+    today: Date,
+) -> Result<FinishedPlan, ReportError> {
+    source.in_language(Locale::English, |source| write_file(source, format, today))
+}
+
+fn write_file(
+    source: ReportSource<'_>,
+    format: PlanFormat,
+    today: Date,
+) -> Result<FinishedPlan, ReportError> {
+    let pseudonyms = Pseudonyms::new(source.workspace, PeopleNaming::Names);
+    let is_blind = source.review.is_secret();
+    let inputs = source.review.inputs.as_deref().filter(|_| !is_blind);
+    let lift = inputs.and_then(|it| scoring::find_lift(source.framework, it).ok());
+    let assessment = source.workspace.assessments.get(&source.review.assessment);
+    let plan = PlanSource {
+        source,
+        title: assessment.map_or_else(String::new, |it| it.title.clone()),
+        actions: facts::gather_actions(source, &pseudonyms, lift.as_ref(), today),
+    };
+    let bytes = match format {
+        PlanFormat::Csv => sheet::write_csv(&table_rows(&plan.actions)),
+        PlanFormat::Xlsx => {
+            let sheet = workbook::WorkbookSheet::of_text("Actions", table_rows(&plan.actions));
+            workbook::write_sheets(&plan.title, &[sheet])?
+        }
+        PlanFormat::Ics => calendar::write_calendar(&plan.actions, &plan.title).into_bytes(),
+        PlanFormat::Poam => poam::write_poam(&plan)?,
+    };
+    let found = check::count_actions(&bytes, format)?;
+    let actions = plan.actions.len();
+    if found == actions {
+        Ok(FinishedPlan { bytes, actions })
+    } else {
+        Err(ReportError::Actions { expected: actions, found })
+    }
+}
+
+/// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.
+const COLUMNS: [&str; 16] = [
+    "id",
+    "title",
+    "status",
+    "closed",
+    "owner",
+    "due",
+    "effort",
+    "impact",
+    "node",
+    "description",
+    "origin",
+    "origin_of",
+    "about",
+    "lifts to",
+    "overdue",
+    "review",
+];
+
+/// Returns the header, then a row for each action.
+pub(super) fn table_rows(actions: &[ActionFacts]) -> Vec<Vec<String>> {
+    let mut out = vec![COLUMNS.map(str::to_owned).to_vec()];
+    out.extend(actions.iter().map(table_row));
+    out
+}
+
+fn table_row(action: &ActionFacts) -> Vec<String> {
+    let day = |it: Option<Date>| it.map(|it| it.to_string()).unwrap_or_default();
+    let grade = |it: Option<plan::Grade>| it.map_or("", plan::Grade::grade_name).to_owned();
+    let (origin, origin_of) = match &action.origin {
+        None => ("", String::new()),
+        Some(plan::ActionOrigin::Gap(node)) => ("gap", node.to_string()),
+        Some(plan::ActionOrigin::Disagreement(node)) => ("disagreement", node.to_string()),
+        Some(plan::ActionOrigin::Finding(text)) => ("finding", text.clone()),
+        Some(plan::ActionOrigin::ExerciseFinding(it)) => ("finding", it.text.clone()),
+        Some(plan::ActionOrigin::Exercise(scenario)) => ("exercise", scenario.clone()),
+    };
+    vec![
+        action.id.to_string(),
+        action.title.clone(),
+        action.status.status_name().to_owned(),
+        day(action.closed),
+        action.owner.clone(),
+        day(action.due),
+        grade(action.effort),
+        grade(action.impact),
+        action.node.as_ref().map(ToString::to_string).unwrap_or_default(),
+        action.description.clone(),
+        origin.to_owned(),
+        origin_of,
+        action.about.clone(),
+        action.tiers_helped.join(", "),
+        if action.overdue { "yes" } else { "" }.to_owned(),
+        action.review_title.clone(),
+    ]
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,186 @@
+//! Calendar files (RFC 5545), for a plan and for the due day of a request for answers.
+//!
+//! A plan has a task for each action, and an all-day entry on its due day for calendars without tasks. The file is in
+//! English, whatever the language of the window is.
+
+use muster_model::{
+    plan::{ActionState, Grade},
+    time::{Date, Timestamp},
+};
+
+use crate::facts::ActionFacts;
+
+/// Maximum length of a line in bytes, without the line break.
+const MAX_LINE: usize = 75;
+
+/// Writes the calendar of `actions`, called `title`.
+pub(super) fn write_calendar(actions: &[ActionFacts], title: &str) -> String {
+    let mut out = CalendarLines::default();
+    out.write_line("BEGIN", "VCALENDAR");
+    out.write_line("VERSION", "2.0");
+    out.write_line("PRODID", "-//Muster//Plan of action//EN");
+    out.write_line("CALSCALE", "GREGORIAN");
+    out.write_text("X-WR-CALNAME", title);
+    for it in actions {
+        write_task(&mut out, it);
+        if let Some(due) = it.due.filter(|_| it.closed.is_none()) {
+            write_due_day(&mut out, it, due);
+        }
+    }
+    out.write_line("END", "VCALENDAR");
+    out.0
+}
+
+/// An all-day entry on the day by which a person is asked to answer. It is attached to the mail that asks.
+#[derive(Debug, Clone, Copy)]
+pub struct CalendarReminder<'a> {
+    /// Id of the entry. A calendar replaces an entry with the same id.
+    pub id: &'a str,
+    pub due: Date,
+    pub now: Timestamp,
+    pub title: &'a str,
+    pub about: &'a str,
+}
+
+impl CalendarReminder<'_> {
+    /// Writes a calendar with only this entry.
+    pub fn to_text(self) -> String {
+        let mut out = CalendarLines::default();
+        out.write_line("BEGIN", "VCALENDAR");
+        out.write_line("VERSION", "2.0");
+        out.write_line("PRODID", "-//Muster//Request//EN");
+        out.write_line("BEGIN", "VEVENT");
+        out.write_line("UID", self.id);
+        out.write_line("DTSTAMP", &format_moment(self.now));
+        out.write_line("DTSTART;VALUE=DATE", &format_day(self.due));
+        out.write_text("SUMMARY", self.title);
+        out.write_text("DESCRIPTION", self.about);
+        out.write_line("TRANSP", "TRANSPARENT");
+        out.write_line("END", "VEVENT");
+        out.write_line("END", "VCALENDAR");
+        out.0
+    }
+}
+
+fn write_task(out: &mut CalendarLines, action: &ActionFacts) {
+    out.write_line("BEGIN", "VTODO");
+    out.write_line("UID", &format!("muster-action-{}", action.id));
+    write_dates(out, action);
+    out.write_text("SUMMARY", &action.title);
+    write_description(out, action);
+    if let Some(due) = action.due {
+        out.write_line("DUE;VALUE=DATE", &format_day(due));
+    }
+    let priority = action.impact.map(|it| match it {
+        Grade::High => "1",
+        Grade::Medium => "5",
+        Grade::Low => "9",
+    });
+    if let Some(priority) = priority {
+        out.write_line("PRIORITY", priority);
+    }
+    let (status, completed_on) = match action.status {
+        ActionState::Open => ("NEEDS-ACTION", None),
+        ActionState::InProgress => ("IN-PROCESS", None),
+        ActionState::Done(on) => ("COMPLETED", Some(on)),
+        ActionState::Dropped(_) => ("CANCELLED", None),
+    };
+    out.write_line("STATUS", status);
+    if let Some(on) = completed_on {
+        out.write_line("COMPLETED", &format!("{}T000000Z", format_day(on)));
+        out.write_line("PERCENT-COMPLETE", "100");
+    }
+    out.write_line("END", "VTODO");
+}
+
+fn write_due_day(out: &mut CalendarLines, action: &ActionFacts, due: Date) {
+    out.write_line("BEGIN", "VEVENT");
+    out.write_line("UID", &format!("muster-due-{}", action.id));
+    write_dates(out, action);
+    out.write_line("DTSTART;VALUE=DATE", &format_day(due));
+    out.write_text("SUMMARY", &format!("Due: {}", action.title));
+    write_description(out, action);
+    out.write_line("TRANSP", "TRANSPARENT");
+    out.write_line("END", "VEVENT");
+}
+
+/// Writes the dates of creation and change. A calendar keeps the entry with the higher sequence number.
+fn write_dates(out: &mut CalendarLines, action: &ActionFacts) {
+    let at = |step: Option<&crate::facts::ActionChange>| {
+        format_moment(step.and_then(|it| it.value.at).unwrap_or_default())
+    };
+    let last = action.history.iter().max_by_key(|it| it.value.at);
+    out.write_line("DTSTAMP", &at(last));
+    out.write_line("CREATED", &at(action.history.first()));
+    out.write_line("LAST-MODIFIED", &at(last));
+    out.write_line("SEQUENCE", &action.history.len().saturating_sub(1).to_string());
+}
+
+fn write_description(out: &mut CalendarLines, action: &ActionFacts) {
+    let mut lines: Vec<String> = Vec::new();
+    if !action.description.is_empty() {
+        lines.push(action.description.clone());
+    }
+    if !action.about.is_empty() {
+        lines.push(format!("About: {}", action.about));
+    }
+    if !action.owner.is_empty() {
+        lines.push(format!("Owner: {}", action.owner));
+    }
+    if !lines.is_empty() {
+        out.write_text("DESCRIPTION", &lines.join("\n"));
+    }
+    if !action.owner.is_empty() {
+        out.write_text("CONTACT", &action.owner);
+    }
+}
+
+fn format_day(date: Date) -> String {
+    date.to_string().replace('-', "")
+}
+
+fn format_moment(at: Timestamp) -> String {
+    let seconds = at.0 / 1000 % 86_400;
+    let (hours, minutes) = (seconds / 3600, seconds / 60 % 60);
+    format!("{}T{hours:02}{minutes:02}{:02}Z", format_day(at.date()), seconds % 60)
+}
+
+/// Text of a calendar file with folded lines.
+#[derive(Default)]
+struct CalendarLines(String);
+
+impl CalendarLines {
+    /// Writes a property whose value is text, with special characters escaped.
+    fn write_text(&mut self, name: &str, text: &str) {
+        let mut escaped = String::with_capacity(text.len());
+        for character in text.replace("\r\n", "\n").chars() {
+            match character {
+                '\\' | ';' | ',' => escaped.extend(['\\', character]),
+                '\n' | '\r' => escaped.push_str("\\n"),
+                '\t' => escaped.push(' '),
+                it if it.is_control() => {}
+                it => escaped.push(it),
+            }
+        }
+        self.write_line(name, &escaped);
+    }
+
+    /// Writes a property, folded into lines of at most [`MAX_LINE`] bytes.
+    fn write_line(&mut self, name: &str, value: &str) {
+        let mut remaining = MAX_LINE;
+        for character in name.chars().chain([':']).chain(value.chars()) {
+            if character.len_utf8() > remaining {
+                self.0.push_str("\r\n ");
+                remaining = MAX_LINE - 1;
+            }
+            remaining -= character.len_utf8();
+            self.0.push(character);
+        }
+        self.0.push_str("\r\n");
+    }
+}
+
+/// Returns the lines of a calendar, unfolded.
+pub(crate) fn unfold_lines(text: &str) -> Vec<String> {
+    text.replace("\r\n ", "").split("\r\n").map(str::to_owned).collect()
+}

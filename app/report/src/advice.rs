@@ -1,0 +1,61 @@
+//! Headlines and remedies for reports that can't be made, and for report files that fail their verification.
+
+use muster_view::text::{advice::Advice, i18n::tr};
+
+use super::{ReportError, ReportFormat, signed_json::ReportCheckError};
+
+impl ReportError {
+    /// Explains the error. Nothing was written.
+    pub fn advice(&self) -> Advice {
+        let remedy = match self {
+            Self::NoPdfProgram => tr!("advice-report-install-pdf"),
+            Self::PdfProgram(_) => tr!("advice-report-pdf-program"),
+            Self::NoSections(_) => tr!("advice-report-no-sections"),
+            Self::Format { .. } => tr!("advice-report-other"),
+            Self::Template(_) => tr!("advice-report-template"),
+            Self::Incomplete { .. } | Self::Actions { .. } | Self::Unreadable(_) => {
+                tr!("advice-report-nothing-written")
+            }
+        };
+        Advice::new(self.headline(), remedy)
+    }
+
+    /// Describes the error. The sentence has no full stop.
+    fn headline(&self) -> String {
+        match self {
+            Self::NoPdfProgram => tr!("advice-headline-report-no-pdf-program").to_owned(),
+            Self::PdfProgram(why) => {
+                tr!("advice-headline-report-form", form = ReportFormat::Pdf.name(), why = why)
+            }
+            Self::NoSections(format) => tr!("advice-headline-report-no-sections", form = *format),
+            Self::Format { format, why } => {
+                tr!("advice-headline-report-form", form = *format, why = why)
+            }
+            Self::Template(why) => tr!("advice-headline-report-template", why = why),
+            Self::Incomplete { expected, found } => tr!(
+                "advice-headline-report-incomplete",
+                found = found.to_string(),
+                wanted = expected.to_string()
+            ),
+            Self::Actions { expected, found } => {
+                tr!("advice-headline-report-actions", found = *found, wanted = *expected)
+            }
+            Self::Unreadable(why) => tr!("advice-headline-report-unreadable", why = why),
+        }
+    }
+}
+
+impl ReportCheckError {
+    /// Returns the remedy for a report that failed its verification.
+    pub fn remedy(&self) -> &'static str {
+        match self {
+            Self::NotJson { .. } | Self::NotAReport => {
+                tr!("advice-report-check-json")
+            }
+            Self::Newer(_) => tr!("advice-report-check-update"),
+            Self::Changed { .. } | Self::NotCanonical(_) | Self::Signature => {
+                tr!("advice-report-check-ask-again")
+            }
+        }
+    }
+}

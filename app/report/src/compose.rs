@@ -1,0 +1,210 @@
+//! Composes the document and the slides from the facts: sections, their order and their texts.
+
+mod actions;
+mod answers;
+mod method;
+mod people;
+mod result;
+mod sign_off;
+mod slides;
+mod summary;
+
+use muster_model::workspace::ReviewState;
+
+pub(super) use self::{
+    actions::{describe_action_origin, describe_action_status},
+    result::{explain_tier, step_lines},
+    slides::compose_slides,
+};
+use muster_view::text::{
+    i18n::tr,
+    labels::{self, lower_first},
+};
+
+use super::{
+    document::{Block, CellAlign, Document, DocumentCell, DocumentColumn, DocumentSection, Table},
+    facts::{QuestionFacts, ReportFacts},
+    options::{EmptySections, ReportExtent, ReportOptions, ReportSection},
+};
+
+/// Composes the document for `options`.
+pub(super) fn compose_document(facts: &ReportFacts, options: &ReportOptions) -> Document {
+    let one_page = options.extent == ReportExtent::Summary;
+    let is_included = |it: &ReportSection| options.includes(*it);
+    let compose = |section: ReportSection| {
+        let mut blocks = compose_section(facts, section);
+        if blocks.is_empty() && options.empty_sections == EmptySections::Explained {
+            blocks.push(Block::Text(explain_empty(facts, section)));
+        }
+        (!blocks.is_empty()).then_some(DocumentSection { section, blocks })
+    };
+    Document {
+        title: title(facts),
+        subtitle: subtitle(facts),
+        workspace: facts.workspace.clone(),
+        date: facts.review.as_of.to_string(),
+        day: labels::format_day(facts.review.as_of),
+        draft: draft_notice(facts),
+        facts: first_page_facts(facts),
+        footer: footer(facts),
+        logo: options.logo.clone(),
+        one_page,
+        sections: ReportSection::ALL.into_iter().filter(is_included).filter_map(compose).collect(),
+    }
+}
+
+/// Composes one section.
+pub(super) fn compose_section(facts: &ReportFacts, section: ReportSection) -> Vec<Block> {
+    match section {
+        ReportSection::Summary => summary::compose_summary(facts),
+        ReportSection::Result => result::compose_result(facts),
+        ReportSection::Gaps => result::compose_gaps(facts),
+        ReportSection::Actions => actions::compose_actions(facts),
+        ReportSection::Trend => result::compose_trend(facts),
+        ReportSection::Disagreement => answers::compose_disagreement(facts),
+        ReportSection::Agreed => answers::compose_agreed(facts),
+        ReportSection::Answers => answers::compose_answers(facts),
+        ReportSection::Comments => answers::compose_comments(facts),
+        ReportSection::Benchmarks => result::compose_benchmarks(facts),
+        ReportSection::People => people::compose_people(facts),
+        ReportSection::Devices => people::compose_devices(facts),
+        ReportSection::Method => method::compose_method(facts),
+        ReportSection::SignOff => sign_off::compose_sign_off(facts),
+    }
+}
+
+/// Explains why a section is empty.
+fn explain_empty(facts: &ReportFacts, section: ReportSection) -> String {
+    // These sections don't depend on people's answers, so a blind review doesn't hide them.
+    let is_never_hidden = matches!(
+        section,
+        ReportSection::Actions
+            | ReportSection::Agreed
+            | ReportSection::Comments
+            | ReportSection::Devices
+    );
+    if facts.review.hides_answers && !is_never_hidden {
+        return summary::explain_hidden_answers();
+    }
+    let sentence = match section {
+        ReportSection::Actions => tr!("reports-no-actions"),
+        ReportSection::Agreed => tr!("reports-no-agreed"),
+        ReportSection::Comments => tr!("reports-no-comments"),
+        ReportSection::Devices => tr!("reports-no-devices"),
+        ReportSection::Benchmarks => tr!("reports-no-benchmarks"),
+        ReportSection::Gaps if facts.result.is_some() => return result::explain_no_gaps(facts),
+        ReportSection::Trend => tr!("reports-no-trend"),
+        ReportSection::Summary
+        | ReportSection::Result
+        | ReportSection::Gaps
+        | ReportSection::Disagreement
+        | ReportSection::Answers
+        | ReportSection::People
+        | ReportSection::Method
+        | ReportSection::SignOff => tr!("reports-no-result"),
+    };
+    sentence.to_owned()
+}
+
+fn title(facts: &ReportFacts) -> String {
+    let title = &facts.assessment.title;
+    if title.is_empty() { facts.framework.title.clone() } else { title.clone() }
+}
+
+fn subtitle(facts: &ReportFacts) -> String {
+    let parts = [facts.review.title.as_str(), facts.assessment.scope.as_str()];
+    let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+    parts.join(" · ")
+}
+
+/// Returns the notice that the report is a draft; `None` once all requested signatures are there.
+fn draft_notice(facts: &ReportFacts) -> Option<String> {
+    let sign_off = &facts.sign_off;
+    if sign_off.complete {
+        return None;
+    }
+    Some(if sign_off.changed || !sign_off.people.is_empty() {
+        tr!("reports-draft", why = lower_first(&sign_off.headline))
+    } else if facts.review.state == ReviewState::Closed {
+        tr!("reports-draft-unsigned").to_owned()
+    } else {
+        tr!("reports-draft-open", state = review_state(facts))
+    })
+}
+
+fn footer(facts: &ReportFacts) -> String {
+    let fingerprint = &facts.review.fingerprint;
+    let code = if fingerprint.is_empty() { String::new() } else { format!(" · {fingerprint}") };
+    format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
+}
+
+/// Returns the state of the review as a label.
+fn review_state(facts: &ReportFacts) -> &'static str {
+    match facts.review.state {
+        ReviewState::Open => tr!("reports-state-open"),
+        ReviewState::Revealed => tr!("reports-state-revealed"),
+        ReviewState::Closed => tr!("reports-state-closed"),
+    }
+}
+
+fn first_page_facts(facts: &ReportFacts) -> Vec<(String, String)> {
+    let review = &facts.review;
+    let framework = tr!(
+        "reports-framework-version",
+        title = &facts.framework.title,
+        version = &facts.framework.version
+    );
+    let mut out = vec![
+        pair(tr!("reports-scope"), &facts.assessment.scope),
+        pair(tr!("reports-review"), &format!("{}, {}", review.title, review_state(facts))),
+        pair(tr!("reports-as-of"), &labels::format_day(review.as_of)),
+        pair(tr!("reports-framework"), &framework),
+    ];
+    if let Some(result) = &facts.pages.results.result {
+        out.push(pair(tr!("reports-coverage"), &result.coverage));
+    }
+    out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
+    out.extend(review.remarks.iter().map(|it| pair(tr!("reports-note"), it)));
+    out.retain(|it| !it.1.is_empty());
+    out
+}
+
+fn pair(label: &str, value: &str) -> (String, String) {
+    (label.to_owned(), value.to_owned())
+}
+
+/// Returns table columns from their titles, widths as shares, and alignments.
+pub(super) fn columns(all: &[(&str, u8, CellAlign)]) -> Vec<DocumentColumn> {
+    let column = |(title, share, align): &(&str, u8, CellAlign)| DocumentColumn {
+        title: (*title).to_owned(),
+        share: *share,
+        align: *align,
+    };
+    all.iter().map(column).collect()
+}
+
+pub(super) fn table(
+    caption: &str,
+    columns: Vec<DocumentColumn>,
+    rows: Vec<Vec<DocumentCell>>,
+) -> Block {
+    Block::Table(Table { caption: caption.to_owned(), columns, rows })
+}
+
+pub(super) fn cells<const N: usize>(all: [String; N]) -> Vec<DocumentCell> {
+    all.into_iter().map(DocumentCell::new).collect()
+}
+
+/// Returns the reference and title of a question.
+pub(super) fn question_title(question: &QuestionFacts) -> String {
+    if question.reference.is_empty() {
+        question.title.clone()
+    } else {
+        format!("{} {}", question.reference, question.title)
+    }
+}
+
+/// Returns `name`, which may be a role. If it is empty, as in an anonymous report, returns “Somebody”.
+fn name_or_role(name: &str) -> &str {
+    if name.is_empty() { tr!("reports-somebody") } else { name }
+}

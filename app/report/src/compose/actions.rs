@@ -1,0 +1,230 @@
+//! Plan of action: each action with all fields and their earlier values.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    plan::{ActionField, ActionOrigin, Grade},
+    time::Date,
+};
+use muster_system::local_time;
+use muster_view::{
+    charts::matrix,
+    text::{i18n::tr, labels},
+};
+
+use super::{ReportFacts, cells, columns, name_or_role, pair, table};
+use crate::{
+    document::{Block, CellAlign, DocumentCell},
+    facts::{ActionChange, ActionFacts, CommentFacts, FieldValue},
+};
+
+/// Width of the chart.
+const CHART_WIDTH: f32 = 520.0;
+
+/// Composes the plan: an overview table, then each action with all details.
+pub(super) fn compose_actions(facts: &ReportFacts) -> Vec<Block> {
+    if facts.actions.is_empty() {
+        return Vec::new();
+    }
+    let all: Vec<&ActionFacts> = facts.actions.iter().collect();
+    let mut out = vec![Block::Text(count_actions(&all, facts.review.as_of))];
+    out.extend(effort_chart(facts));
+    let header = columns(&[
+        ("", 6, CellAlign::End),
+        (tr!("reports-action"), 38, CellAlign::Start),
+        (tr!("reports-owner"), 18, CellAlign::Start),
+        (tr!("reports-due"), 20, CellAlign::Start),
+        (tr!("reports-impact"), 14, CellAlign::Start),
+        (tr!("reports-effort"), 14, CellAlign::Start),
+        (tr!("reports-status"), 20, CellAlign::Start),
+    ]);
+    let rows = facts.actions.iter().zip(1_usize..).map(|(it, number)| {
+        cells([
+            number.to_string(),
+            it.title.clone(),
+            text_or_dash(&it.owner),
+            it.due.map_or_else(|| "–".to_owned(), labels::format_day),
+            grade(it.impact),
+            grade(it.effort),
+            describe_action_status(it),
+        ])
+    });
+    out.push(table("", header, rows.collect()));
+    for (it, number) in facts.actions.iter().zip(1_usize..) {
+        out.push(Block::Heading(format!("{number} {}", it.title)));
+        out.extend(action_blocks(it));
+    }
+    out
+}
+
+/// Returns the details of an action: description, conflicting values, changes and comments.
+fn action_blocks(action: &ActionFacts) -> Vec<Block> {
+    let mut out = vec![Block::Facts(action_details(action))];
+    if !action.description.is_empty() {
+        out.push(Block::Text(action.description.clone()));
+    }
+    for (field, values) in &action.conflicts {
+        let describe = |it: &FieldValue| match it.by.as_str() {
+            "" => it.text.clone(),
+            by => tr!("reports-action-value-by", value = &it.text, name = by),
+        };
+        let values: Vec<String> = values.iter().map(describe).collect();
+        let (field, values) = (labels::action_field(*field), values.join(", "));
+        out.push(Block::Note(tr!("reports-action-conflict", field = field, values = values)));
+    }
+    if action.has_newer_content {
+        out.push(Block::Note(tr!("reports-action-newer-content").to_owned()));
+    }
+    let changes = later_changes(action);
+    if !changes.is_empty() {
+        out.push(Block::List(changes));
+    }
+    if !action.comments.is_empty() {
+        out.push(Block::List(action.comments.iter().map(describe_comment).collect()));
+    }
+    out
+}
+
+/// Returns a chart of the effort and impact of open, graded actions. The numbers refer to the table.
+fn effort_chart(facts: &ReportFacts) -> Option<Block> {
+    let grade_index = |it: Grade| Grade::ALL.iter().position(|grade| *grade == it).unwrap_or(0);
+    let dot = |(it, number): (&ActionFacts, usize)| {
+        let (effort, impact) = (grade_index(it.effort?), grade_index(it.impact?));
+        it.closed.is_none().then(|| matrix::MatrixDot {
+            number,
+            title: it.title.clone(),
+            effort,
+            impact,
+        })
+    };
+    let dots: Vec<matrix::MatrixDot> = facts.actions.iter().zip(1..).filter_map(dot).collect();
+    let draw = || Block::Chart(matrix::draw_matrix(tr!("reports-matrix"), &dots, CHART_WIDTH));
+    (!dots.is_empty()).then(draw)
+}
+
+/// Returns a text that says how many `actions` there are, how many are closed, and how many are overdue on `day`.
+pub(super) fn count_actions(actions: &[&ActionFacts], day: Date) -> String {
+    let closed = actions.iter().filter(|it| it.closed.is_some()).count();
+    let overdue = actions.iter().filter(|it| it.overdue).count();
+    let counted = tr!("reports-actions", n = actions.len(), closed = closed);
+    match overdue {
+        0 => counted,
+        n => {
+            let overdue = tr!("reports-actions-late", n = n, day = labels::format_day(day));
+            format!("{counted} {overdue}")
+        }
+    }
+}
+
+/// Returns the most important open actions, a line each.
+pub(super) fn list_open_actions(facts: &ReportFacts, limit: usize) -> Vec<String> {
+    let line = |it: &ActionFacts| {
+        let owner = Some(&it.owner).filter(|it| !it.is_empty());
+        let due = it.due.map(|it| tr!("reports-action-due", day = labels::format_day(it)));
+        let details: Vec<String> = owner.cloned().into_iter().chain(due).collect();
+        if details.is_empty() {
+            it.title.clone()
+        } else {
+            format!("{} ({})", it.title, details.join(", "))
+        }
+    };
+    facts.actions.iter().filter(|it| it.closed.is_none()).take(limit).map(line).collect()
+}
+
+/// Returns title, owner, due date and status of an action.
+pub(super) fn short_row(action: &ActionFacts) -> Vec<DocumentCell> {
+    let due = action.due.map_or_else(|| "–".to_owned(), labels::format_day);
+    cells([action.title.clone(), text_or_dash(&action.owner), due, describe_action_status(action)])
+}
+
+pub(crate) fn describe_action_origin(action: &ActionFacts) -> String {
+    match &action.origin {
+        None => String::new(),
+        Some(ActionOrigin::Gap(_)) => tr!("reports-origin-gap").to_owned(),
+        Some(ActionOrigin::Disagreement(_)) => tr!("reports-origin-disagreement").to_owned(),
+        Some(ActionOrigin::Finding(text)) => tr!("reports-origin-finding", text = text),
+        Some(ActionOrigin::ExerciseFinding(it)) => labels::describe_exercise_finding(&it.text),
+        Some(ActionOrigin::Exercise(_)) => tr!("words-origin-exercise").to_owned(),
+    }
+}
+
+fn action_details(action: &ActionFacts) -> Vec<(String, String)> {
+    let written = action.history.first().map(author_and_date).unwrap_or_default();
+    let mut out = vec![
+        pair(tr!("reports-about"), &action.about),
+        pair(tr!("reports-came-from"), &describe_action_origin(action)),
+        pair(tr!("reports-in-review"), &action.review_title),
+        pair(tr!("reports-leads-to"), &action.tiers_helped.join(", ")),
+        pair(tr!("reports-written"), &written),
+    ];
+    out.retain(|it| !it.1.is_empty());
+    out
+}
+
+/// Returns the changes since the action was created, a line each.
+fn later_changes(action: &ActionFacts) -> Vec<String> {
+    let created = action.history.first().and_then(|it| it.value.at);
+    let mut known_fields: BTreeSet<ActionField> = BTreeSet::new();
+    let mut out = Vec::new();
+    for change in &action.history {
+        // The values that the action was created with all have its creation time. They aren't changes.
+        let is_first_value = known_fields.insert(change.field)
+            && change.before.is_empty()
+            && change.value.at == created;
+        if !is_first_value {
+            out.push(describe_change(change));
+        }
+    }
+    out
+}
+
+fn describe_change(change: &ActionChange) -> String {
+    let before = match change.before.as_slice() {
+        [] => String::new(),
+        some => format!(" {}", tr!("reports-action-before", values = some.join("; "))),
+    };
+    let origin = match author_and_date(change) {
+        text if text.is_empty() => text,
+        text => format!(", {text}"),
+    };
+    format!("{}: {}{before}{origin}", labels::action_field(change.field), change.value.text)
+}
+
+fn author_and_date(change: &ActionChange) -> String {
+    let at = change.value.at.map(|it| labels::format_day(local_time::local_day(it)));
+    match (change.value.by.as_str(), at) {
+        ("", None) => String::new(),
+        ("", Some(at)) => tr!("reports-on", day = at),
+        (by, None) => by.to_owned(),
+        (by, Some(at)) => tr!("reports-by-on", name = by, day = at),
+    }
+}
+
+fn describe_comment(comment: &CommentFacts) -> String {
+    match comment.at {
+        Some(at) => {
+            let (name, at) = (name_or_role(&comment.by), labels::format_moment(at));
+            tr!("reports-action-comment-at", name = name, at = at, text = &comment.text)
+        }
+        None => {
+            tr!("reports-action-comment", name = name_or_role(&comment.by), text = &comment.text)
+        }
+    }
+}
+
+pub(crate) fn describe_action_status(action: &ActionFacts) -> String {
+    let label = labels::capitalize(labels::status(action.status));
+    match action.closed {
+        Some(day) => tr!("words-status-on", status = label, day = labels::format_day(day)),
+        None if action.overdue => tr!("reports-action-overdue", status = label),
+        None => label,
+    }
+}
+
+fn grade(it: Option<Grade>) -> String {
+    it.map_or("–", labels::grade).to_owned()
+}
+
+fn text_or_dash(text: &str) -> String {
+    if text.is_empty() { "–".to_owned() } else { text.to_owned() }
+}

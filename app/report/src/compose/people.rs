@@ -1,0 +1,149 @@
+//! Sections about participants, and about devices and invitations.
+
+use muster_model::control::op::Role;
+use muster_view::text::{i18n::tr, labels};
+
+use super::{ReportFacts, cells, columns, name_or_role, table};
+use crate::{
+    document::{Block, CellAlign, DocumentCell},
+    facts::{InvitationFacts, PersonFacts},
+    options::PeopleNaming,
+};
+
+/// Composes the section about participants, with their marked devices.
+pub(super) fn compose_people(facts: &ReportFacts) -> Vec<Block> {
+    if facts.naming == PeopleNaming::Anonymous {
+        let text = tr!("reports-anonymous");
+        return vec![Block::Text(text.to_owned()), Block::Text(describe_roles(facts))];
+    }
+    let header = columns(&[
+        (tr!("reports-who"), 24, CellAlign::Start),
+        (tr!("reports-role"), 16, CellAlign::Start),
+        (tr!("reports-assigned"), 34, CellAlign::Start),
+        (tr!("reports-answered"), 14, CellAlign::End),
+        (tr!("reports-submitted"), 18, CellAlign::Start),
+    ]);
+    let rows = facts.people.iter().map(person_row).collect();
+    let marked = facts.people.iter().flat_map(|it| &it.marked_devices);
+    let marked = marked.map(|it| Block::Text(format!("{it}.")));
+    std::iter::once(table("", header, rows)).chain(marked).collect()
+}
+
+/// Composes the section about devices and invitations. It is empty in an anonymous report.
+pub(super) fn compose_devices(facts: &ReportFacts) -> Vec<Block> {
+    let mut out = Vec::new();
+    let devices: Vec<String> = facts
+        .people
+        .iter()
+        .filter(|it| !it.devices.is_empty())
+        .map(|it| match it.joined {
+            Some(day) => {
+                tr!(
+                    "reports-devices-of",
+                    name = &it.name,
+                    day = labels::format_day(day),
+                    list = device_names(it)
+                )
+            }
+            None => format!("{}: {}", it.name, device_names(it)),
+        })
+        .collect();
+    if !devices.is_empty() {
+        out.push(Block::Heading(tr!("reports-devices").to_owned()));
+        out.push(Block::List(devices));
+    }
+    if !facts.invitations.is_empty() {
+        out.push(Block::Heading(tr!("reports-invitations").to_owned()));
+        out.push(Block::List(
+            facts.invitations.iter().map(|it| describe_invitation(facts, it)).collect(),
+        ));
+    }
+    out
+}
+
+fn device_names(it: &PersonFacts) -> String {
+    let names: Vec<&str> = it.devices.iter().map(|it| it.name.as_str()).collect();
+    names.join(", ")
+}
+
+/// Returns the number of people with each role, as text.
+fn describe_roles(facts: &ReportFacts) -> String {
+    let all = [Role::Owner, Role::Facilitator, Role::Respondent, Role::Observer];
+    let describe = |role: Role| {
+        let n = facts.people.iter().filter(|it| it.role == role).count();
+        (n > 0).then(|| match role {
+            Role::Owner => tr!("reports-count-owners", n = n),
+            Role::Facilitator => tr!("reports-count-facilitators", n = n),
+            Role::Respondent => tr!("reports-count-respondents", n = n),
+            Role::Observer => tr!("reports-count-observers", n = n),
+        })
+    };
+    let roles: Vec<String> = all.into_iter().filter_map(describe).collect();
+    tr!("reports-roles", list = roles.join(", "))
+}
+
+fn person_row(person: &PersonFacts) -> Vec<DocumentCell> {
+    let name = match &person.removed {
+        Some((day, by)) => {
+            tr!("reports-removed", name = &person.name, day = labels::format_day(*day), by = by)
+        }
+        None => person.name.clone(),
+    };
+    let mut role = labels::role(person.role).to_owned();
+    if person.guest {
+        role = tr!("reports-guest", role = role);
+    }
+    let teams: Vec<&str> =
+        person.teams.iter().map(String::as_str).filter(|it| !it.is_empty()).collect();
+    if !teams.is_empty() {
+        role.push_str(", ");
+        role.push_str(&teams.join(&format!(" {} ", tr!("reports-or"))));
+    }
+    if let Some(alarm) = &person.alarm {
+        role.push_str(": ");
+        role.push_str(alarm);
+    }
+    let assigned = if person.assigned_titles.is_empty() {
+        "–".to_owned()
+    } else {
+        person.assigned_titles.join(", ")
+    };
+    let answered = match (person.sealed, person.answered) {
+        (true, _) => tr!("reports-is-sealed").to_owned(),
+        (false, Some(n)) => n.to_string(),
+        (false, None) => "–".to_owned(),
+    };
+    let mut submitted = person.submitted.map_or_else(|| "–".to_owned(), labels::format_moment);
+    for code in &person.answer_codes {
+        submitted = format!("{submitted}; {}", tr!("reports-answer-code", code = code));
+    }
+    cells([name, role, assigned, answered, submitted])
+}
+
+fn describe_invitation(facts: &ReportFacts, invitation: &InvitationFacts) -> String {
+    let title = |id: &muster_model::ids::NodeId| {
+        facts.full_framework.node(id).map_or_else(
+            || id.to_string(),
+            |it| facts.full_framework.localized(&it.text).to_owned(),
+        )
+    };
+    let dimensions: Vec<String> = invitation.dimensions.iter().map(title).collect();
+    let mut role = labels::role_within(invitation.role).to_owned();
+    if !dimensions.is_empty() {
+        role = tr!("reports-invited-for", role = role, places = dimensions.join(", "));
+    }
+    let state = if invitation.revoked {
+        tr!("invite-revoked").to_owned()
+    } else {
+        tr!(
+            "reports-uses-left",
+            n = invitation.uses_left,
+            until = labels::format_moment(invitation.expires)
+        )
+    };
+    let admits =
+        if invitation.auto_admit { tr!("reports-admits") } else { tr!("reports-owner-decides") };
+    // The note is the name of the invited person.
+    let by = tr!("reports-invited-by", name = name_or_role(&invitation.by));
+    format!("{}: {role}; {state}; {admits}; {by}", name_or_role(&invitation.note))
+}

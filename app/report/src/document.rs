@@ -1,0 +1,235 @@
+//! The report as a document without a file format: sections of headings, paragraphs, tables, charts, cards
+//! and notes.
+//!
+//! **Invariant:** it contains only text and charts, so that the writers of file formats don't depend on the
+//! model.
+
+use muster_view::{charts::ChartScene, text::i18n::tr};
+
+use super::{logo::Logo, options::ReportSection};
+
+/// A report.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Document {
+    /// Title of the assessment, or of its framework.
+    pub title: String,
+    /// Subtitle: review and scope.
+    pub subtitle: String,
+    /// Name of the workspace.
+    pub workspace: String,
+    /// Date of the result, `YYYY-MM-DD`.
+    pub date: String,
+    /// The same day in the notation of the report's language.
+    pub day: String,
+    /// Notice on every page that the report is a draft; `None` once the review is signed off.
+    pub draft: Option<String>,
+    /// Facts on the first page: labels and values.
+    pub facts: Vec<(String, String)>,
+    /// Footer of every page.
+    pub footer: String,
+    /// The user's logo.
+    pub logo: Option<Logo>,
+    /// Whether it should fit on one page.
+    pub one_page: bool,
+    /// The sections.
+    pub sections: Vec<DocumentSection>,
+}
+
+/// A section of a report.
+#[derive(Debug, Clone, PartialEq)]
+pub struct DocumentSection {
+    /// Subject of the section, which decides its heading.
+    pub section: ReportSection,
+    /// Content below the heading.
+    pub blocks: Vec<Block>,
+}
+
+/// A piece of a section.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Block {
+    /// A heading within the section.
+    Heading(String),
+    /// A paragraph.
+    Text(String),
+    /// A bulleted list.
+    List(Vec<String>),
+    /// Names and values.
+    Facts(Vec<(String, String)>),
+    /// The reached tier, in large type.
+    Tier(TierBlock),
+    /// Rows and columns.
+    Table(Table),
+    /// A chart with a description in text.
+    Chart(ChartScene),
+    /// An emphasised notice.
+    Note(String),
+    /// A question with its answers.
+    Card(QuestionCard),
+    /// Lines for signatures, each with a name.
+    Signatures(Vec<String>),
+}
+
+/// The reached tier, shown in large type with an explanation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TierBlock {
+    /// Name of the tier, or a text such as “Not determined”.
+    pub name: String,
+    /// Its position among all tiers; `None` if it is undetermined.
+    pub position: Option<ScalePosition>,
+    /// Meaning of the tier, or the reason why there is none.
+    pub explanation: String,
+}
+
+/// Position of a level on its scale, or of a tier among all tiers. It decides the colour.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ScalePosition {
+    /// Index from the lowest level, which has 0.
+    pub index: usize,
+    /// Number of levels.
+    pub count: usize,
+}
+
+impl ScalePosition {
+    /// Describes the position of a tier: `2 of 3`.
+    pub fn describe(self) -> String {
+        tr!("reports-tier-of", n = self.index + 1, of = self.count)
+    }
+}
+
+/// Rows and columns.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Table {
+    /// Caption; empty if the heading is sufficient.
+    pub caption: String,
+    /// The columns.
+    pub columns: Vec<DocumentColumn>,
+    /// The rows, as many cells each as there are columns.
+    pub rows: Vec<Vec<DocumentCell>>,
+}
+
+/// A column.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DocumentColumn {
+    pub title: String,
+    /// Width relative to the other columns.
+    pub share: u8,
+    /// Alignment of the cells.
+    pub align: CellAlign,
+}
+
+/// Alignment of a cell.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CellAlign {
+    /// Left, for text.
+    Start,
+    /// Right, for figures.
+    End,
+}
+
+/// A cell.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DocumentCell {
+    /// Its text.
+    pub text: String,
+    /// Position of the level that the cell shows, if it shows one.
+    pub position: Option<ScalePosition>,
+}
+
+impl DocumentCell {
+    /// Creates a cell with text.
+    pub fn new(text: impl Into<String>) -> Self {
+        Self { text: text.into(), position: None }
+    }
+}
+
+/// A question with its answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct QuestionCard {
+    /// Reference and text.
+    pub title: String,
+    /// The question's value in the result, and how it was derived from the answers.
+    pub outcome: String,
+    /// Position of the resulting level, if there is one.
+    pub position: Option<ScalePosition>,
+    /// People's answers, or the agreed answers.
+    pub answers: Vec<CardAnswer>,
+}
+
+/// An answer of one or several people, or an agreed answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CardAnswer {
+    /// Names or roles of the people; for an agreed answer, the kind of decision.
+    pub who: String,
+    /// Number of people; 0 for an agreed answer.
+    pub people: usize,
+    /// The answer as text.
+    pub text: String,
+    /// Position of the chosen level.
+    pub position: Option<ScalePosition>,
+    /// Number of the chosen level, which is shown beside its label.
+    pub level: Option<usize>,
+    /// Basis, reason, evidence and remarks; may be empty.
+    pub details: Vec<String>,
+}
+
+impl Document {
+    /// Returns the number of answers in its cards.
+    pub fn answer_count(&self) -> usize {
+        self.card_answers().map(|it| it.people).sum()
+    }
+
+    /// Returns the number of lines with answers in its cards. People with equal answers share a line.
+    pub fn answer_lines(&self) -> usize {
+        self.card_answers().count()
+    }
+
+    fn card_answers(&self) -> impl Iterator<Item = &CardAnswer> {
+        let cards = self.blocks().filter_map(|it| match it {
+            Block::Card(card) => Some(&card.answers),
+            Block::Heading(_)
+            | Block::Text(_)
+            | Block::List(_)
+            | Block::Facts(_)
+            | Block::Tier(_)
+            | Block::Table(_)
+            | Block::Chart(_)
+            | Block::Note(_)
+            | Block::Signatures(_) => None,
+        });
+        cards.flatten()
+    }
+
+    /// Returns every block, from the first to the last.
+    pub fn blocks(&self) -> impl Iterator<Item = &Block> {
+        self.sections.iter().flat_map(|it| &it.blocks)
+    }
+
+    /// Returns a summary of the content for each section.
+    pub fn outline(&self) -> Vec<(ReportSection, String)> {
+        self.sections.iter().map(|it| (it.section, it.describe())).collect()
+    }
+}
+
+impl DocumentSection {
+    /// Returns a summary of the content: `2 tables, 1 chart, 51 questions`.
+    pub fn describe(&self) -> String {
+        let (mut tables, mut charts, mut cards, mut paragraphs) = (0, 0, 0, 0);
+        for block in &self.blocks {
+            match block {
+                Block::Table(_) | Block::Facts(_) => tables += 1,
+                Block::Chart(_) => charts += 1,
+                Block::Card(_) => cards += 1,
+                Block::Text(_) | Block::List(_) | Block::Note(_) => paragraphs += 1,
+                Block::Heading(_) | Block::Tier(_) | Block::Signatures(_) => {}
+            }
+        }
+        let counts = [
+            (cards, tr!("report-count-questions", n = cards)),
+            (charts, tr!("report-count-charts", n = charts)),
+            (tables, tr!("report-count-tables", n = tables)),
+            (paragraphs, tr!("report-count-paragraphs", n = paragraphs)),
+        ];
+        let shown = counts.into_iter().filter(|(n, _)| *n > 0).map(|(_, text)| text);
+        shown.collect::<Vec<_>>().join(", ")
+    }
+}

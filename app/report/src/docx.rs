@@ -1,0 +1,425 @@
+//! A document as a Word file, meant to be edited: named styles, charts as pictures, and signature lines.
+
+mod picture;
+
+use std::io::Cursor;
+
+use docx_rs::{
+    AlignmentType, BorderType, Docx, Footer, Header, LineSpacing, NumPages, PageMargin, PageNum,
+    Paragraph, Run, RunFonts, Shading, SpecialIndentType, Style, StyleType, Table as WordTable,
+    TableBorder, TableBorderPosition, TableBorders, TableCell, TableCellMargins, TableLayoutType,
+    TableRow, WidthType,
+};
+use muster_view::{charts::ChartScene, text::i18n::tr};
+
+use super::{
+    ReportError,
+    document::{
+        Block, CardAnswer, CellAlign, Document, DocumentCell, QuestionCard, Table, TierBlock,
+    },
+    html::level_colors,
+};
+
+/// Style of an answer. The verification of the file counts paragraphs of this style.
+pub(super) const ANSWER_STYLE: &str = "Answer";
+/// Style of a section's heading.
+const SECTION_STYLE: &str = "Heading1";
+/// Style of text in tables.
+const CELL_STYLE: &str = "Cell";
+/// Style of the page's footer.
+const FOOTER_STYLE: &str = "Footer";
+/// Width between the margins, in twentieths of a point.
+const WIDTH: usize = 9638;
+/// Width of the first column of facts, in twentieths of a point.
+const LABEL_WIDTH: usize = 2400;
+const FONT: &str = "Calibri";
+/// Colour of secondary text.
+const MUTED: &str = "60646B";
+/// Colour of notices.
+const NOTICE: &str = "7A5200";
+/// Height of a logo, in pixels.
+const LOGO_HEIGHT: u32 = 60;
+/// Maximum width of a logo, in pixels.
+const MAX_LOGO_WIDTH: u32 = 600;
+/// Maximum number of answers that are kept on one page with their question.
+const MAX_ANSWERS_ON_ONE_PAGE: usize = 8;
+
+/// Writes `document`. Also returns the reason if charts are described in words, because they could not be drawn.
+pub(super) fn write_docx(document: &Document) -> Result<(Vec<u8>, Option<String>), ReportError> {
+    let docx = empty_document(document);
+    let mut writer = DocxWriter { docx, paragraphs: 0, pictures: 0, chart_error: None };
+    writer.title_block(document);
+    for it in &document.sections {
+        if !document.one_page {
+            writer.push_styled(SECTION_STYLE, it.section.title());
+        }
+        for block in &it.blocks {
+            writer.block(block);
+        }
+    }
+    let mut out = Cursor::new(Vec::new());
+    let mut built = writer.docx.build();
+    repeat_headers(&mut built.document);
+    let packed = built.pack(&mut out);
+    packed.map_err(|err| ReportError::Format { format: "Word document", why: err.to_string() })?;
+    Ok((out.into_inner(), writer.chart_error))
+}
+
+/// Height of a table's header row, in points. [`repeat_headers`] recognises the row by it.
+const HEADER_HEIGHT: f32 = 13.0;
+
+/// Marks the header rows of tables to be repeated on each page. The library has no function for this.
+fn repeat_headers(document: &mut Vec<u8>) {
+    let height = format!("<w:trHeight w:val=\"{HEADER_HEIGHT}\"");
+    let text = String::from_utf8_lossy(document);
+    let marked = text.replace(&height, &format!("<w:tblHeader />{height}"));
+    *document = marked.into_bytes();
+}
+
+/// Returns a document with its page format, styles, header and footer, but without text.
+fn empty_document(document: &Document) -> Docx {
+    let day = format!("{}T00:00:00Z", document.date);
+    let margin = PageMargin {
+        top: 1247,
+        left: 1134,
+        bottom: 1247,
+        right: 1134,
+        header: 600,
+        footer: 600,
+        gutter: 0,
+    };
+    // These ids are larger than those of the paragraphs in the text, which are counted from 1.
+    let mut header = Paragraph::new().id("0F000001");
+    if let Some(draft) = &document.draft {
+        header = header.add_run(Run::new().add_text(draft).size(16).color(NOTICE));
+    }
+    let footer = Paragraph::new()
+        .id("0F000002")
+        .style(FOOTER_STYLE)
+        .add_run(Run::new().add_text(format!("{} · ", document.footer)).size(16).color(MUTED))
+        .add_page_num(PageNum::new())
+        .add_run(Run::new().add_text(" / ").size(16).color(MUTED))
+        .add_num_pages(NumPages::new());
+    let fonts = RunFonts::new().ascii(FONT).hi_ansi(FONT).cs(FONT);
+    let docx = Docx::new()
+        .created_at(&day)
+        .updated_at(&day)
+        .page_size(11_906, 16_838)
+        .page_margin(margin)
+        .default_fonts(fonts)
+        .default_size(20)
+        .header(Header::new().add_paragraph(header))
+        .footer(Footer::new().add_paragraph(footer));
+    styles().into_iter().fold(docx, Docx::add_style)
+}
+
+/// Returns the named styles, by which users can change the format of the whole document.
+fn styles() -> Vec<Style> {
+    let style = |id: &str, name: &str, size: usize| {
+        Style::new(id, StyleType::Paragraph).name(name).size(size).q_format(true)
+    };
+    let space = |before: u32, after: u32| LineSpacing::new().before(before).after(after);
+    let heading = |id: &str, name: &str, size: usize, level: usize| {
+        style(id, name, size).bold().outline_lvl(level).next("Normal").based_on("Normal")
+    };
+    vec![
+        Style::new("Normal", StyleType::Paragraph)
+            .name("Normal")
+            .size(20)
+            .line_spacing(space(60, 100)),
+        style("Title", "Title", 56).bold().line_spacing(space(120, 120)),
+        style("Subtitle", "Subtitle", 26).color(MUTED).line_spacing(space(0, 200)),
+        heading(SECTION_STYLE, "heading 1", 32, 0).line_spacing(space(480, 160)),
+        heading("Heading2", "heading 2", 24, 1).line_spacing(space(300, 100)),
+        heading("Heading3", "heading 3", 20, 2).line_spacing(space(220, 40)),
+        style(ANSWER_STYLE, ANSWER_STYLE, 20).based_on("Normal").line_spacing(space(40, 40)),
+        style("More", "More", 18).color(MUTED).based_on("Normal").line_spacing(space(0, 20)),
+        style("Note", "Note", 20).color(NOTICE).based_on("Normal").line_spacing(space(80, 120)),
+        style("Point", "Point", 20).based_on("Normal").line_spacing(space(0, 60)).indent(
+            Some(240),
+            Some(SpecialIndentType::Hanging(200)),
+            None,
+            None,
+        ),
+        style(CELL_STYLE, CELL_STYLE, 20).based_on("Normal").line_spacing(space(0, 0)),
+        style(FOOTER_STYLE, "footer", 16).color(MUTED).based_on("Normal").line_spacing(space(0, 0)),
+    ]
+}
+
+struct DocxWriter {
+    docx: Docx,
+    /// Number of paragraphs so far, from which the next one gets its id.
+    paragraphs: u32,
+    /// Number of pictures so far.
+    pictures: u32,
+    /// Reason why a chart could not be drawn. Later charts aren't tried.
+    chart_error: Option<String>,
+}
+
+impl DocxWriter {
+    /// Returns an empty paragraph. Its id depends only on the document, so that the same document gives the same bytes.
+    fn paragraph(&mut self) -> Paragraph {
+        self.paragraphs += 1;
+        Paragraph::new().id(format!("{:08X}", self.paragraphs))
+    }
+
+    fn push_paragraph(&mut self, paragraph: Paragraph) {
+        let docx = std::mem::take(&mut self.docx);
+        self.docx = docx.add_paragraph(paragraph);
+    }
+
+    fn push_table(&mut self, table: WordTable) {
+        let docx = std::mem::take(&mut self.docx);
+        self.docx = docx.add_table(table);
+        // Word would join two tables without a paragraph between them.
+        let gap = self.paragraph();
+        self.push_paragraph(gap);
+    }
+
+    fn push_styled(&mut self, style: &str, text: &str) {
+        let is_heading = style.starts_with("Heading");
+        let paragraph = self.paragraph().style(style).keep_next(is_heading);
+        let paragraph = paragraph.add_run(text_run(text));
+        self.push_paragraph(paragraph);
+    }
+
+    fn title_block(&mut self, document: &Document) {
+        if let Some(logo) = &document.logo
+            && let Some((width, height)) = picture::picture_size(logo.bytes())
+        {
+            let scaled = u64::from(width) * u64::from(LOGO_HEIGHT) / u64::from(height.max(1));
+            let full_width = u32::try_from(scaled).unwrap_or(u32::MAX).max(1);
+            let width = full_width.min(MAX_LOGO_WIDTH);
+            // A logo that is too wide shrinks in both directions.
+            let height = (LOGO_HEIGHT * width / full_width).max(1);
+            self.push_picture(logo.bytes().to_vec(), width, height);
+        }
+        let workspace_line = self.paragraph().add_run(text_run(&document.workspace).color(MUTED));
+        self.push_paragraph(workspace_line);
+        self.push_styled("Title", &document.title);
+        self.push_styled("Subtitle", &document.subtitle);
+        if !document.one_page {
+            self.facts(&document.facts);
+        }
+    }
+
+    /// Adds a picture. Width and height are in pixels, 96 to the inch.
+    fn push_picture(&mut self, png: Vec<u8>, width: u32, height: u32) {
+        self.pictures += 1;
+        let picture = docx_rs::Pic::new_with_dimensions(png, width, height)
+            .id(format!("rIdPicture{}", self.pictures));
+        let paragraph = self.paragraph().add_run(Run::new().add_image(picture));
+        self.push_paragraph(paragraph);
+    }
+
+    fn block(&mut self, block: &Block) {
+        match block {
+            Block::Heading(text) => self.push_styled("Heading2", text),
+            Block::Text(text) => self.push_styled("Normal", text),
+            Block::Note(text) => self.push_styled("Note", text),
+            Block::List(all) => {
+                for it in all {
+                    let text = text_run(it);
+                    let point = self.paragraph().style("Point").keep_lines(true);
+                    self.push_paragraph(
+                        point.add_run(Run::new().add_text("•").add_tab()).add_run(text),
+                    );
+                }
+            }
+            Block::Facts(all) => self.facts(all),
+            Block::Tier(tier) => self.tier(tier),
+            Block::Table(table) => self.table(table),
+            Block::Chart(scene) => self.chart(scene),
+            Block::Card(card) => self.card(card),
+            Block::Signatures(all) => self.signatures(all),
+        }
+    }
+
+    fn chart(&mut self, scene: &ChartScene) {
+        if self.chart_error.is_none() {
+            match muster_pdf::draw_png(scene.svg()) {
+                Ok(png) => return self.push_picture(png.bytes.into_vec(), png.size.0, png.size.1),
+                Err(err) => self.chart_error = Some(err.to_string()),
+            }
+        }
+        self.push_styled("More", &scene.describe());
+    }
+
+    fn facts(&mut self, all: &[(String, String)]) {
+        let mut rows = Vec::new();
+        for (label, value) in all {
+            let left = self.cell(LABEL_WIDTH, text_run(label).color(MUTED), AlignmentType::Left);
+            let right = self.cell(WIDTH - LABEL_WIDTH, text_run(value), AlignmentType::Left);
+            rows.push(TableRow::new(vec![left, right]));
+        }
+        if !rows.is_empty() {
+            let widths = vec![LABEL_WIDTH, WIDTH - LABEL_WIDTH];
+            self.push_table(word_table(rows, widths).clear_all_border());
+        }
+    }
+
+    fn cell(&mut self, width: usize, run: Run, align: AlignmentType) -> TableCell {
+        let paragraph = self.paragraph().style(CELL_STYLE).add_run(run).align(align);
+        TableCell::new().width(width, WidthType::Dxa).add_paragraph(paragraph)
+    }
+
+    fn tier(&mut self, tier: &TierBlock) {
+        let name = text_run(&tier.name).bold().size(40);
+        let paragraph = self.paragraph();
+        let paragraph = match tier.position {
+            Some(position) => {
+                let [fill, ink] = level_colors(position).map(|it| color_code(&it));
+                let name = text_run(&format!("  {}  ", tier.name)).bold().size(40).color(ink);
+                paragraph
+                    .add_run(name.shading(Shading::new().fill(fill)))
+                    .add_run(text_run(&format!("   {}", position.describe())).color(MUTED))
+            }
+            None => paragraph.add_run(name),
+        };
+        self.push_paragraph(paragraph);
+        if !tier.explanation.is_empty() {
+            self.push_styled("Normal", &tier.explanation);
+        }
+    }
+
+    fn table(&mut self, table: &Table) {
+        if !table.caption.is_empty() {
+            let space = LineSpacing::new().before(200).after(80);
+            let caption = self.paragraph().keep_next(true).line_spacing(space);
+            let caption = caption.add_run(text_run(&table.caption).bold());
+            self.push_paragraph(caption);
+        }
+        let shares: usize = table.columns.iter().map(|it| usize::from(it.share)).sum();
+        let widths: Vec<usize> =
+            table.columns.iter().map(|it| WIDTH * usize::from(it.share) / shares.max(1)).collect();
+        let mut rows = Vec::new();
+        let mut header = Vec::new();
+        for (column, width) in table.columns.iter().zip(&widths) {
+            let cell =
+                self.cell(*width, text_run(&column.title).bold().size(17), align(column.align));
+            header.push(cell.shading(Shading::new().fill("F1F2F7")));
+        }
+        rows.push(TableRow::new(header).cant_split().row_height(HEADER_HEIGHT));
+        for row in &table.rows {
+            let mut cells = Vec::new();
+            for ((cell, column), width) in row.iter().zip(&table.columns).zip(&widths) {
+                cells.push(self.level_cell(cell, *width, align(column.align)));
+            }
+            rows.push(TableRow::new(cells).cant_split());
+        }
+        self.push_table(word_table(rows, widths));
+    }
+
+    fn level_cell(&mut self, cell: &DocumentCell, width: usize, align: AlignmentType) -> TableCell {
+        let text = text_run(&cell.text).size(18);
+        match cell.position {
+            Some(position) => {
+                let [fill, ink] = level_colors(position).map(|it| color_code(&it));
+                let table_cell = self.cell(width, text.color(ink), align);
+                table_cell.shading(Shading::new().fill(fill))
+            }
+            None => self.cell(width, text, align),
+        }
+    }
+
+    fn card(&mut self, card: &QuestionCard) {
+        self.push_styled("Heading3", &card.title);
+        if !card.outcome.is_empty() {
+            let outcome = self.paragraph().style("More").keep_next(true);
+            self.push_paragraph(outcome.add_run(text_run(&card.outcome)));
+        }
+        let is_short = card.answers.len() <= MAX_ANSWERS_ON_ONE_PAGE;
+        for (next, it) in (1..).zip(&card.answers) {
+            self.answer(it, card.answers.get(next).filter(|_| is_short));
+        }
+    }
+
+    /// Writes an answer. It is kept on the same page as `next`, if there is one.
+    fn answer(&mut self, answer: &CardAnswer, next: Option<&CardAnswer>) {
+        let keep_next = next.is_some();
+        let mut paragraph =
+            self.paragraph().style(ANSWER_STYLE).keep_next(keep_next).keep_lines(true);
+        if let (Some(position), Some(level)) = (answer.position, answer.level) {
+            let [fill, ink] = level_colors(position).map(|it| color_code(&it));
+            let chip = text_run(&format!(" {level} ")).bold().color(ink);
+            paragraph =
+                paragraph.add_run(chip.shading(Shading::new().fill(fill))).add_run(text_run("  "));
+        }
+        let paragraph = paragraph
+            .add_run(text_run(&answer.who).bold())
+            .add_run(text_run(&format!(": {}", answer.text)));
+        self.push_paragraph(paragraph);
+        for line in &answer.details {
+            let paragraph = self.paragraph().style("More").keep_next(keep_next);
+            let paragraph = paragraph.indent(Some(280), None, None, None).add_run(text_run(line));
+            self.push_paragraph(paragraph);
+        }
+    }
+
+    fn signatures(&mut self, all: &[String]) {
+        let widths = vec![4000, 3638, 2000];
+        let mut rows = Vec::new();
+        for it in all {
+            let labels = [
+                format!("{it}: {}", tr!("reports-name")),
+                tr!("reports-signature").to_owned(),
+                tr!("reports-date").to_owned(),
+            ];
+            let mut cells = Vec::new();
+            for (text, width) in labels.iter().zip(&widths) {
+                let cell =
+                    self.cell(*width, text_run(text).size(16).color(MUTED), AlignmentType::Left);
+                cells.push(cell.vertical_align(docx_rs::VAlignType::Top));
+            }
+            rows.push(TableRow::new(cells).row_height(900.0));
+        }
+        self.push_table(word_table(rows, widths));
+    }
+}
+
+/// Returns a run of text, with its line breaks.
+fn text_run(text: &str) -> Run {
+    let mut out = Run::new();
+    for (nth, line) in text.split('\n').enumerate() {
+        if nth > 0 {
+            out = out.add_break(docx_rs::BreakType::TextWrapping);
+        }
+        let line: String =
+            line.replace('\t', " ").chars().filter(|it| is_xml_character(*it)).collect();
+        out = out.add_text(line);
+    }
+    out
+}
+
+/// Returns whether XML allows `character`.
+fn is_xml_character(character: char) -> bool {
+    !character.is_control() && !matches!(character, '\u{FFFE}' | '\u{FFFF}')
+}
+
+fn word_table(rows: Vec<TableRow>, widths: Vec<usize>) -> WordTable {
+    let line = |position| {
+        TableBorder::new(position).border_type(BorderType::Single).size(4).color("D9D9D4")
+    };
+    let borders = TableBorders::with_empty()
+        .set(line(TableBorderPosition::Top))
+        .set(line(TableBorderPosition::Bottom))
+        .set(line(TableBorderPosition::InsideH));
+    WordTable::new(rows)
+        .set_grid(widths)
+        .width(WIDTH, WidthType::Dxa)
+        .layout(TableLayoutType::Fixed)
+        .margins(TableCellMargins::new().margin(50, 80, 50, 80))
+        .set_borders(borders)
+}
+
+fn align(align: CellAlign) -> AlignmentType {
+    match align {
+        CellAlign::Start => AlignmentType::Left,
+        CellAlign::End => AlignmentType::Right,
+    }
+}
+
+/// Returns a colour for Word: hexadecimal, without `#`.
+fn color_code(color: &str) -> String {
+    color.trim_start_matches('#').to_uppercase()
+}

@@ -1,0 +1,173 @@
+//! Participants and invitations.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    answer::{Answer, AnswerRoute, Recording, answer_code},
+    control::op::{DeviceCard, Role},
+    ids::{DeviceId, NodeId},
+    time::{Date, Timestamp},
+    workspace::{Invite, LaneAccess, LaneView, Member},
+};
+use muster_system::local_time;
+use muster_view::text::{explain::describe_alarm, labels, marked_devices};
+use serde::Serialize;
+
+use crate::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
+
+/// A member of the workspace.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct PersonFacts {
+    /// Name or role; empty in an anonymous report.
+    pub name: String,
+    pub role: Role,
+    /// Whether the member is a guest, whose answers other members record.
+    pub guest: bool,
+    /// Teams of the member, with the one that counts first; several after conflicting changes.
+    pub teams: Vec<String>,
+    pub devices: Vec<DeviceFacts>,
+    /// Sentences about their current and former devices that another member admitted or the recovery code restored.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub marked_devices: Vec<String>,
+    pub joined: Option<Date>,
+    /// Date of the removal or departure, and the name of the member who did it.
+    pub removed: Option<(Date, String)>,
+    /// Assigned dimensions and questions.
+    pub assigned: Vec<NodeId>,
+    /// Titles of assigned dimensions, and references of assigned questions.
+    pub(crate) assigned_titles: Vec<String>,
+    pub submitted: Option<Timestamp>,
+    /// Number of answered questions; `None` if it is unknown or hidden.
+    pub answered: Option<usize>,
+    /// Short hashes of the answers that a guest gave on a web page, one for each day. The page showed the guest the
+    /// same code, so they can check that their answers were recorded unchanged.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) answer_codes: Vec<String>,
+    /// Description of a problem with the member's lane, if there is one.
+    pub alarm: Option<&'static str>,
+    /// Whether the device that made the report can't decrypt their answers.
+    pub sealed: bool,
+}
+
+/// A device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct DeviceFacts {
+    /// Name given by its owner.
+    pub name: String,
+    /// Its signing key.
+    pub id: DeviceId,
+}
+
+/// An invitation.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct InvitationFacts {
+    /// Note of the inviter.
+    pub note: String,
+    pub role: Role,
+    pub dimensions: Vec<NodeId>,
+    pub uses_left: u32,
+    pub expires: Timestamp,
+    pub auto_admit: bool,
+    pub revoked: bool,
+    pub by: String,
+}
+
+/// Returns all members in the order they joined. A report without names sorts them by role instead, because the
+/// order of joining would identify them.
+pub(super) fn gather_people(source: ReportSource<'_>, pseudonyms: &Pseudonyms) -> Vec<PersonFacts> {
+    let mut members: Vec<&Member> = source.workspace.members.values().collect();
+    members.sort_by_key(|it| (it.seniority, it.id));
+    let mut all: Vec<PersonFacts> =
+        members.iter().map(|it| person_facts(source, pseudonyms, it)).collect();
+    if pseudonyms.naming != PeopleNaming::Names {
+        all.sort_by(|a, b| b.role.cmp(&a.role).then_with(|| a.name.cmp(&b.name)));
+    }
+    all
+}
+
+fn person_facts(source: ReportSource<'_>, pseudonyms: &Pseudonyms, member: &Member) -> PersonFacts {
+    let ReportSource { review, framework, .. } = source;
+    let lane = review.lanes.get(&member.id);
+    let shows_names = pseudonyms.naming == PeopleNaming::Names;
+    // Assignments, teams and numbers of answers would identify people in an anonymous report.
+    let shows_details = pseudonyms.naming != PeopleNaming::Anonymous;
+    let assigned =
+        review.assignments.get(&member.id).filter(|_| shows_details).into_iter().flatten();
+    let assigned: Vec<NodeId> = assigned.cloned().collect();
+    // Questions are named by their reference, because their texts are long.
+    let title = |id: &NodeId| match framework.node(id) {
+        Some(it) if it.is_question() && !it.reference.is_empty() => it.reference.clone(),
+        Some(_) | None => labels::node_title(framework, id),
+    };
+    let sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
+    let is_own = source.workspace.me == Some(member.id);
+    let readable = lane.filter(|_| shows_details && !sealed && (is_own || !review.is_secret()));
+    let removed = member.removed.as_ref().filter(|_| shows_details);
+    let marks = source.workspace.marks.values().filter(|it| shows_names && it.member == member.id);
+    PersonFacts {
+        name: pseudonyms.name_or_empty(member.id),
+        role: member.role,
+        guest: member.guest,
+        teams: member
+            .teams
+            .iter()
+            .filter(|_| shows_details)
+            .map(|it| pseudonyms.replace_names(&it.name))
+            .collect(),
+        devices: member.own_devices().filter(|_| shows_names).map(device_facts).collect(),
+        marked_devices: marks
+            .map(|it| marked_devices::describe_admission(it, &|it| pseudonyms.display_name(it)))
+            .collect(),
+        joined: shows_names.then(|| local_time::local_day(member.joined)),
+        removed: removed.map(|it| (local_time::local_day(it.at), pseudonyms.display_name(it.by))),
+        assigned_titles: assigned.iter().map(title).collect(),
+        assigned,
+        submitted: lane.filter(|_| shows_names).and_then(|it| it.submitted.as_ref()).map(|it| it.0),
+        answered: readable
+            .map(|it| it.counted.values().filter(|it| it.now.answer.is_some()).count()),
+        answer_codes: readable.filter(|_| shows_names).map(answer_codes).unwrap_or_default(),
+        alarm: lane.filter(|_| shows_details).and_then(|it| it.alarm).map(describe_alarm),
+        sealed: shows_details && sealed,
+    }
+}
+
+/// Returns a code for each day on which the guest answered on a web page, and for each day in a room.
+fn answer_codes(lane: &LaneView) -> Vec<String> {
+    let mut by_day: BTreeMap<(Date, AnswerRoute), Vec<(&NodeId, &Answer)>> = BTreeMap::new();
+    for (question, stated) in lane.counted.iter() {
+        let Some(answer) = stated.now.answer.as_deref() else { continue };
+        if let Some(Recording { route, date, .. }) = answer.recording
+            && route.is_page()
+        {
+            by_day.entry((date, route)).or_default().push((question, answer));
+        }
+    }
+    by_day.into_values().map(answer_code).collect()
+}
+
+fn device_facts(card: &DeviceCard) -> DeviceFacts {
+    DeviceFacts { name: card.name.clone(), id: card.device }
+}
+
+/// Returns all invitations; none in a report without names.
+pub(super) fn gather_invitations(
+    source: ReportSource<'_>,
+    pseudonyms: &Pseudonyms,
+) -> Vec<InvitationFacts> {
+    if pseudonyms.naming != PeopleNaming::Names {
+        return Vec::new();
+    }
+    let mut all: Vec<_> = source.workspace.invites.values().collect();
+    all.sort_by_key(|it| (it.expires, it.id));
+    let invitation_facts = |it: &&Invite| InvitationFacts {
+        note: it.note.clone(),
+        role: it.role,
+        dimensions: it.dimensions.clone(),
+        uses_left: it.uses_left,
+        expires: it.expires,
+        auto_admit: it.auto_admit,
+        revoked: it.revoked,
+        by: pseudonyms.display_name(it.by),
+    };
+    all.iter().map(invitation_facts).collect()
+}

@@ -1,0 +1,533 @@
+//! Questions with all answers, the agreed answer and comments. Questions that have answers but are no longer in the
+//! framework follow at the end.
+//!
+//! The JSON report keeps the names that its fields had in its first version, such as `voices` for the answers.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    answer::{Answer, AnswerBasis, AnswerRoute, AnswerValue, AnswerVersion, Recording},
+    disagreement::Disagreement,
+    edit::{Agreement, Decision},
+    framework::{Framework, Node},
+    ids::{EditId, MemberId, NodeId},
+    scoring::{Exact, QuestionOutcome, QuestionValue},
+    time::{Date, Timestamp},
+    workspace::{LaneAccess, LaneView},
+};
+use muster_view::text::{
+    explain,
+    i18n::{in_english, tr},
+    labels, marked_devices,
+};
+use serde::Serialize;
+
+use crate::{ReportSource, document::ScalePosition, options::PeopleNaming, pseudonyms::Pseudonyms};
+
+/// A question with its answers, agreed answers and comments.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct QuestionFacts {
+    pub id: NodeId,
+    pub reference: String,
+    pub title: String,
+    pub dimension: String,
+    /// Number of levels of its scale; 0 for an open question.
+    pub levels: usize,
+    /// Numbers of these levels, lowest level first.
+    #[serde(skip)]
+    pub numbers: Vec<usize>,
+    /// Value of the question in the result.
+    pub value: Option<Exact>,
+    pub state: ValueState,
+    /// Explanation of the value, in English.
+    #[serde(rename = "how")]
+    pub(crate) english_explanation: String,
+    /// The same explanation in the language of the report.
+    #[serde(skip)]
+    pub explanation: String,
+    pub disagreement: Option<AnswerSpread>,
+    #[serde(rename = "voices")]
+    pub answers: Vec<RespondentAnswer>,
+    pub agreed: Vec<AgreedAnswer>,
+    pub comments: Vec<CommentFacts>,
+}
+
+/// Kind of a question's value in the result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum ValueState {
+    /// The question is answered. It may still have no numeric value, if the chosen level has none.
+    Value,
+    /// The question doesn't apply.
+    NotApplicable,
+    /// No answer counts yet.
+    Blank,
+    /// The question isn't part of the result, or there is no result to show.
+    NotScored,
+}
+
+/// Spread of the answers.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct AnswerSpread {
+    /// Number of people who chose a level.
+    pub n: usize,
+    pub median: Option<Exact>,
+    pub range: Option<(Exact, Exact)>,
+    /// Whether the lowest and the highest answer, if each were the only one, would lead to different tiers.
+    pub splits_tier: bool,
+    /// Number of people who answered “don't know” while others chose a level.
+    pub unsure: usize,
+    /// Number of people who said “not applicable” while others chose a level.
+    pub not_applicable: usize,
+    /// Position in the order in which the group should discuss the questions, from 0.
+    #[serde(rename = "place")]
+    pub(crate) discussion_rank: usize,
+}
+
+/// Answer of one respondent.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub(crate) struct RespondentAnswer {
+    /// Name or role; empty in an anonymous report.
+    pub by: String,
+    /// Answer that counts; `None` if there was none at the reveal.
+    pub counted: Option<StatedAnswer>,
+    /// Their answer after the reveal, if it differs. It doesn't count.
+    pub late: Option<LateAnswer>,
+    /// Conflicting answers that they gave on other devices; `None` where the answer was taken back.
+    pub conflicting_values: Vec<Option<StatedAnswer>>,
+}
+
+/// A change of an answer after the reveal, which doesn't count.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum LateAnswer {
+    /// They withdrew their answer.
+    TakenBack,
+    /// Their new answer.
+    #[serde(rename = "now")]
+    Changed(StatedAnswer),
+}
+
+/// The value of an answer with its details.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub(crate) struct StatedAnswer {
+    #[serde(rename = "said")]
+    pub value: AnswerValue,
+    /// The value as text.
+    #[serde(rename = "words")]
+    pub text: String,
+    /// Number of the level, which is shown beside its label.
+    pub level: Option<usize>,
+    pub note: String,
+    pub basis: AnswerBasis,
+    pub evidence: Vec<String>,
+    /// Origin of an answer of a guest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recording: Option<RecordingFacts>,
+    /// Remark that another member could have written the answer, such as “from a device that Ana admitted”.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub marked_device: Option<String>,
+    /// Time of the answer by its author's clock; only in a report with names.
+    pub at: Option<Timestamp>,
+}
+
+/// Origin of an answer of a guest.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub(crate) struct RecordingFacts {
+    pub route: AnswerRoute,
+    /// Name or role of the member who recorded it; empty in an anonymous report.
+    pub by: String,
+    /// Day on which the guest answered; only in a report with names.
+    pub on: Option<Date>,
+}
+
+/// An agreed answer.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct AgreedAnswer {
+    #[serde(rename = "said")]
+    pub value: Option<AnswerValue>,
+    /// The value as text.
+    #[serde(rename = "words")]
+    pub text: String,
+    /// Number of the level, which is shown beside its label.
+    pub level: Option<usize>,
+    pub decision: Decision,
+    pub reason: String,
+    /// Dissent: names with their reasons.
+    pub dissent: Vec<(String, String)>,
+    pub by: String,
+    pub at: Option<Timestamp>,
+    /// Answers it was based on; none if they weren't recorded or may not be shown.
+    pub based_on: Vec<UnderlyingAnswer>,
+    /// Names of respondents who have changed their answer since the agreement. Only answers that this device
+    /// can read are compared.
+    #[serde(rename = "moved")]
+    pub changed_since: Vec<String>,
+    /// Whether it counts. Of conflicting agreed answers the first one counts until a facilitator chooses one.
+    pub counts: bool,
+}
+
+/// An answer that an agreed answer was based on.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct UnderlyingAnswer {
+    /// Name or role; empty in an anonymous report.
+    pub by: String,
+    /// Hash of the change that contains it; only in a report with names.
+    pub change: Option<EditId>,
+}
+
+/// A comment on a question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct CommentFacts {
+    pub by: String,
+    pub at: Option<Timestamp>,
+    pub text: String,
+}
+
+/// Collects the questions in the order of the framework, then answers to questions that it no longer has.
+pub(super) fn gather_questions(
+    source: ReportSource<'_>,
+    pseudonyms: &Pseudonyms,
+) -> Vec<QuestionFacts> {
+    let ReportSource { review, framework, .. } = source;
+    let reader = QuestionReader::new(source, pseudonyms);
+    let mut known = BTreeSet::new();
+    let mut out = Vec::new();
+    for dimension in framework.dimensions() {
+        for node in muster_view::review::questions_below(dimension) {
+            known.insert(node.id.clone());
+            out.push(reader.question_facts(&node.id, Some(dimension)));
+        }
+    }
+    let lanes = review.lanes.values().flat_map(|it| it.answers.keys().chain(it.counted.keys()));
+    let board = review.board.agreed.keys().chain(review.board.comments.iter().map(|it| &it.0));
+    let dropped: BTreeSet<&NodeId> = lanes.chain(board).filter(|it| !known.contains(*it)).collect();
+    let dropped = dropped.into_iter().map(|it| reader.question_facts(it, None));
+    // A dropped question is left out if all its answers are hidden.
+    let has_content = |it: &QuestionFacts| {
+        !it.answers.is_empty() || !it.agreed.is_empty() || !it.comments.is_empty()
+    };
+    out.extend(dropped.filter(has_content));
+    out
+}
+
+/// Collects the facts about questions.
+struct QuestionReader<'a> {
+    source: ReportSource<'a>,
+    pseudonyms: &'a Pseudonyms,
+    spreads: BTreeMap<&'a NodeId, AnswerSpread>,
+    /// Lanes whose answers may be shown, in the order of the report.
+    lanes: Vec<(MemberId, &'a LaneView)>,
+    comments: BTreeMap<&'a NodeId, Vec<CommentFacts>>,
+    is_blind: bool,
+}
+
+impl QuestionFacts {
+    /// Returns the position of the level with the number `level`.
+    pub(crate) fn position_of(&self, level: Option<usize>) -> Option<ScalePosition> {
+        let index = self.numbers.iter().position(|it| Some(*it) == level)?;
+        Some(ScalePosition { index, count: self.levels })
+    }
+}
+
+impl<'a> QuestionReader<'a> {
+    fn new(source: ReportSource<'a>, pseudonyms: &'a Pseudonyms) -> Self {
+        let is_blind = source.review.is_secret();
+        let spreads = source.review.disagreements.iter().enumerate().filter(|_| !is_blind);
+        let seniority = |id: MemberId| {
+            let member = source.workspace.members.get(&id);
+            (member.map_or(usize::MAX, |it| it.seniority), id)
+        };
+        let may_show = |it: &&LaneView| {
+            it.access == LaneAccess::Mine || (it.access == LaneAccess::Readable && !is_blind)
+        };
+        let lanes = source.review.lanes.values().filter(may_show);
+        let mut lanes: Vec<(MemberId, &LaneView)> = lanes.map(|it| (it.member, it)).collect();
+        lanes.sort_by_key(|(member, _)| match pseudonyms.naming {
+            PeopleNaming::Names | PeopleNaming::Anonymous => (String::new(), seniority(*member)),
+            PeopleNaming::Roles => (pseudonyms.display_name(*member), seniority(*member)),
+        });
+        let named = pseudonyms.naming == PeopleNaming::Names;
+        let mut comments: BTreeMap<&NodeId, Vec<CommentFacts>> = BTreeMap::new();
+        for (question, by, at, text) in &source.review.board.comments {
+            let by = by.map_or_else(String::new, |it| pseudonyms.name_or_empty(it));
+            let (at, text) = (named.then_some(*at), pseudonyms.replace_names(text));
+            comments.entry(question).or_default().push(CommentFacts { by, at, text });
+        }
+        Self {
+            spreads: spreads.map(|(rank, it)| (&it.question, answer_spread(rank, it))).collect(),
+            source,
+            pseudonyms,
+            lanes,
+            comments,
+            is_blind,
+        }
+    }
+
+    /// Collects the facts about a question. `dimension` is `None` if the framework no longer asks it.
+    fn question_facts(&self, id: &NodeId, dimension: Option<&Node>) -> QuestionFacts {
+        let ReportSource { review, framework, .. } = self.source;
+        let node = framework.node(id);
+        let outcome = review.result.as_ref().filter(|_| !self.is_blind);
+        let outcome = outcome.and_then(|it| it.questions.get(id));
+        let (state, value) = state_and_value(outcome);
+        let mut answers: Vec<RespondentAnswer> = self
+            .lanes
+            .iter()
+            .filter_map(|(member, lane)| self.respondent_answer(*member, lane, id))
+            .collect();
+        if self.pseudonyms.naming == PeopleNaming::Anonymous {
+            sort_by_content(&mut answers);
+        }
+        let title = |it: &Node| framework.localized(&it.text).to_owned();
+        let scale = node.and_then(|it| framework.scale_of(it));
+        let numbers: Vec<usize> =
+            scale.into_iter().flat_map(|it| it.numbered_levels().map(|it| it.0)).collect();
+        QuestionFacts {
+            id: id.clone(),
+            reference: node.map_or_else(String::new, |it| it.reference.clone()),
+            title: node.map_or_else(|| id.to_string(), title),
+            dimension: dimension.map_or_else(String::new, title),
+            levels: numbers.len(),
+            numbers,
+            value,
+            state,
+            english_explanation: outcome.map_or_else(String::new, |it| {
+                in_english(|| explain::describe_value_explanation(&it.how))
+            }),
+            explanation: outcome
+                .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
+            disagreement: self.spreads.get(id).cloned(),
+            answers,
+            agreed: self.agreed_answers(id),
+            comments: self.comments.get(id).cloned().unwrap_or_default(),
+        }
+    }
+
+    /// Returns the answer in `lane` to the question `id`; `None` if there is nothing to show.
+    fn respondent_answer(
+        &self,
+        member: MemberId,
+        lane: &LaneView,
+        id: &NodeId,
+    ) -> Option<RespondentAnswer> {
+        let latest = lane.answers.get(id);
+        let counted_state = lane.counted.get(id);
+        let stated_answer = |it: &AnswerVersion| {
+            it.answer.as_ref().map(|answer| self.stated_answer(id, answer, it))
+        };
+        let counted = counted_state.and_then(|it| stated_answer(&it.now));
+        let late_answer = lane.late.contains(id).then(|| {
+            let answer = latest.and_then(|it| stated_answer(&it.now));
+            answer.map_or(LateAnswer::TakenBack, LateAnswer::Changed)
+        });
+        let conflicting_values: Vec<Option<StatedAnswer>> = latest
+            .or(counted_state)
+            .filter(|it| it.is_conflict())
+            .map(|it| it.conflicting_values.iter().map(stated_answer).collect())
+            .unwrap_or_default();
+        let has_answer = counted.is_some()
+            || matches!(late_answer, Some(LateAnswer::Changed(_)))
+            || conflicting_values.iter().any(Option::is_some);
+        has_answer.then(|| RespondentAnswer {
+            by: self.pseudonyms.name_or_empty(member),
+            counted,
+            late: late_answer,
+            conflicting_values,
+        })
+    }
+
+    fn stated_answer(&self, id: &NodeId, answer: &Answer, version: &AnswerVersion) -> StatedAnswer {
+        // In an anonymous report, the remark would tie the answers of one person together.
+        let mark = self.source.workspace.mark_of(version).filter(|it| {
+            it.other_holder().is_some() && self.pseudonyms.naming != PeopleNaming::Anonymous
+        });
+        let value = self.without_names(&answer.value);
+        StatedAnswer {
+            text: describe_value(self.source.framework, id, &value),
+            level: level_of(self.source.framework, id, &value),
+            value,
+            note: self.pseudonyms.replace_names(&answer.note),
+            basis: answer.basis,
+            evidence: answer
+                .evidence
+                .iter()
+                .map(|it| self.pseudonyms.replace_names(&it.to_string()))
+                .collect(),
+            recording: answer.recording.and_then(|it| self.recording_facts(it)),
+            marked_device: mark.map(|it| {
+                marked_devices::describe_origin(it, &|it| self.pseudonyms.display_name(it))
+            }),
+            at: (self.pseudonyms.naming == PeopleNaming::Names).then_some(version.at),
+        }
+    }
+
+    /// Returns the origin of a guest's answer; `None` in an anonymous report, where it would set guests apart from
+    /// members.
+    fn recording_facts(&self, it: Recording) -> Option<RecordingFacts> {
+        let by = self.pseudonyms.name_or_empty(it.by);
+        let on = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
+        let is_shown = self.pseudonyms.naming != PeopleNaming::Anonymous;
+        is_shown.then_some(RecordingFacts { route: it.route, by, on })
+    }
+
+    /// Returns an answer with names replaced.
+    fn without_names(&self, value: &AnswerValue) -> AnswerValue {
+        match value {
+            AnswerValue::NotApplicable { reason } => {
+                AnswerValue::NotApplicable { reason: self.pseudonyms.replace_names(reason) }
+            }
+            AnswerValue::Text(text) => AnswerValue::Text(self.pseudonyms.replace_names(text)),
+            AnswerValue::Option(_) | AnswerValue::DontKnow | AnswerValue::Number(_) => {
+                value.clone()
+            }
+        }
+    }
+
+    /// Returns the answers that `agreed` was based on, in the order of people.
+    fn underlying_answers(&self, agreed: &Agreement) -> Vec<UnderlyingAnswer> {
+        if self.is_blind {
+            return Vec::new();
+        }
+        let named = self.pseudonyms.naming == PeopleNaming::Names;
+        let members = &self.source.workspace.members;
+        let mut all: Vec<&(MemberId, EditId)> = agreed.based_on.iter().collect();
+        all.sort_by_key(|it| members.get(&it.0).map_or(usize::MAX, |it| it.seniority));
+        let to_underlying_answer = |(who, change): &(MemberId, EditId)| UnderlyingAnswer {
+            by: self.pseudonyms.name_or_empty(*who),
+            change: named.then_some(*change),
+        };
+        all.into_iter().map(to_underlying_answer).collect()
+    }
+
+    /// Returns the names of respondents who have changed their answer since the agreement.
+    fn changed_since(&self, id: &NodeId, agreed: &Agreement) -> Vec<String> {
+        let all = if self.is_blind {
+            BTreeSet::new()
+        } else {
+            self.source.review.changed_since_agreement(id, agreed)
+        };
+        all.into_iter().map(|it| self.pseudonyms.name_or_empty(it)).collect()
+    }
+
+    /// Returns the agreed answer to the question `id`; several if members recorded different ones concurrently.
+    fn agreed_answers(&self, id: &NodeId) -> Vec<AgreedAnswer> {
+        let mut out = Vec::new();
+        for (agreement, by, at) in self.source.review.board.agreed.get(id).into_iter().flatten() {
+            let counts = out.is_empty();
+            let answer = self.agreed_answer(id, agreement);
+            let by = by.map_or_else(String::new, |it| self.pseudonyms.name_or_empty(it));
+            let at = (self.pseudonyms.naming == PeopleNaming::Names).then_some(*at);
+            out.push(AgreedAnswer { by, at, counts, ..answer });
+        }
+        out
+    }
+
+    /// Converts an agreement, without its author and time.
+    fn agreed_answer(&self, id: &NodeId, agreement: &Agreement) -> AgreedAnswer {
+        let framework = self.source.framework;
+        let value = agreement.value.as_ref().map(|it| self.without_names(it));
+        let text = value.as_ref().map(|it| describe_value(framework, id, it));
+        let dissent = agreement.dissent.iter().map(|(member, text)| {
+            (self.pseudonyms.name_or_empty(*member), self.pseudonyms.replace_names(text))
+        });
+        AgreedAnswer {
+            text: text.unwrap_or_else(|| labels::decision(Decision::LeftOpen).to_owned()),
+            level: value.as_ref().and_then(|it| level_of(framework, id, it)),
+            value,
+            decision: agreement.decision,
+            reason: self.pseudonyms.replace_names(&agreement.reason),
+            dissent: dissent.collect(),
+            by: String::new(),
+            at: None,
+            based_on: self.underlying_answers(agreement),
+            changed_since: self.changed_since(id, agreement),
+            counts: false,
+        }
+    }
+}
+
+fn state_and_value(outcome: Option<&QuestionOutcome>) -> (ValueState, Option<Exact>) {
+    match outcome.map(|it| &it.value) {
+        Some(QuestionValue::Value { value, .. }) => (ValueState::Value, value.clone()),
+        Some(QuestionValue::NotApplicable) => (ValueState::NotApplicable, None),
+        Some(QuestionValue::Blank) => (ValueState::Blank, None),
+        None => (ValueState::NotScored, None),
+    }
+}
+
+fn answer_spread(discussion_rank: usize, it: &Disagreement) -> AnswerSpread {
+    AnswerSpread {
+        n: it.n,
+        median: it.median.clone(),
+        range: it.range.clone(),
+        splits_tier: it.splits_tier,
+        unsure: it.unsure,
+        not_applicable: it.not_applicable,
+        discussion_rank,
+    }
+}
+
+/// Sorts the answers of an anonymous report, in which the order of people would reveal their identity.
+fn sort_by_content(answers: &mut [RespondentAnswer]) {
+    answers.sort_by(|one, other| sort_key(one).cmp(&sort_key(other)).then_with(|| one.cmp(other)));
+}
+
+/// Returns the level of an answer, then its text.
+fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
+    let stated_answer = respondent_answer.counted.as_ref();
+    let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
+    (stated_answer.and_then(|it| it.level), text.unwrap_or_default())
+}
+
+fn describe_value(framework: &Framework, id: &NodeId, value: &AnswerValue) -> String {
+    match (framework.node(id), value) {
+        (Some(node), value) => labels::describe_statement(framework, node, value),
+        (None, AnswerValue::Option(option)) => option.to_string(),
+        (None, AnswerValue::NotApplicable { reason }) => {
+            tr!("words-not-applicable", reason = reason)
+        }
+        (None, AnswerValue::DontKnow) => tr!("words-dont-know").to_owned(),
+        (None, AnswerValue::Text(text) | AnswerValue::Number(text)) => text.clone(),
+    }
+}
+
+/// Returns the number of the level that `value` chooses.
+fn level_of(framework: &Framework, id: &NodeId, value: &AnswerValue) -> Option<usize> {
+    match value {
+        AnswerValue::Option(option) => labels::level_number(framework, framework.node(id)?, option),
+        AnswerValue::NotApplicable { .. }
+        | AnswerValue::DontKnow
+        | AnswerValue::Text(_)
+        | AnswerValue::Number(_) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn answer_with_evidence(evidence: &str) -> RespondentAnswer {
+        let counted = Some(StatedAnswer {
+            value: AnswerValue::DontKnow,
+            text: String::new(),
+            level: None,
+            note: String::new(),
+            basis: AnswerBasis::Claimed,
+            evidence: vec![evidence.to_owned()],
+            recording: None,
+            marked_device: None,
+            at: None,
+        });
+        RespondentAnswer { by: String::new(), counted, late: None, conflicting_values: Vec::new() }
+    }
+
+    #[test]
+    fn anonymous_answers_that_differ_only_in_evidence_lose_the_order_of_people() {
+        let mut one_order = ["policy", "audit"].map(answer_with_evidence);
+        let mut other_order = ["audit", "policy"].map(answer_with_evidence);
+        sort_by_content(&mut one_order);
+        sort_by_content(&mut other_order);
+        assert_eq!(one_order, other_order);
+    }
+}

@@ -1,0 +1,118 @@
+//! Sign-off of the review: requests, signatures and their proofs.
+
+use muster_model::{
+    ids::{DeviceId, MemberId, ReviewId, RungId, WorkspaceId},
+    signing::{SignOffProgress, Signature, SignatureClaim},
+    time::Timestamp,
+};
+use muster_view::text::{
+    recording,
+    sign_off::{self, SignOffRow, SignOffRowState},
+};
+use serde::Serialize;
+
+use crate::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
+
+/// The sign-off of the review.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct SignOffFacts {
+    /// Number of signatures, as a sentence.
+    pub headline: String,
+    /// Whether all requested signatures are there and match the current result.
+    pub complete: bool,
+    /// Whether the inputs of the result have changed since a signature.
+    pub changed: bool,
+    pub people: Vec<ApprovalFacts>,
+    /// Sentence about guests whose answers count, and the members who recorded them.
+    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
+    pub(crate) guest_note: Option<String>,
+}
+
+/// One member's part in the sign-off.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct ApprovalFacts {
+    /// Name or role; empty in an anonymous report.
+    pub name: String,
+    pub state: SignOffRowState,
+    /// Description of the state.
+    pub text: String,
+    pub at: Option<Timestamp>,
+    pub fingerprint: String,
+    pub note: String,
+    /// Changes since the signature, a line each.
+    pub changes: Vec<String>,
+    /// Data to check the signature without the workspace; `None` in a report without names.
+    pub proof: Option<SignatureProof>,
+}
+
+/// Signed data ([`SignatureClaim`]) with its hashes in hexadecimal, and the signature of the device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct SignatureProof {
+    pub workspace: WorkspaceId,
+    pub review: ReviewId,
+    /// Hash of everything that the result depends on.
+    pub inputs: String,
+    /// Hash of the result.
+    pub result: String,
+    /// Hash of the state of the documents (lanes and board) that was signed.
+    pub pinned: String,
+    pub tier: Option<RungId>,
+    pub note: String,
+    pub device: DeviceId,
+    pub signature: String,
+}
+
+/// Collects requests to sign, signatures and their proofs.
+pub(super) fn gather_signatures(source: ReportSource<'_>, pseudonyms: &Pseudonyms) -> SignOffFacts {
+    let ReportSource { workspace, review, framework } = source;
+    let is_shown = pseudonyms.naming != PeopleNaming::Anonymous && !review.is_secret();
+    let guest_note =
+        recording::list_guests(review, &|it| pseudonyms.display_name(it)).filter(|_| is_shown);
+    let Some(sign_off) = workspace.sign_offs.get(&review.id) else {
+        let headline = sign_off::describe_progress(None);
+        let people = Vec::new();
+        return SignOffFacts { headline, complete: false, changed: false, people, guest_note };
+    };
+    let name = |it: MemberId| pseudonyms.display_name(it);
+    let progress = sign_off.progress();
+    let approval = |it: SignOffRow| {
+        let signature = sign_off.signature_of(it.member);
+        let proof = signature.filter(|_| pseudonyms.naming == PeopleNaming::Names);
+        ApprovalFacts {
+            name: pseudonyms.name_or_empty(it.member),
+            state: it.state,
+            text: it.text,
+            at: signature.map(|it| it.at),
+            fingerprint: it.fingerprint,
+            note: pseudonyms.replace_names(&it.note),
+            changes: it.changes,
+            proof: proof.map(|it| signature_proof(workspace.id, review.id, it)),
+        }
+    };
+    SignOffFacts {
+        headline: sign_off::describe_progress(Some(sign_off)),
+        complete: progress == SignOffProgress::Signed,
+        changed: progress == SignOffProgress::Changed,
+        people: sign_off::sign_off_rows(workspace, framework, review, &name)
+            .into_iter()
+            .map(approval)
+            .collect(),
+        guest_note,
+    }
+}
+
+fn signature_proof(workspace: WorkspaceId, review: ReviewId, it: &Signature) -> SignatureProof {
+    let hex = |bytes: &[u8]| data_encoding::HEXLOWER.encode(bytes);
+    let claim = SignatureClaim::new(workspace, review, &it.state, &it.note);
+    SignatureProof {
+        workspace,
+        review,
+        inputs: hex(&claim.inputs),
+        result: hex(&claim.result),
+        pinned: hex(&claim.pinned),
+        tier: claim.tier,
+        note: claim.note,
+        device: it.device,
+        signature: hex(&it.proof),
+    }
+}

@@ -1,0 +1,275 @@
+//! Writes a last export into a folder before an assessment is destroyed: a report and a signed JSON file for every
+//! review, and all attached files (evidence). The command line and the window both use it.
+//!
+//! **Invariant:** existing files aren't overwritten, and every file that can't be written causes an error.
+
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::{self, Write as _},
+    path::{Path, PathBuf},
+};
+
+use muster_model::{
+    evidence::Evidence,
+    ids::{AssessmentId, FileId},
+    workspace::{Review, Workspace},
+};
+use muster_sync::node::{
+    NodeHandle,
+    command::{CommandError, CommandReply, NodeCommand},
+};
+use muster_view::text::{
+    advice::{self, Advice},
+    i18n::{self, tr},
+};
+
+use crate::{ReportError, ReportFormat, ReportOptions};
+
+/// Maximum length of a file name's readable part, in characters.
+const MAX_NAME: usize = 60;
+
+/// Reason why the export is incomplete. Files that were written before are kept.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", self.advice().headline)]
+pub enum FinalExportError {
+    /// The folder can't be created.
+    #[error(
+        "{}",
+        tr!("advice-final-export-folder", path = path.display().to_string(), why = source.to_string())
+    )]
+    Folder {
+        path: PathBuf,
+        /// Reason from the operating system.
+        source: io::Error,
+    },
+    /// A file can't be written, or exists already.
+    #[error(
+        "{}",
+        tr!("advice-final-export-write", path = path.display().to_string(), why = source.to_string())
+    )]
+    Write {
+        path: PathBuf,
+        /// Reason from the operating system.
+        source: io::Error,
+    },
+    /// The framework is missing, and answers can't be read without it.
+    NoFramework,
+    /// A report can't be made.
+    #[error(transparent)]
+    Report(#[from] ReportError),
+    /// A report can't be signed, or its signature isn't valid.
+    NotSigned,
+    /// The node refused a command.
+    #[error(transparent)]
+    Command(#[from] CommandError),
+    /// Evidence isn't on this device.
+    Missing {
+        /// Names of the files.
+        names: Vec<String>,
+    },
+}
+
+impl FinalExportError {
+    /// Explains the failed export. Nothing was deleted.
+    pub fn advice(&self) -> Advice {
+        match self {
+            Self::Folder { path, source } => Advice::new(
+                tr!(
+                    "advice-final-export-folder",
+                    path = path.display().to_string(),
+                    why = advice::io_message(source)
+                ),
+                tr!("advice-final-export-folder-remedy"),
+            ),
+            Self::Write { path, source } => Advice::new(
+                tr!(
+                    "advice-final-export-write",
+                    path = path.display().to_string(),
+                    why = advice::io_message(source)
+                ),
+                tr!("advice-final-export-folder-remedy"),
+            ),
+            Self::NoFramework => Advice::new(
+                tr!("advice-final-export-no-framework"),
+                tr!("advice-final-export-sync-remedy"),
+            ),
+            Self::NotSigned => {
+                Advice::new(tr!("advice-final-export-not-signed"), tr!("advice-report-this"))
+            }
+            Self::Missing { names } => Advice::new(
+                tr!("advice-final-export-missing", names = names.join(", ")),
+                tr!("advice-final-export-missing-remedy"),
+            ),
+            Self::Report(err) => err.advice(),
+            Self::Command(err) => advice::on_command(err),
+        }
+    }
+}
+
+/// Content and target folder of a final export.
+#[derive(Debug, Clone, Copy)]
+pub struct FinalExport<'a> {
+    /// The node that signs and opens files.
+    pub node: &'a NodeHandle,
+    /// The workspace.
+    pub workspace: &'a Workspace,
+    /// The assessment that is to be destroyed.
+    pub assessment: AssessmentId,
+    /// The folder, which is created if it doesn't exist.
+    pub folder: &'a Path,
+}
+
+impl FinalExport<'_> {
+    /// Writes all files, reports each one, and returns their number.
+    pub async fn write(
+        &self,
+        on_written: &mut (dyn FnMut(&Path) + Send),
+    ) -> Result<usize, FinalExportError> {
+        fs::create_dir_all(self.folder)
+            .map_err(|source| FinalExportError::Folder { path: self.folder.to_owned(), source })?;
+        let reviews = self.reviews();
+        let assessment = self.workspace.assessments.get(&self.assessment);
+        let framework = assessment.and_then(|it| self.workspace.frameworks.get(&it.framework));
+        let framework = framework.ok_or(FinalExportError::NoFramework)?;
+        let evidence = evidence_files(self.workspace, &reviews);
+        self.check_evidence(&evidence).await?;
+        let mut written = 0_usize;
+        for (number, review) in (1..).zip(&reviews) {
+            let name = format!("{number}-{}", file_name_part(&review.title));
+            let source = crate::ReportSource { workspace: self.workspace, review, framework };
+            for (extension, bytes) in self.review_files(source).await? {
+                on_written(&self.write_file(&format!("{name}.{extension}"), &bytes)?);
+                written = written.saturating_add(1);
+            }
+        }
+        for (file, name) in evidence {
+            let Some(bytes) = self.read_evidence(file).await else {
+                return Err(FinalExportError::Missing { names: vec![name] });
+            };
+            let name = format!("{}-{}", file.short(), evidence_file_name(&name));
+            on_written(&self.write_file(&name, &bytes)?);
+            written = written.saturating_add(1);
+        }
+        Ok(written)
+    }
+
+    /// Checks that all files of `evidence` are on this device. This comes before any file is written, so that the user
+    /// can sync and export into the same folder again.
+    async fn check_evidence(
+        &self,
+        evidence: &BTreeMap<FileId, String>,
+    ) -> Result<(), FinalExportError> {
+        let mut names = Vec::new();
+        for (file, name) in evidence {
+            if self.read_evidence(*file).await.is_none() {
+                names.push(name.clone());
+            }
+        }
+        if names.is_empty() { Ok(()) } else { Err(FinalExportError::Missing { names }) }
+    }
+
+    /// Returns the content of an attached file; `None` if it can't be read on this device.
+    async fn read_evidence(&self, file: FileId) -> Option<Vec<u8>> {
+        match self.node.call(NodeCommand::OpenFile { workspace: self.workspace.id, file }).await {
+            Ok(CommandReply::File { bytes, .. }) => Some(bytes),
+            other => {
+                tracing::debug!(?other, "evidence that is not here");
+                None
+            }
+        }
+    }
+
+    /// Returns the report of a review for people, and the signed one for programs, each with its file extension.
+    async fn review_files(
+        &self,
+        source: crate::ReportSource<'_>,
+    ) -> Result<[(&'static str, Vec<u8>); 2], FinalExportError> {
+        let options =
+            ReportOptions { language: i18n::current_locale(), ..ReportOptions::default() };
+        let format = ReportFormat::for_printing();
+        let readable = crate::make_report(source, &options, format)?.bytes;
+        let data = crate::make_report(source, &options, ReportFormat::Json)?.bytes;
+        let signed = sign_report(self.node, self.workspace, &data).await?;
+        Ok([(format.extension(), readable), (ReportFormat::Json.extension(), signed)])
+    }
+
+    /// Returns the reviews of the assessment, oldest first.
+    fn reviews(&self) -> Vec<&Review> {
+        let all = self.workspace.reviews.values().map(AsRef::as_ref);
+        let mut all: Vec<&Review> = all.filter(|it| it.assessment == self.assessment).collect();
+        all.sort_by_key(|it| it.ordinal);
+        all
+    }
+
+    /// Writes a file. An existing file isn't overwritten.
+    fn write_file(&self, name: &str, bytes: &[u8]) -> Result<PathBuf, FinalExportError> {
+        let path = self.folder.join(name);
+        let written = write_new_file(self.folder, &path, bytes);
+        written.map_err(|source| FinalExportError::Write { path: path.clone(), source })?;
+        Ok(path)
+    }
+}
+
+/// Writes a file through a temporary one, so that it is never incomplete.
+fn write_new_file(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut temporary = tempfile::Builder::new().prefix(".muster-").tempfile_in(folder)?;
+    temporary.write_all(bytes)?;
+    temporary.as_file().sync_all()?;
+    temporary.persist_noclobber(path).map_err(|err| err.error)?;
+    let read = fs::read(path)?;
+    if read == bytes { Ok(()) } else { Err(io::Error::other("it reads otherwise")) }
+}
+
+/// Signs a report in JSON with the key of this device, and checks it.
+pub async fn sign_report(
+    node: &NodeHandle,
+    workspace: &Workspace,
+    bytes: &[u8],
+) -> Result<Vec<u8>, FinalExportError> {
+    let to_sign = crate::signed_json::bytes_to_sign(bytes, workspace.device)
+        .ok_or(FinalExportError::NotSigned)?;
+    let command = NodeCommand::Sign { workspace: workspace.id, bytes: to_sign };
+    let CommandReply::Signed(statement) = node.call(command).await? else {
+        return Err(FinalExportError::NotSigned);
+    };
+    let signed =
+        crate::signed_json::with_signature(bytes, &statement).ok_or(FinalExportError::NotSigned)?;
+    crate::signed_json::check_report(&signed).map_err(|_invalid| FinalExportError::NotSigned)?;
+    Ok(signed)
+}
+
+/// Returns a warning if the export of `assessment` would lack answers because a review was never revealed.
+pub fn secret_reviews_warning(workspace: &Workspace, assessment: AssessmentId) -> Option<String> {
+    let secret =
+        workspace.reviews.values().filter(|it| it.assessment == assessment && it.is_secret());
+    let titles: Vec<String> = secret.map(|it| tr!("words-quoted", text = &it.title)).collect();
+    (!titles.is_empty()).then(|| tr!("destroyed-secret", titles = titles.join(", ")))
+}
+
+/// Returns the files that are attached to answers as evidence, with their names. Files of secret answers are left out.
+fn evidence_files(workspace: &Workspace, reviews: &[&Review]) -> BTreeMap<FileId, String> {
+    let lanes = reviews.iter().flat_map(|review| {
+        review.lanes.values().filter(|it| workspace.may_pass_on(review, it.member))
+    });
+    let states = lanes.flat_map(|it| it.answers.values().chain(it.counted.values()));
+    let versions = states.flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
+    let evidence = versions.filter_map(|it| it.answer.as_ref()).flat_map(|it| &it.evidence);
+    evidence.filter_map(Evidence::file_ref).map(|it| (it.id, it.name.clone())).collect()
+}
+
+/// Returns the name for a file of evidence. A long name is shortened before its extension.
+fn evidence_file_name(name: &str) -> String {
+    match name.rsplit_once('.') {
+        Some((stem, extension)) => {
+            format!("{}.{}", file_name_part(stem), file_name_part(extension))
+        }
+        None => file_name_part(name),
+    }
+}
+
+/// Replaces the characters of `name` that a file name can't have on every system.
+fn file_name_part(name: &str) -> String {
+    let replace = |it: char| if it.is_alphanumeric() || ".-_".contains(it) { it } else { '-' };
+    name.chars().take(MAX_NAME).map(replace).collect()
+}

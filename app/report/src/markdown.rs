@@ -1,0 +1,149 @@
+//! A document as Markdown. Charts are described in text.
+
+use muster_view::text::i18n::tr;
+
+use super::document::{
+    Block, CellAlign, Document, DocumentColumn, DocumentSection, QuestionCard, Table,
+};
+
+/// Writes `document`.
+pub(super) fn write_markdown(document: &Document) -> Vec<u8> {
+    let mut out = String::new();
+    write_line(&mut out, &format!("# {}", escape_markdown(&document.title)));
+    write_line(&mut out, "");
+    write_line(&mut out, &escape_markdown(&document.subtitle));
+    if let Some(draft) = &document.draft {
+        write_line(&mut out, &format!("\n> **{}**", escape_markdown(draft)));
+    }
+    write_facts(&mut out, &document.facts);
+    for section in &document.sections {
+        write_section(&mut out, section);
+    }
+    write_line(&mut out, "\n---\n");
+    write_line(&mut out, &escape_markdown(&document.footer));
+    out.into_bytes()
+}
+
+fn write_line(out: &mut String, text: &str) {
+    out.push_str(text);
+    out.push('\n');
+}
+
+fn write_section(out: &mut String, it: &DocumentSection) {
+    write_line(out, &format!("\n## {}", escape_markdown(it.section.title())));
+    for block in &it.blocks {
+        write_block(out, block);
+    }
+}
+
+fn write_block(out: &mut String, it: &Block) {
+    match it {
+        Block::Heading(text) => write_line(out, &format!("\n### {}", escape_markdown(text))),
+        Block::Text(text) => write_line(out, &format!("\n{}", escape_markdown(text))),
+        Block::Note(text) => write_line(out, &format!("\n> {}", escape_markdown(text))),
+        Block::List(all) => {
+            write_line(out, "");
+            for it in all {
+                write_line(out, &format!("- {}", escape_markdown(it)));
+            }
+        }
+        Block::Facts(all) => write_facts(out, all),
+        Block::Tier(tier) => {
+            let position = tier.position.map(|it| format!(" ({})", it.describe()));
+            let position = position.unwrap_or_default();
+            write_line(out, &format!("\n**{}**{position}", escape_markdown(&tier.name)));
+            if !tier.explanation.is_empty() {
+                write_line(out, &format!("\n{}", escape_markdown(&tier.explanation)));
+            }
+        }
+        Block::Table(it) => write_table(out, it),
+        Block::Chart(scene) => {
+            write_line(out, &format!("\n*{}*", escape_markdown(&scene.describe())));
+        }
+        Block::Card(it) => write_card(out, it),
+        Block::Signatures(all) => {
+            for it in all {
+                let date = tr!("reports-date");
+                write_line(
+                    out,
+                    &format!("\n{}: ____________________  {date}: __________", escape_markdown(it)),
+                );
+            }
+        }
+    }
+}
+
+fn write_facts(out: &mut String, all: &[(String, String)]) {
+    write_line(out, "");
+    for (label, value) in all {
+        write_line(out, &format!("- **{}**: {}", escape_markdown(label), escape_markdown(value)));
+    }
+}
+
+fn write_table(out: &mut String, table: &Table) {
+    write_line(out, "");
+    if !table.caption.is_empty() {
+        write_line(out, &format!("**{}**\n", escape_markdown(&table.caption)));
+    }
+    let headers: Vec<String> = table.columns.iter().map(|it| escape_markdown(&it.title)).collect();
+    write_line(out, &format!("| {} |", headers.join(" | ")));
+    let rule = |it: &DocumentColumn| match it.align {
+        CellAlign::Start => "---",
+        CellAlign::End => "--:",
+    };
+    let rules: Vec<&str> = table.columns.iter().map(rule).collect();
+    write_line(out, &format!("| {} |", rules.join(" | ")));
+    for row in &table.rows {
+        let cells: Vec<String> = row.iter().map(|it| escape_markdown(&it.text)).collect();
+        write_line(out, &format!("| {} |", cells.join(" | ")));
+    }
+}
+
+fn write_card(out: &mut String, card: &QuestionCard) {
+    write_line(out, &format!("\n#### {}", escape_markdown(&card.title)));
+    if !card.outcome.is_empty() {
+        write_line(out, &format!("\n{}", escape_markdown(&card.outcome)));
+    }
+    write_line(out, "");
+    for answer in &card.answers {
+        let people = if answer.people > 1 {
+            format!(" ({})", tr!("reports-count-people", n = answer.people))
+        } else {
+            String::new()
+        };
+        // The verification of the file counts people's answers by the plus sign. Agreed answers have a minus sign.
+        let bullet = if answer.people > 0 { "+" } else { "-" };
+        write_line(
+            out,
+            &format!(
+                "{bullet} **{}**{people}: {}",
+                escape_markdown(&answer.who),
+                escape_markdown(&answer.text)
+            ),
+        );
+        for detail in &answer.details {
+            write_line(out, &format!("  - {}", escape_markdown(detail)));
+        }
+    }
+}
+
+/// Returns `text` on one line, with the special characters of Markdown escaped.
+fn escape_markdown(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '\n' | '\r' | '\t' => out.push(' '),
+            it if it.is_control() => {}
+            '\\' | '`' | '*' | '_' | '[' | ']' | '<' | '>' | '#' | '|' | '~' | '&' => {
+                out.push('\\');
+                out.push(character);
+            }
+            other => out.push(other),
+        }
+    }
+    // At the beginning of a line, these characters would start a list, a rule or a picture.
+    if out.starts_with(['+', '-', '=', '!']) {
+        out.insert(0, '\\');
+    }
+    out
+}

@@ -1,0 +1,320 @@
+//! Options of a report: sections, names, extent, format.
+
+use std::{collections::BTreeSet, str::FromStr, sync::Arc};
+
+use muster_view::text::i18n::{Locale, tr};
+use serde::{Serialize, Serializer};
+
+use super::{logo::Logo, template::ReportTemplate};
+
+/// Options of a report.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReportOptions {
+    /// Whether people appear by name, by role or anonymously.
+    pub naming: PeopleNaming,
+    /// The full report, or one page.
+    pub extent: ReportExtent,
+    /// Sections of the report.
+    pub sections: BTreeSet<ReportSection>,
+    /// Treatment of sections without content.
+    pub empty_sections: EmptySections,
+    /// The user's logo for the first page.
+    pub logo: Option<Logo>,
+    /// The user's template, instead of the shipped one.
+    pub template: Option<Arc<ReportTemplate>>,
+    /// Language of the formats for people. Formats for programs are the same in every language.
+    pub language: Locale,
+}
+
+impl Default for ReportOptions {
+    fn default() -> Self {
+        Self {
+            naming: PeopleNaming::Names,
+            extent: ReportExtent::Full,
+            sections: ReportSection::ALL.into_iter().filter(|it| it.is_default()).collect(),
+            empty_sections: EmptySections::default(),
+            logo: None,
+            template: None,
+            language: Locale::English,
+        }
+    }
+}
+
+impl ReportOptions {
+    /// Returns whether the report has `section`.
+    pub fn includes(&self, section: ReportSection) -> bool {
+        match self.extent {
+            ReportExtent::Summary => section == ReportSection::Summary,
+            ReportExtent::Full => self.sections.contains(&section),
+        }
+    }
+
+    /// Returns whether some of the usual sections are left out.
+    pub fn is_partial(&self) -> bool {
+        ReportSection::ALL.into_iter().any(|it| it.is_default() && !self.includes(it))
+    }
+}
+
+/// Treatment of a report's sections that have no content.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum EmptySections {
+    /// Empty sections are left out.
+    #[default]
+    LeftOut,
+    /// Empty sections explain why they are empty, because the user selected them.
+    Explained,
+}
+
+/// The way a report refers to people.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PeopleNaming {
+    /// By name.
+    #[default]
+    Names,
+    /// By role, numbered if several people have the same one.
+    Roles,
+    /// People aren't named, and their names are removed from texts.
+    Anonymous,
+}
+
+impl PeopleNaming {
+    /// Returns its name on the command line and in files for programs.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Names => "names",
+            Self::Roles => "roles",
+            Self::Anonymous => "anonymous",
+        }
+    }
+}
+
+impl Serialize for PeopleNaming {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.id())
+    }
+}
+
+/// Length of a report.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReportExtent {
+    /// All chosen sections.
+    #[default]
+    Full,
+    /// One page for the management board.
+    Summary,
+}
+
+/// A section of the report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReportSection {
+    /// Overview on one page.
+    Summary,
+    /// Tier, dimensions and reasons.
+    Result,
+    /// Gaps on the way to the next tier.
+    Gaps,
+    /// Plan of action.
+    Actions,
+    /// Changes since the review before.
+    Trend,
+    Disagreement,
+    /// Agreed answers, with dissent.
+    Agreed,
+    /// Every answer to every question.
+    Answers,
+    Comments,
+    /// Figures of other organisations.
+    Benchmarks,
+    People,
+    /// Devices and invitations. They aren't included by default, because reports are handed out.
+    Devices,
+    /// Origin of the figures.
+    Method,
+    /// Signatures, and lines for missing ones.
+    SignOff,
+}
+
+impl ReportSection {
+    /// Every section, in the order of the report.
+    pub const ALL: [Self; 14] = [
+        Self::Summary,
+        Self::Result,
+        Self::Gaps,
+        Self::Actions,
+        Self::Trend,
+        Self::Disagreement,
+        Self::Agreed,
+        Self::Answers,
+        Self::Comments,
+        Self::Benchmarks,
+        Self::People,
+        Self::Devices,
+        Self::Method,
+        Self::SignOff,
+    ];
+
+    /// Returns whether a report has it by default.
+    pub fn is_default(self) -> bool {
+        self != Self::Devices
+    }
+
+    /// Returns its name on the command line.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Summary => "summary",
+            Self::Result => "result",
+            Self::Gaps => "gaps",
+            Self::Actions => "actions",
+            Self::Trend => "trend",
+            Self::Disagreement => "disagreement",
+            Self::Agreed => "agreed",
+            Self::Answers => "answers",
+            Self::Comments => "comments",
+            Self::Benchmarks => "benchmarks",
+            Self::People => "people",
+            Self::Devices => "devices",
+            Self::Method => "method",
+            Self::SignOff => "sign-off",
+        }
+    }
+
+    /// Returns its heading.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Summary => tr!("report-section-summary"),
+            Self::Result => tr!("report-section-result"),
+            Self::Gaps => tr!("report-section-gaps"),
+            Self::Actions => tr!("report-section-actions"),
+            Self::Trend => tr!("report-section-trend"),
+            Self::Disagreement => tr!("report-section-disagreement"),
+            Self::Agreed => tr!("report-section-agreed"),
+            Self::Answers => tr!("report-section-answers"),
+            Self::Comments => tr!("report-section-comments"),
+            Self::Benchmarks => tr!("report-section-benchmarks"),
+            Self::People => tr!("report-section-people"),
+            Self::Devices => tr!("report-section-devices"),
+            Self::Method => tr!("report-section-method"),
+            Self::SignOff => tr!("report-section-sign-off"),
+        }
+    }
+}
+
+impl FromStr for ReportSection {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        Self::ALL.into_iter().find(|it| it.id() == text.trim()).ok_or_else(|| {
+            let known: Vec<&str> = Self::ALL.into_iter().map(Self::id).collect();
+            format!("there is no section “{text}”; sections are {}", known.join(", "))
+        })
+    }
+}
+
+/// File format of a report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReportFormat {
+    /// Pages for printing.
+    Pdf,
+    /// One page for any browser.
+    Html,
+    /// A document for further editing.
+    Docx,
+    /// Slides for the management board.
+    Pptx,
+    /// A workbook.
+    Xlsx,
+    /// One sheet of answers.
+    Csv,
+    /// All data, for programs.
+    Json,
+    /// Plain text with Markdown.
+    Markdown,
+}
+
+impl ReportFormat {
+    /// All formats.
+    pub const ALL: [Self; 8] = [
+        Self::Pdf,
+        Self::Html,
+        Self::Docx,
+        Self::Pptx,
+        Self::Xlsx,
+        Self::Csv,
+        Self::Json,
+        Self::Markdown,
+    ];
+
+    /// Returns whether this installation can write it. PDF needs the program `muster-pdf`.
+    pub fn is_available(self) -> bool {
+        self != Self::Pdf || muster_pdf::find_program().is_some()
+    }
+
+    /// Returns the formats that this installation can write.
+    pub fn available() -> Vec<Self> {
+        Self::ALL.into_iter().filter(|it| it.is_available()).collect()
+    }
+
+    /// Returns PDF if it is available, otherwise HTML.
+    pub fn for_printing() -> Self {
+        if Self::Pdf.is_available() { Self::Pdf } else { Self::Html }
+    }
+
+    /// Returns its name for people.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Pdf => "PDF",
+            Self::Html => "HTML",
+            Self::Docx => "Word document",
+            Self::Pptx => "PowerPoint presentation",
+            Self::Xlsx => "Excel workbook",
+            Self::Csv => "CSV sheet",
+            Self::Json => "JSON",
+            Self::Markdown => "Markdown",
+        }
+    }
+
+    /// Returns the extension of its files.
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Pdf => "pdf",
+            Self::Html => "html",
+            Self::Docx => "docx",
+            Self::Pptx => "pptx",
+            Self::Xlsx => "xlsx",
+            Self::Csv => "csv",
+            Self::Json => "json",
+            Self::Markdown => "md",
+        }
+    }
+
+    /// Returns whether it is meant for people, and so depends on the chosen language.
+    pub fn is_for_people(self) -> bool {
+        match self {
+            Self::Pdf | Self::Html | Self::Docx | Self::Pptx | Self::Markdown | Self::Xlsx => true,
+            Self::Csv | Self::Json => false,
+        }
+    }
+
+    /// Returns whether a report in this format can be limited to `section`. In a workbook, sections are sheets.
+    pub fn has_section(self, section: ReportSection) -> bool {
+        match self {
+            Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
+            Self::Xlsx => !matches!(section, ReportSection::Devices | ReportSection::Benchmarks),
+            Self::Csv => section == ReportSection::Answers,
+            Self::Json | Self::Pptx => false,
+        }
+    }
+
+    /// Returns whether the user can choose freely among the sections.
+    pub fn has_sections(self) -> bool {
+        self.has_section(ReportSection::Summary)
+    }
+
+    /// Returns whether it has pages, which can show a logo.
+    pub fn has_pages(self) -> bool {
+        match self {
+            Self::Pdf | Self::Html | Self::Docx | Self::Markdown => true,
+            Self::Pptx | Self::Xlsx | Self::Csv | Self::Json => false,
+        }
+    }
+}

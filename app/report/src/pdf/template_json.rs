@@ -1,0 +1,218 @@
+//! The document as JSON, which the typst template reads as `report.json`. Characters that no font has are replaced.
+//!
+//! Users write templates of their own, so the keys keep the names that they had in the first version.
+
+use std::collections::BTreeSet;
+
+use muster_model::time::Date;
+use muster_view::text::i18n::tr;
+use serde_json::{Value, json};
+
+use crate::{
+    document::{
+        Block, CardAnswer, CellAlign, Document, DocumentCell, QuestionCard, ScalePosition, Table,
+    },
+    html::level_colors,
+};
+
+/// Returns whether a character can be shown.
+type HasGlyph<'a> = &'a dyn Fn(char) -> bool;
+
+/// Converts `document` to JSON for the template. A last section lists the characters that can't be shown.
+///
+/// `logo` is the name of the file with the logo.
+pub(super) fn template_data(
+    document: &Document,
+    logo: Option<&str>,
+    has_glyph: HasGlyph<'_>,
+) -> Value {
+    let mut writer =
+        TemplateWriter { has_glyph, missing: BTreeSet::new(), heading_level: 1, card_level: 1 };
+    let mut parts: Vec<Value> = document
+        .sections
+        .iter()
+        .map(|it| {
+            writer.heading_level = if document.one_page { 1 } else { 2 };
+            writer.card_level = writer.heading_level;
+            let blocks: Vec<Value> = it.blocks.iter().map(|it| writer.block(it)).collect();
+            json!({ "title": it.section.title(), "blocks": blocks })
+        })
+        .collect();
+    let mut out = json!({
+        "title": writer.text(&document.title),
+        "subtitle": writer.text(&document.subtitle),
+        "workspace": writer.text(&document.workspace),
+        "date": document.date.parse::<Date>().map_or((2000, 1, 1), Date::parts),
+        "day": document.day,
+        "draft": document.draft.as_ref().map(|it| writer.text(it)),
+        "footer": writer.text(&document.footer),
+        "facts": writer.pairs(&document.facts),
+        "logo": logo,
+        "language": muster_view::text::i18n::current_locale().code(),
+        "words": {
+            "draft": tr!("reports-watermark"),
+            "name": tr!("reports-name"),
+            "signature": tr!("reports-signature"),
+            "date": tr!("reports-date"),
+            "logo": tr!("report-logo"),
+        },
+        "one-page": document.one_page,
+    });
+    if !writer.missing.is_empty() {
+        let codes: Vec<String> =
+            writer.missing.iter().map(|it| format!("U+{:04X}", u32::from(*it))).collect();
+        let (n, codes) = (codes.len(), codes.join(", "));
+        let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
+        let block = json!({ "kind": "note", "text": writer.text(&text) });
+        parts.push(json!({ "title": tr!("reports-missing-characters"), "blocks": [block] }));
+    }
+    if let Some(object) = out.as_object_mut() {
+        object.insert("parts".to_owned(), Value::Array(parts));
+    }
+    out
+}
+
+struct TemplateWriter<'a> {
+    has_glyph: HasGlyph<'a>,
+    /// Characters that no font has.
+    missing: BTreeSet<char>,
+    /// Level of headings within the current section.
+    heading_level: u8,
+    /// Level of a card's heading: `heading_level` until the section has had a heading, then one more.
+    card_level: u8,
+}
+
+impl TemplateWriter<'_> {
+    /// Returns `text` with missing characters replaced, and with possible line breaks in long words.
+    fn text(&mut self, text: &str) -> String {
+        break_long_words(&self.printable(text))
+    }
+
+    /// Returns `text` with missing characters replaced.
+    fn printable(&mut self, text: &str) -> String {
+        let mut out = String::with_capacity(text.len());
+        for character in text.chars() {
+            if character == '\n' || (self.has_glyph)(character) {
+                out.push(character);
+            } else if character.is_whitespace() {
+                out.push(' ');
+            } else if !character.is_control() && !is_invisible(character) {
+                self.missing.insert(character);
+                out.push(if (self.has_glyph)('□') { '□' } else { '?' });
+            }
+        }
+        out
+    }
+
+    fn texts(&mut self, all: &[String]) -> Vec<String> {
+        all.iter().map(|it| self.text(it)).collect()
+    }
+
+    fn pairs(&mut self, all: &[(String, String)]) -> Vec<[String; 2]> {
+        all.iter().map(|(label, value)| [self.text(label), self.text(value)]).collect()
+    }
+
+    fn block(&mut self, block: &Block) -> Value {
+        match block {
+            Block::Heading(text) => self.heading(text),
+            Block::Text(text) => json!({ "kind": "text", "text": self.text(text) }),
+            Block::Note(text) => json!({ "kind": "note", "text": self.text(text) }),
+            Block::List(all) => json!({ "kind": "list", "items": self.texts(all) }),
+            Block::Facts(all) => json!({ "kind": "facts", "items": self.pairs(all) }),
+            Block::Tier(it) => json!({
+                "kind": "tier", "name": self.text(&it.name), "words": self.text(&it.explanation),
+                "step": position_json(it.position),
+            }),
+            Block::Table(it) => self.table(it),
+            Block::Chart(scene) => json!({
+                "kind": "chart", "svg": self.printable(&scene.svg()), "alt": self.text(&scene.describe()),
+                "width": scene.width,
+            }),
+            Block::Card(it) => self.card(it),
+            Block::Signatures(all) => json!({ "kind": "signatures", "items": self.texts(all) }),
+        }
+    }
+
+    fn heading(&mut self, text: &str) -> Value {
+        let level = self.heading_level;
+        self.card_level = level + 1;
+        json!({ "kind": "heading", "text": self.text(text), "level": level })
+    }
+
+    fn table(&mut self, it: &Table) -> Value {
+        let columns: Vec<Value> = it
+            .columns
+            .iter()
+            .map(|column| {
+                let align = match column.align {
+                    CellAlign::Start => "start",
+                    CellAlign::End => "end",
+                };
+                json!({ "title": self.text(&column.title), "share": column.share, "align": align })
+            })
+            .collect();
+        let mut cell = |it: &DocumentCell| json!({ "text": self.text(&it.text), "step": position_json(it.position) });
+        let rows: Vec<Vec<Value>> =
+            it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
+        json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
+    }
+
+    fn card(&mut self, it: &QuestionCard) -> Value {
+        let answers: Vec<Value> = it.answers.iter().map(|it| self.answer(it)).collect();
+        json!({
+            "kind": "card", "title": self.text(&it.title), "outcome": self.text(&it.outcome),
+            "said": answers, "level": self.card_level,
+        })
+    }
+
+    fn answer(&mut self, it: &CardAnswer) -> Value {
+        json!({
+            "who": self.text(&it.who), "words": self.text(&it.text), "step": position_json(it.position),
+            "number": it.level, "more": self.texts(&it.details),
+        })
+    }
+}
+
+/// Maximum length of an unbroken word, in characters.
+const MAX_WORD: usize = 40;
+/// Distance between possible line breaks in a longer word, in characters.
+const WORD_PART: usize = 10;
+/// Maximum number of characters without a possible line break, in any script.
+const MAX_PART: usize = 1_000;
+
+/// Inserts zero-width spaces into words that may be longer than a table column. Without them typst doesn't
+/// break such words.
+fn break_long_words(text: &str) -> String {
+    // Latin, Greek and Cyrillic, without combining marks. Scripts such as Chinese already allow a break anywhere.
+    let may_break_before = |it: char| matches!(it, '\0'..'\u{300}' | '\u{370}'..'\u{530}');
+    let mut out = String::with_capacity(text.len());
+    for word in text.split_inclusive(char::is_whitespace) {
+        let is_long = word.chars().nth(MAX_WORD).is_some();
+        let mut part = 0;
+        for character in word.chars() {
+            let may_break = part >= MAX_PART || (part >= WORD_PART && may_break_before(character));
+            if is_long && may_break {
+                out.push('\u{200B}');
+                part = 0;
+            }
+            out.push(character);
+            part += 1;
+        }
+    }
+    out
+}
+
+/// Returns whether a character is invisible: a joiner, a direction mark or a variation selector. A font doesn't need
+/// glyphs for them.
+pub(super) fn is_invisible(character: char) -> bool {
+    matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
+}
+
+/// Returns the position of a level or tier: its index (`place`), the number of levels (`of`), the background and text
+/// colours (`on`, `ink`), and a description such as “2 of 3” (`told`).
+fn position_json(position: Option<ScalePosition>) -> Value {
+    position.map_or(Value::Null, |it| {
+        let [fill, ink] = level_colors(it);
+        json!({ "place": it.index, "of": it.count, "on": fill, "ink": ink, "told": it.describe() })
+    })
+}

@@ -1,0 +1,96 @@
+//! A bar chart of the dimensions that PowerPoint can edit: the chart, and a workbook with its figures.
+
+use muster_formats::slide_template::SlideFrame;
+
+use super::{
+    deck::DimensionChart,
+    markup::{escape_xml, fill, position, theme_color},
+};
+use crate::{ReportError, workbook};
+
+/// Name of the sheet with the figures.
+const SHEET: &str = "Sheet1";
+/// With more dimensions than this, the chart uses a smaller font.
+const MANY_ROWS: usize = 10;
+
+/// A chart and its workbook.
+pub(super) struct ChartParts {
+    pub(super) chart: String,
+    pub(super) workbook: Vec<u8>,
+}
+
+/// Returns the XML of the shape that shows the chart.
+pub(super) fn write_frame(chart: &DimensionChart, frame: SlideFrame, id: &str) -> String {
+    let description = escape_xml(&chart.description);
+    fill(
+        include_str!("../../../../assets/slides/chart-frame.xml"),
+        &[
+            ("id", id),
+            ("name", "chart"),
+            ("description", &description),
+            ("position", &position(frame)),
+        ],
+    )
+}
+
+/// Writes the chart and its workbook.
+pub(super) fn write_chart(
+    chart: &DimensionChart,
+    language: &str,
+) -> Result<ChartParts, ReportError> {
+    let series: String = (0..chart.reviews.len()).map(|it| write_series(chart, it)).collect();
+    let limits =
+        chart.range.map(|(low, high)| format!("<c:max val=\"{high}\"/><c:min val=\"{low}\"/>"));
+    let legend = if chart.reviews.len() > 1 {
+        "<c:legend><c:legendPos val=\"t\"/><c:overlay val=\"0\"/></c:legend>"
+    } else {
+        ""
+    };
+    let xml = fill(
+        include_str!("../../../../assets/slides/chart.xml"),
+        &[
+            ("series", &series),
+            ("limits", limits.as_deref().unwrap_or_default()),
+            ("legend", legend),
+            ("text-size", if chart.rows.len() > MANY_ROWS { "1000" } else { "1400" }),
+            ("language", language),
+        ],
+    );
+    Ok(ChartParts { chart: xml, workbook: workbook::write_chart_data(SHEET, chart)? })
+}
+
+/// Returns the XML of the bars of one review. The latest review has the accent colour.
+fn write_series(chart: &DimensionChart, nth: usize) -> String {
+    let is_latest = nth + 1 == chart.reviews.len();
+    let color = if is_latest {
+        theme_color("accent1")
+    } else {
+        "<a:schemeClr val=\"tx1\"><a:alpha val=\"30000\"/></a:schemeClr>".to_owned()
+    };
+    // Column A of the workbook has the names of the dimensions.
+    let column = ["B", "C"].get(nth).copied().unwrap_or("B");
+    let last = chart.rows.len() + 1;
+    let count = format!("<c:ptCount val=\"{}\"/>", chart.rows.len());
+    let point = |nth: usize, value: &str| format!("<c:pt idx=\"{nth}\"><c:v>{value}</c:v></c:pt>");
+    let (mut categories, mut figures) = (count.clone(), count);
+    for (row, (title, scores)) in chart.rows.iter().enumerate() {
+        categories += &point(row, &escape_xml(title));
+        if let Some(Some(score)) = scores.get(nth) {
+            figures += &point(row, &score.to_string());
+        }
+    }
+    let is_small_scale = chart.range.is_none_or(|(_, high)| high <= 10.0);
+    let values = [
+        ("index", nth.to_string()),
+        ("name", chart.reviews.get(nth).map(|it| escape_xml(it)).unwrap_or_default()),
+        ("name-cells", format!("{SHEET}!${column}$1")),
+        ("category-cells", format!("{SHEET}!$A$2:$A${last}")),
+        ("value-cells", format!("{SHEET}!${column}$2:${column}${last}")),
+        ("number-format", if is_small_scale { "0.00" } else { "0.0" }.to_owned()),
+        ("color", color),
+        ("categories", categories),
+        ("values", figures),
+    ];
+    let values: Vec<(&str, &str)> = values.iter().map(|it| (it.0, it.1.as_str())).collect();
+    fill(include_str!("../../../../assets/slides/chart-series.xml"), &values)
+}

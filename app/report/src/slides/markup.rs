@@ -1,0 +1,101 @@
+//! Fills the XML templates in `assets/slides`, in which `{{name}}` stands for a value.
+
+use muster_formats::slide_template::SlideFrame;
+
+/// Replaces each `{{name}}` of `template` by its value. Values are XML.
+pub(super) fn fill(template: &str, values: &[(&str, &str)]) -> String {
+    let mut out = String::with_capacity(template.len());
+    let mut rest = template;
+    while let Some((before, after)) = rest.split_once("{{") {
+        let (name, after) = after.split_once("}}").unwrap_or((after, ""));
+        out.push_str(before);
+        out.push_str(values.iter().find(|it| it.0 == name).map_or("", |it| it.1));
+        rest = after;
+    }
+    out.push_str(rest);
+    out
+}
+
+/// Escapes `text` for XML, and removes characters that XML can't contain.
+pub(super) fn escape_xml(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\t' => out.push(' '),
+            '\u{FFFE}' | '\u{FFFF}' => {}
+            it if it.is_control() => {}
+            other => out.push(other),
+        }
+    }
+    out
+}
+
+/// Format of a text. Without a size, the layout decides size, font and colour.
+#[derive(Debug, Clone, Default)]
+pub(super) struct TextStyle {
+    /// Size in points.
+    pub(super) size: Option<i64>,
+    pub(super) is_bold: bool,
+    /// Colour as XML.
+    pub(super) color: Option<String>,
+    /// Alignment: `r` for right, or empty.
+    pub(super) align: &'static str,
+    pub(super) language: &'static str,
+}
+
+/// Returns the paragraphs of `text`, one for each line.
+pub(super) fn paragraphs(text: &str, style: &TextStyle) -> String {
+    let (size, font) = match style.size {
+        Some(size) => (format!(" sz=\"{}\"", size * 100), "<a:latin typeface=\"+mn-lt\"/>"),
+        None => (String::new(), ""),
+    };
+    let bold = if style.is_bold { " b=\"1\"" } else { "" };
+    let format = format!("lang=\"{}\"{size}{bold}", style.language);
+    let color = style.color.clone().or_else(|| style.size.map(|_| theme_color("tx1")));
+    let color = color.map(|it| format!("<a:solidFill>{it}</a:solidFill>")).unwrap_or_default();
+    let align = match style.align {
+        "" => String::new(),
+        align => format!("<a:pPr algn=\"{align}\"/>"),
+    };
+    let mut out = Vec::new();
+    for line in text.lines().map(escape_xml) {
+        out.push(if line.is_empty() {
+            format!("<a:p>{align}<a:endParaRPr {format}/></a:p>")
+        } else {
+            let format = format!("<a:rPr {format}>{color}{font}</a:rPr>");
+            format!("<a:p>{align}<a:r>{format}<a:t>{line}</a:t></a:r></a:p>")
+        });
+    }
+    if out.is_empty() {
+        // Every text has at least one paragraph.
+        out.push(format!("<a:p><a:endParaRPr {format}/></a:p>"));
+    }
+    out.concat()
+}
+
+/// Returns a colour of the presentation's theme.
+pub(super) fn theme_color(name: &str) -> String {
+    format!("<a:schemeClr val=\"{name}\"/>")
+}
+
+/// Returns the position and size of a shape as XML.
+pub(super) fn position(frame: SlideFrame) -> String {
+    let SlideFrame { x, y, width, height } = frame;
+    format!("<a:off x=\"{x}\" y=\"{y}\"/><a:ext cx=\"{width}\" cy=\"{height}\"/>")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_is_never_read_as_a_template() {
+        let values = [("a", "{{b}}"), ("b", "secret")];
+        assert_eq!(fill("<x>{{a}}</x>{{c}}", &values), "<x>{{b}}</x>");
+        assert_eq!(escape_xml("<a> & \u{1}\"b\""), "&lt;a&gt; &amp; &quot;b&quot;");
+    }
+}

@@ -1,0 +1,12 @@
+//! Everything that depends on the operating system.
+
+pub mod desktop;
+pub mod input_files;
+pub mod installation;
+pub mod keychain;
+pub mod local_time;
+pub mod network;
+#[cfg(target_os = "linux")]
+pub mod portal;
+pub mod signals;
+pub mod symlink;

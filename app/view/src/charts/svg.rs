@@ -1,0 +1,221 @@
+//! Writes a chart as an SVG document in the colours of the light theme.
+
+use std::fmt::Write as _;
+
+use super::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
+use crate::colors::{self as theme, ThemeColors};
+
+/// Returns `scene` as SVG with its description.
+pub(super) fn scene_svg(scene: &ChartScene) -> String {
+    let mut out = String::new();
+    let (width, height) = (scene.width, scene.height);
+    write_formatted(
+        &mut out,
+        format_args!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" width=\"{width}\" height=\"{height}\" \
+             viewBox=\"0 0 {width} {height}\" font-family=\"Inter, sans-serif\">\
+             <title>{}</title><desc>{}</desc>",
+            escape_xml(&scene.title),
+            escape_xml(&scene.describe())
+        ),
+    );
+    write_marks(&mut out, &scene.marks);
+    out.push_str("</svg>\n");
+    out
+}
+
+fn write_marks(out: &mut String, all: &[ChartMark]) {
+    for mark in all {
+        write_mark(out, mark);
+    }
+}
+
+fn write_mark(out: &mut String, mark: &ChartMark) {
+    match mark {
+        ChartMark::Line { points, ink, width } => {
+            let (points, stroke) = (point_list(points), color_attributes("stroke", *ink));
+            write_formatted(
+                out,
+                format_args!(
+                    "<polyline points=\"{points}\" fill=\"none\" {stroke} stroke-width=\"{width}\"/>"
+                ),
+            );
+        }
+        ChartMark::Polygon { points, fill, line, .. } => {
+            let points = point_list(points);
+            let (fill, stroke) =
+                (color_attributes("fill", *fill), color_attributes("stroke", *line));
+            write_formatted(
+                out,
+                format_args!("<polygon points=\"{points}\" {fill} {stroke} stroke-width=\"1.5\"/>"),
+            );
+        }
+        ChartMark::Rect { from, to, fill, corner } => {
+            let (width, height) = (to.x - from.x, to.y - from.y);
+            write_formatted(
+                out,
+                format_args!(
+                    "<rect x=\"{}\" y=\"{}\" width=\"{width}\" height=\"{height}\" rx=\"{corner}\" {}/>",
+                    from.x,
+                    from.y,
+                    color_attributes("fill", *fill)
+                ),
+            );
+        }
+        ChartMark::Circle { centre, radius, fill } => write_formatted(
+            out,
+            format_args!(
+                "<circle cx=\"{}\" cy=\"{}\" r=\"{radius}\" {}/>",
+                centre.x,
+                centre.y,
+                color_attributes("fill", *fill)
+            ),
+        ),
+        ChartMark::Text { .. } => write_text(out, mark),
+        ChartMark::Group { label, marks: inner } => {
+            write_formatted(out, format_args!("<g><title>{}</title>", escape_xml(label)));
+            write_marks(out, inner);
+            out.push_str("</g>");
+        }
+    }
+}
+
+fn write_text(out: &mut String, mark: &ChartMark) {
+    let ChartMark::Text { at, text, anchor, size, ink } = mark else { return };
+    let anchor = match anchor {
+        TextAnchor::Start => "start",
+        TextAnchor::Middle => "middle",
+        TextAnchor::End => "end",
+    };
+    write_formatted(
+        out,
+        format_args!(
+            "<text x=\"{}\" y=\"{}\" text-anchor=\"{anchor}\" dominant-baseline=\"central\" \
+             font-size=\"{size}\" {}>{}</text>",
+            at.x,
+            at.y,
+            color_attributes("fill", *ink),
+            escape_xml(text)
+        ),
+    );
+}
+
+/// Appends to `out`. Writing to a string can't fail.
+fn write_formatted(out: &mut String, arguments: std::fmt::Arguments<'_>) {
+    if out.write_fmt(arguments).is_err() {
+        tracing::error!("a string could not grow");
+    }
+}
+
+fn point_list(points: &[ChartPoint]) -> String {
+    let each: Vec<String> = points.iter().map(|it| format!("{:.2},{:.2}", it.x, it.y)).collect();
+    each.join(" ")
+}
+
+/// Returns the colour as the attribute `name`, which is `fill` or `stroke`, with the opacity of a soft colour.
+fn color_attributes(name: &str, ink: ChartInk) -> String {
+    let is_soft = ink == ChartInk::MainSoft;
+    let solid = if is_soft { ChartInk::Main } else { ink };
+    let color = solid.color(ThemeColors::on_paper());
+    let opacity =
+        if is_soft { format!(" {name}-opacity=\"{}\"", theme::SOFT) } else { String::new() };
+    format!("{name}=\"#{:02x}{:02x}{:02x}\"{opacity}", color.r(), color.g(), color.b())
+}
+
+/// Escapes the special characters of XML, and removes the forbidden ones.
+fn escape_xml(text: &str) -> String {
+    let mut out = String::new();
+    for character in text.chars() {
+        match character {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\t' => out.push(' '),
+            '\u{FFFE}' | '\u{FFFF}' => {}
+            it if it.is_control() => {}
+            other => out.push(other),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::charts::{
+        ChartScene,
+        bars::{ChartBar, draw_bars},
+        gap::{ChartGap, draw_gaps},
+        heatmap::{HeatmapCell, HeatmapRow, draw_heatmap},
+        radar::{RadarAxis, draw_radar},
+        trend::{TrendReview, draw_trend},
+    };
+
+    /// Returns a chart of each kind, with one item called `title`.
+    fn one_of_each(title: &str) -> Vec<ChartScene> {
+        let (title, value_label) = (title.to_owned(), "half".to_owned());
+        let axis =
+            RadarAxis { title: title.clone(), share: Some(0.5), value_label: value_label.clone() };
+        let bar = ChartBar {
+            title: title.clone(),
+            share: Some(0.5),
+            possible: None,
+            value_label: value_label.clone(),
+        };
+        let gap = ChartGap {
+            title: title.clone(),
+            current: Some(0.2),
+            target: Some(0.5),
+            value_label: value_label.clone(),
+        };
+        let row = HeatmapRow {
+            title: title.clone(),
+            cells: vec![HeatmapCell::Level { step: 1, number: value_label.clone() }],
+        };
+        let point = TrendReview { title, share: Some(0.5), value_label };
+        vec![
+            draw_bars("Bars", &[bar], 400.0),
+            draw_gaps("Gaps", &[gap], 400.0),
+            draw_heatmap("Map", &["half".to_owned()], &[row], 5),
+            draw_radar("Radar", &[axis.clone(), axis.clone(), axis], 200.0).unwrap(),
+            draw_trend("Trend", &[point.clone(), point], 400.0),
+        ]
+    }
+
+    #[test]
+    fn every_chart_has_a_drawing_and_a_description() {
+        for scene in one_of_each("Staffing") {
+            let description = scene.describe();
+            assert!(
+                description.contains("Staffing") && description.contains("half"),
+                "{description}"
+            );
+            let svg = scene.svg();
+            assert!(svg.contains(&format!("<desc>{description}</desc>")), "{svg}");
+            assert_eq!(svg.matches("<g>").count(), svg.matches("</g>").count());
+            assert!(!svg.contains("NaN") && !svg.contains("inf"), "{svg}");
+        }
+    }
+
+    #[test]
+    fn soft_lines_are_translucent() {
+        let gap = ChartGap {
+            title: String::new(),
+            current: Some(0.2),
+            target: Some(0.5),
+            value_label: String::new(),
+        };
+        assert!(draw_gaps("", &[gap], 400.0).svg().contains("stroke-opacity=\"0.2\""));
+    }
+
+    #[test]
+    fn a_hostile_title_stays_text() {
+        for scene in one_of_each("<script>\u{1}\"&") {
+            let svg = scene.svg();
+            assert!(svg.starts_with("<svg "));
+            assert!(svg.contains("&lt;script&gt;&quot;&amp;"), "{svg}");
+            assert!(!svg.contains("<script"));
+            assert!(!svg.contains('\u{1}'));
+        }
+    }
+}

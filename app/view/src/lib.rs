@@ -1,0 +1,10 @@
+//! Everything that users read, for the window, the command line and reports: texts in each language, views of a review,
+//! and charts.
+//!
+//! **Invariant:** nothing here depends on a toolkit or on a parser of arguments.
+
+pub mod charts;
+pub mod colors;
+pub mod library;
+pub mod review;
+pub mod text;

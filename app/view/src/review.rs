@@ -1,0 +1,58 @@
+//! Views of a review that the window draws and reports print.
+
+pub mod comparison;
+pub mod crosswalk_reading;
+pub mod early_access;
+pub mod exercise;
+pub mod participation;
+pub mod results;
+pub mod sites;
+
+use muster_model::{
+    framework::{Framework, Node},
+    gaps::{self, Gaps},
+    plan,
+    scoring::Lift,
+    workspace::{Review, Workspace},
+};
+
+/// Returns the questions at and below `top`, in the order of the framework.
+pub fn questions_below(top: &Node) -> Vec<&Node> {
+    let mut out = Vec::new();
+    let mut to_visit = vec![top];
+    while let Some(node) = to_visit.pop() {
+        if node.is_question() {
+            out.push(node);
+        }
+        to_visit.extend(node.children.iter().rev());
+    }
+    out
+}
+
+/// Computes the gaps of `review`; empty if there is no result.
+pub fn gaps(framework: &Framework, review: &Review) -> Gaps {
+    match (&review.inputs, &review.result) {
+        (Some(inputs), Some(result)) => {
+            gaps::find_gaps(framework, inputs, &review.settings.targets(), result)
+        }
+        (Some(_) | None, _) => Gaps::default(),
+    }
+}
+
+/// Computes the gaps of `review` and ranks them: first the questions that `lift` changes, then those with
+/// planned actions by the benefit of the action, then the rest by the size of the gap.
+pub fn ranked_gaps(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    lift: Option<&Lift>,
+) -> Gaps {
+    let mut gaps = gaps(framework, review);
+    if let Some(lift) = lift {
+        gaps.mark_lift(lift);
+    }
+    if let Some(plan) = workspace.plans.get(&review.assessment) {
+        plan::link_gaps(&mut gaps, plan);
+    }
+    gaps
+}

@@ -1,0 +1,28 @@
+//! Text for people: translations, and values of the model as labels and sentences. The window, the command line and
+//! reports share it.
+
+pub mod advice;
+pub mod caution;
+pub mod day;
+pub mod explain;
+pub mod file_status;
+pub mod guide;
+pub mod help;
+pub mod i18n;
+pub mod labels;
+pub mod late;
+pub mod marked_devices;
+pub mod migration;
+pub mod network_mode;
+pub mod news;
+pub mod number;
+pub mod recording;
+pub mod refusal;
+pub mod remarks;
+pub mod restore;
+pub mod result_json;
+pub mod rich_text;
+pub mod screen;
+pub mod sign_off;
+pub mod workspace_language;
+pub mod xray;

@@ -1,0 +1,142 @@
+//! Translated headlines for errors of the sync and model crates.
+
+use muster_model::plan::PlanError;
+use muster_sync::{
+    bundle::BundleError,
+    engine::session::ProtocolViolation,
+    files::FileError,
+    identity::RecoveryError,
+    node::command::{AddressError, RelayError},
+    ticket::TicketError,
+    wire::DisconnectReason,
+};
+
+use super::{io_message, with_io_message};
+use crate::text::{
+    i18n::{tr, tr_or},
+    labels::capitalize,
+};
+
+/// Describes an error of a bundle.
+pub(crate) fn bundle_headline(err: &BundleError) -> String {
+    match err {
+        BundleError::NotABundle => tr!("advice-headline-bundle-foreign"),
+        BundleError::Newer { found } => return tr!("advice-headline-bundle-newer", found = *found),
+        BundleError::Damaged => tr!("advice-headline-bundle-damaged"),
+        BundleError::TooLarge => tr!("advice-headline-bundle-too-large"),
+        BundleError::NotForUs => tr!("advice-headline-bundle-not-for-us"),
+        BundleError::DeviceRemoved => tr!("advice-headline-bundle-device-removed"),
+        BundleError::NoAdmission => tr!("advice-headline-bundle-no-admission"),
+        BundleError::NeedsPassphrase => tr!("advice-headline-bundle-needs-passphrase"),
+        BundleError::WrongPassphrase => tr!("advice-headline-bundle-wrong-passphrase"),
+        BundleError::WeakPassphrase => tr!("advice-headline-bundle-weak-passphrase"),
+        BundleError::OtherWorkspace => tr!("advice-headline-bundle-other-workspace"),
+        BundleError::NotSealed(why) => return tr!("advice-headline-bundle-not-sealed", why = why),
+    }
+    .to_owned()
+}
+
+/// Describes an error of an attached file.
+pub(crate) fn file_headline(err: &FileError) -> String {
+    let english = capitalize(&err.to_string());
+    match err {
+        FileError::NotHere => tr_or!("errors-file-not-here", english),
+        FileError::TooLarge => tr_or!("errors-file-too-large", english),
+        FileError::OverQuota => tr_or!("errors-file-over-quota", english),
+        FileError::Damaged => tr_or!("errors-file-damaged", english),
+        FileError::WrongKey => tr_or!("errors-file-wrong-key", english),
+        FileError::Newer { found } => tr_or!("errors-file-newer", english, found = *found),
+        FileError::Full => tr_or!("errors-file-full", english),
+        FileError::Io(err) => {
+            tr_or!("errors-file-io", with_io_message(&english, err), why = io_message(err))
+        }
+    }
+}
+
+/// Describes an error of a ticket.
+pub(crate) fn ticket_headline(err: TicketError) -> &'static str {
+    match err {
+        TicketError::Empty => tr!("advice-headline-ticket-empty"),
+        TicketError::WebAddress => tr!("advice-headline-ticket-web-address"),
+        TicketError::NotATicket => tr!("advice-headline-ticket-foreign"),
+        TicketError::TooLong => tr!("advice-headline-ticket-too-long"),
+        TicketError::Damaged => tr!("advice-headline-ticket-damaged"),
+        TicketError::Newer => tr!("advice-headline-ticket-newer"),
+    }
+}
+
+/// Describes an error of a device's address.
+pub fn address_headline(err: &AddressError) -> String {
+    match err {
+        AddressError::Shape => tr!("advice-headline-address-shape").to_owned(),
+        AddressError::Endpoint => tr!("advice-headline-address-endpoint").to_owned(),
+        AddressError::Socket(text) => tr!("advice-headline-address-socket", text = text),
+        AddressError::Relay(err) => relay_headline(*err).to_owned(),
+    }
+}
+
+/// Describes an error of a relay's address.
+pub(crate) fn relay_headline(err: RelayError) -> &'static str {
+    match err {
+        RelayError::Scheme => tr!("advice-headline-relay-scheme"),
+        RelayError::Host => tr!("advice-headline-relay-host"),
+        RelayError::Path => tr!("advice-headline-relay-path"),
+        RelayError::TooLong => tr!("advice-headline-relay-too-long"),
+        RelayError::Token => tr!("advice-headline-relay-token"),
+    }
+}
+
+/// Describes an error of a recovery code.
+pub fn recovery_headline(err: RecoveryError) -> &'static str {
+    match err {
+        RecoveryError::NotACode => tr!("advice-headline-recovery-no-code"),
+        RecoveryError::Mistyped => tr!("advice-headline-recovery-mistyped"),
+    }
+}
+
+/// Describes an error of an action.
+pub fn plan_headline(err: &PlanError) -> String {
+    match err {
+        PlanError::NoTitle => tr!("advice-headline-plan-no-title").to_owned(),
+        PlanError::BadTitle => {
+            tr!("advice-headline-plan-bad-title", n = muster_model::plan::MAX_TITLE)
+        }
+        PlanError::LongText => {
+            tr!("advice-headline-plan-long-text", n = muster_model::plan::MAX_TEXT)
+        }
+        PlanError::BadComment => {
+            tr!("advice-headline-plan-comment", n = muster_model::plan::MAX_TEXT)
+        }
+        PlanError::NoAction => tr!("advice-headline-plan-no-action").to_owned(),
+        PlanError::BadName => {
+            tr!("advice-headline-plan-bad-name", n = muster_model::plan::MAX_TITLE)
+        }
+        PlanError::NoPlace(id) => tr!("advice-headline-plan-no-place", id = id.as_str()),
+    }
+}
+
+/// Explains why this device closed a connection.
+pub fn disconnect_headline(reason: &DisconnectReason) -> String {
+    match reason {
+        DisconnectReason::Leaving => tr!("advice-headline-disconnect-leaving"),
+        DisconnectReason::Stranger => tr!("advice-headline-disconnect-stranger"),
+        DisconnectReason::Removed => tr!("advice-headline-disconnect-removed"),
+        DisconnectReason::OtherVersion => tr!("advice-headline-disconnect-other-version"),
+        DisconnectReason::Flood => {
+            return tr_or!("errors-disconnect-flood", ProtocolViolation::Flood);
+        }
+        DisconnectReason::Forged => {
+            return tr_or!("errors-disconnect-forged", ProtocolViolation::Forged);
+        }
+        DisconnectReason::Silent => tr!("advice-headline-disconnect-silent"),
+        DisconnectReason::Quota => tr!("advice-headline-disconnect-quota"),
+        DisconnectReason::Full => tr!("advice-headline-disconnect-full"),
+        DisconnectReason::Garbled => tr!("advice-headline-disconnect-garbled"),
+        DisconnectReason::Disk => tr!("advice-headline-disconnect-disk"),
+        DisconnectReason::Replaced => tr!("advice-headline-disconnect-replaced"),
+        DisconnectReason::Slow => tr!("advice-headline-disconnect-slow"),
+        DisconnectReason::NotNow => tr!("advice-headline-disconnect-not-now"),
+        DisconnectReason::Crowd => tr!("advice-headline-disconnect-crowd"),
+    }
+    .to_owned()
+}

@@ -1,0 +1,125 @@
+//! Sentences for values of the model and of the sync crate: results, events, refusals, warnings and import problems.
+//!
+//! The sentences here are translated, and the command line prints them in English. For import problems, the model
+//! also has `Display` texts in English. Tests check that the English translations equal these texts.
+
+mod clause;
+mod conditions;
+mod events;
+mod import;
+mod reject_reasons;
+mod warning;
+
+use muster_model::{
+    framework::{BlankPolicy, Operator},
+    scoring::{
+        ConditionOutcome, Exact, NoLift, RoundedFigure,
+        explanation::{Clause, ClauseList, MeasureRule},
+    },
+};
+
+use crate::text::i18n::{self, tr};
+
+pub(super) use self::warning::describe_flaw;
+pub use self::{
+    clause::{describe_clause, describe_value_explanation},
+    conditions::describe_condition,
+    events::describe_event,
+    import::{import_problem, import_remedy, is_english_only},
+    reject_reasons::describe_reject_reason,
+    warning::{
+        describe_alarm, describe_bundle_refusals, describe_exceeded_invitations, describe_notes,
+        describe_own_losses, describe_problems, describe_removal, describe_warning,
+    },
+};
+pub use super::refusal::{describe_answer_error, describe_refusal};
+
+/// Writes an exact number.
+fn format_exact(it: &Exact) -> String {
+    i18n::format_decimal(&it.to_string())
+}
+
+/// Formats a number for comparison with a limit. It is rounded, unless that would move it to the other side
+/// of the limit.
+fn format_beside_limit(value: &Exact, limit: Option<&Exact>) -> String {
+    // Only a value without a finite decimal form is displayed as a fraction, and needs rounding.
+    if !value.to_string().contains('/') {
+        return format_exact(value);
+    }
+    let RoundedFigure { rounded, exactly } = RoundedFigure::new(value, limit);
+    let rounded = i18n::format_decimal(&rounded);
+    match exactly {
+        Some(exactly) => {
+            tr!(
+                "explain-rounded-exactly",
+                rounded = rounded,
+                exactly = i18n::format_decimal(&exactly)
+            )
+        }
+        None => rounded,
+    }
+}
+
+/// Returns additional remarks about a condition; may be empty.
+pub fn condition_details(it: &ConditionOutcome) -> String {
+    join_clauses(&it.detail)
+}
+
+fn join_clauses(all: &ClauseList<Clause>) -> String {
+    all.0.iter().map(describe_clause).collect::<Vec<_>>().join("; ")
+}
+
+/// Explains why there is no lift.
+pub fn describe_no_lift(why: &NoLift) -> String {
+    match why {
+        NoLift::NoLadder => tr!("explain-no-tiers").to_owned(),
+        NoLift::AtTop => tr!("explain-at-top").to_owned(),
+        NoLift::OutOfReach { rung, why } => {
+            let why: Vec<String> = why.0.iter().map(describe_condition).collect();
+            tr!("explain-out-of-reach", rung = rung, why = why.join("; "))
+        }
+    }
+}
+
+/// Returns the rule of a measure.
+pub fn describe_rule(rule: &MeasureRule) -> String {
+    let of = if rule.of_questions {
+        tr!("explain-of-questions", n = rule.n)
+    } else {
+        tr!("explain-of-values", n = rule.n)
+    };
+    let op = match rule.op {
+        Operator::Mean if rule.is_weighted => tr!("explain-weighted-mean", of = of),
+        Operator::Mean => tr!("explain-mean", of = of),
+        Operator::Sum if rule.is_weighted => tr!("explain-weighted-sum", of = of),
+        Operator::Sum => tr!("explain-sum", of = of),
+        Operator::Min => tr!("explain-lowest", of = of),
+        Operator::Max => tr!("explain-highest", of = of),
+        Operator::Median => tr!("explain-median", of = of),
+        Operator::Share => tr!("explain-share-met", of = of),
+        Operator::Count => tr!("explain-number-met", of = of),
+        Operator::Deduct => tr!("explain-points-left", of = of),
+        Operator::Stack => tr!("explain-levels-stacked", of = of),
+    };
+    let start = rule.start.as_ref().map(|it| tr!("explain-from", n = format_exact(it)));
+    let times = rule.times.as_ref().map(|it| tr!("explain-times", n = format_exact(it)));
+    let head: Vec<String> = std::iter::once(op).chain(start).chain(times).collect();
+    format!("{}; {}", head.join(", "), describe_blank_policy(&rule.blank))
+}
+
+/// Describes the rule for missing answers.
+fn describe_blank_policy(it: &BlankPolicy) -> String {
+    match it {
+        BlankPolicy::Worst => tr!("explain-blank-worst").to_owned(),
+        BlankPolicy::WorstOnceBegun => tr!("explain-blank-once-begun").to_owned(),
+        BlankPolicy::Skip => tr!("explain-blank-skip").to_owned(),
+        BlankPolicy::SkipUpTo(share) => {
+            tr!("explain-blank-skip-up-to", share = format_exact(share))
+        }
+        BlankPolicy::Value(_) => tr!("explain-blank-value").to_owned(),
+        BlankPolicy::Block => tr!("explain-blank-block").to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,89 @@
+//! Problems of an import and their remedies. The most frequent ones are translated, the others are in English only.
+
+use muster_formats::{ImportFault, ImportHint, ImportProblem};
+
+use crate::text::{i18n::tr_or, labels::capitalize};
+
+/// Returns whether part of the message exists in English only.
+pub fn is_english_only(it: &ImportProblem) -> bool {
+    matches!(&it.what, ImportFault::Other(_))
+        || matches!(&it.hint, ImportHint::Other(text) if !text.is_empty())
+}
+
+/// Describes a problem as a sentence.
+pub fn import_problem(it: &ImportFault) -> String {
+    capitalize(&match it {
+        ImportFault::NoFile => tr_or!("errors-import-no-file", it),
+        ImportFault::TooManyBytes(n) => tr_or!("errors-import-too-many-bytes", it, n = *n),
+        ImportFault::TooManyFiles(n) => tr_or!("errors-import-too-many-files", it, n = *n),
+        ImportFault::Utf16 => tr_or!("errors-import-utf16", it),
+        ImportFault::Empty => tr_or!("errors-import-empty", it),
+        ImportFault::NotUtf8 => tr_or!("errors-import-not-utf8", it),
+        ImportFault::DamagedWorkbook => tr_or!("errors-import-damaged-workbook", it),
+        ImportFault::DamagedArchive(why) => tr_or!("errors-import-damaged-archive", it, why = why),
+        ImportFault::NotWorkbook(why) => tr_or!("errors-import-not-workbook", it, why = why),
+        ImportFault::UnreadableSheet { name, why } => {
+            tr_or!("errors-import-unreadable-sheet", it, name = name, why = why)
+        }
+        ImportFault::LargeSheet(name) => tr_or!("errors-import-large-sheet", it, name = name),
+        ImportFault::TooManyParts => tr_or!("errors-import-too-many-parts", it),
+        ImportFault::TooLargeUnpacked => tr_or!("errors-import-too-large-unpacked", it),
+        ImportFault::ImpossibleSharedStringCount => {
+            tr_or!("errors-import-impossible-shared-string-count", it)
+        }
+        ImportFault::LargeTable { columns, rows } => {
+            tr_or!("errors-import-large-table", it, columns = *columns, rows = *rows)
+        }
+        ImportFault::NotCsv(why) => tr_or!("errors-import-not-csv", it, why = why),
+        ImportFault::UnclosedQuote => tr_or!("errors-import-unclosed-quote", it),
+        ImportFault::UncomputedFormula(cell) => {
+            tr_or!("errors-import-uncomputed-formula", it, cell = cell)
+        }
+        ImportFault::ErrorCell { cell, error } => {
+            tr_or!("errors-import-error-cell", it, cell = cell, error = error)
+        }
+        ImportFault::LargeCsv => tr_or!("errors-import-large-csv", it),
+        ImportFault::ForeignXml => tr_or!("errors-import-foreign-xml", it),
+        ImportFault::MixedFiles => tr_or!("errors-import-mixed-files", it),
+        ImportFault::OldExcel => tr_or!("errors-import-old-excel", it),
+        ImportFault::Pdf => tr_or!("errors-import-pdf", it),
+        ImportFault::Picture => tr_or!("errors-import-picture", it),
+        ImportFault::Compressed => tr_or!("errors-import-compressed", it),
+        ImportFault::NoTable => tr_or!("errors-import-no-table", it),
+        ImportFault::NoRows => tr_or!("errors-import-no-rows", it),
+        ImportFault::UnsupportedOscalDocument(name) => {
+            tr_or!("errors-import-unsupported-oscal-document", it, name = *name)
+        }
+        ImportFault::UnrecognisedTopLevelKeys(names) => {
+            tr_or!("errors-import-unrecognised-top-level-keys", it, names = names)
+        }
+        // The text isn't capitalised, because it may begin with an id or a file name.
+        ImportFault::Other(text) => return text.clone(),
+    })
+}
+
+/// Describes a remedy as a sentence.
+pub fn import_remedy(it: &ImportHint) -> String {
+    capitalize(&match it {
+        ImportHint::ChooseFrameworkFolder => {
+            tr_or!("errors-import-hint-choose-framework-folder", it)
+        }
+        ImportHint::StayBelowSizeLimit => tr_or!("errors-import-hint-stay-below-size-limit", it),
+        ImportHint::StayBelowFileLimit => tr_or!("errors-import-hint-stay-below-file-limit", it),
+        ImportHint::SaveItAsUtf8 => tr_or!("errors-import-hint-save-it-as-utf8", it),
+        ImportHint::SaveFileAsUtf8 => tr_or!("errors-import-hint-save-file-as-utf8", it),
+        ImportHint::CloseQuote => tr_or!("errors-import-hint-close-quote", it),
+        ImportHint::ComputeFormulas => tr_or!("errors-import-hint-compute-formulas", it),
+        ImportHint::CorrectCell => tr_or!("errors-import-hint-correct-cell", it),
+        ImportHint::ChooseAnotherFile => tr_or!("errors-import-hint-choose-another-file", it),
+        ImportHint::ResaveAsXlsx => tr_or!("errors-import-hint-resave-as-xlsx", it),
+        ImportHint::ResaveAsCsv => tr_or!("errors-import-hint-resave-as-csv", it),
+        ImportHint::ImportSmallerPart => tr_or!("errors-import-hint-import-smaller-part", it),
+        ImportHint::MayBeMalicious => tr_or!("errors-import-hint-may-be-malicious", it),
+        ImportHint::StayBelowTableLimits => {
+            tr_or!("errors-import-hint-stay-below-table-limits", it)
+        }
+        ImportHint::ListSupportedFormats => tr_or!("errors-import-hint-list-supported-formats", it),
+        ImportHint::Other(text) => text.clone(),
+    })
+}

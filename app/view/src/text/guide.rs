@@ -1,0 +1,133 @@
+//! Short guides in Markdown, one for each kind of user. `muster guide` prints them, and the window shows them behind
+//! `?`.
+
+use super::i18n::Locale;
+
+/// A guide, named after its reader.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Guide {
+    /// A member who answers their questions with Muster.
+    Respondent,
+    /// A person who answers by mail, by sheet or on a web page.
+    Guest,
+    /// A member who prepares a review and leads the discussion.
+    Facilitator,
+    /// A facilitator who works for several clients.
+    Consultant,
+    /// A manager who reads, presents and signs results.
+    Leader,
+}
+
+/// A guide in one language, as it is stored.
+#[derive(Debug, Clone, Copy)]
+struct GuideFiles {
+    markdown: &'static str,
+    picture: &'static [u8],
+}
+
+/// Content of a guide below its title.
+#[derive(Debug, Clone, Copy)]
+pub struct GuideBody {
+    /// Markdown above the picture: the introduction and the steps.
+    pub above: &'static str,
+    /// Description of the picture.
+    pub caption: &'static str,
+    /// The picture, a PNG file.
+    pub picture: &'static [u8],
+    /// Markdown below the picture.
+    pub below: &'static str,
+}
+
+/// Returns the files of the guide `$name` in the language `$locale`.
+macro_rules! guide_files {
+    ($locale:expr, $name:literal) => {
+        match $locale {
+            Locale::English | Locale::Pseudo => guide_files!(at "../../../../assets/guides/en/", $name),
+            Locale::German => guide_files!(at "../../../../assets/guides/de/", $name),
+        }
+    };
+    (at $folder:literal, $name:literal) => {
+        GuideFiles {
+            markdown: include_str!(concat!($folder, $name, ".md")),
+            picture: include_bytes!(concat!($folder, $name, ".png")),
+        }
+    };
+}
+
+impl Guide {
+    /// Every guide.
+    pub const ALL: [Self; 5] =
+        [Self::Respondent, Self::Guest, Self::Facilitator, Self::Consultant, Self::Leader];
+
+    /// Returns its name on the command line.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Respondent => "respondent",
+            Self::Guest => "guest",
+            Self::Facilitator => "facilitator",
+            Self::Consultant => "consultant",
+            Self::Leader => "leader",
+        }
+    }
+
+    fn files(self, locale: Locale) -> GuideFiles {
+        match self {
+            Self::Respondent => guide_files!(locale, "respondent"),
+            Self::Guest => guide_files!(locale, "guest"),
+            Self::Facilitator => guide_files!(locale, "facilitator"),
+            Self::Consultant => guide_files!(locale, "consultant"),
+            Self::Leader => guide_files!(locale, "leader"),
+        }
+    }
+
+    /// Returns the whole guide as Markdown, without its picture. The first line is the title.
+    pub fn markdown(self, locale: Locale) -> String {
+        let GuideBody { above, below, .. } = self.body(locale);
+        format!("# {}\n\n{above}\n\n{below}\n", self.title(locale))
+    }
+
+    /// Returns the title.
+    pub fn title(self, locale: Locale) -> &'static str {
+        self.split_title(locale).0
+    }
+
+    /// Returns the content below the title.
+    pub fn body(self, locale: Locale) -> GuideBody {
+        let text = self.split_title(locale).1;
+        // The picture has a line of its own: `![caption](file)`.
+        let (above, rest) = text.split_once("\n![").unwrap_or((text, ""));
+        let (line, below) = rest.split_once('\n').unwrap_or((rest, ""));
+        let caption = line.split_once("](").map_or("", |it| it.0);
+        let picture = self.files(locale).picture;
+        GuideBody { above: above.trim(), caption, picture, below: below.trim() }
+    }
+
+    fn split_title(self, locale: Locale) -> (&'static str, &'static str) {
+        let text = self.files(locale).markdown;
+        let (title, body) = text.split_once('\n').unwrap_or((text, ""));
+        (title.trim_start_matches("# "), body.trim())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::text::rich_text::{FormattedText, LineMarker};
+
+    #[test]
+    fn each_guide_fits_on_a_page_and_has_numbered_steps_and_a_picture() {
+        for guide in Guide::ALL {
+            for locale in [Locale::English, Locale::German] {
+                let name = guide.name();
+                assert!(guide.files(locale).markdown.starts_with("# "), "{name}");
+                assert!(guide.markdown(locale).len() < 2_500, "{name} is longer than a page");
+                let body = guide.body(locale);
+                assert!(!body.caption.is_empty() && !body.below.is_empty(), "{name}");
+                assert!(guide.files(locale).markdown.contains(&format!("]({name}.png)")), "{name}");
+                let steps = FormattedText::new(body.above).lines;
+                let steps = steps.iter().filter(|it| matches!(it.marker, LineMarker::Number(_)));
+                assert!((4..=8).contains(&steps.count()), "{name}");
+            }
+        }
+    }
+}

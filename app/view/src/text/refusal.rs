@@ -1,0 +1,250 @@
+//! Sentences about refused edits.
+
+use muster_model::rights::Permission;
+use muster_model::{
+    document::InvalidEdit,
+    framework::{
+        answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
+        settings::{MAX_DIGITS, SettingError},
+    },
+    ids::Name,
+    refusal::{LimitedText, NamedItem, Refusal},
+};
+
+use super::explain::{describe_flaw, describe_reject_reason};
+use crate::text::{advice, i18n::tr, labels};
+
+/// Explains why an edit was refused. The sentence has no full stop.
+#[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
+pub fn describe_refusal(it: &Refusal) -> String {
+    match it {
+        Refusal::Void(why) => return describe_reject_reason(*why).to_owned(),
+        Refusal::NoReview => tr!("explain-refusal-no-review"),
+        Refusal::NoReviewInAssessment => tr!("explain-refusal-no-review-in-assessment"),
+        Refusal::NoAssessment => tr!("explain-refusal-no-assessment"),
+        Refusal::ReviewClosed => tr!("explain-refusal-review-closed"),
+        Refusal::ClosedToSettings => tr!("explain-refusal-closed-to-settings"),
+        Refusal::NotRevealed => tr!("explain-refusal-not-revealed"),
+        Refusal::Observer => tr!("explain-refusal-observer"),
+        Refusal::StrictHasNoGuests => tr!("explain-refusal-strict-has-no-guests"),
+        Refusal::NotAGuest { name } => return tr!("explain-refusal-not-a-guest", name = name),
+        Refusal::GuestRole => tr!("explain-refusal-guest-role"),
+        Refusal::NotAdmitted => tr!("explain-refusal-not-admitted"),
+        Refusal::MemberRemoved => tr!("explain-refusal-member-removed"),
+        Refusal::DeviceRevoked => tr!("explain-refusal-device-revoked"),
+        Refusal::OnlyFacilitatorsAgree => tr!("explain-refusal-only-facilitators-agree"),
+        Refusal::AgreedBeforeReveal => tr!("explain-refusal-agreed-before-reveal"),
+        Refusal::OnlyFacilitatorsPlan => tr!("explain-refusal-only-facilitators-plan"),
+        Refusal::ActionOwnerUnknown => tr!("explain-refusal-action-owner-unknown"),
+        Refusal::AssignedStranger => tr!("explain-refusal-assigned-stranger"),
+        Refusal::AssignedUnknown { node } => {
+            return tr!("explain-refusal-assigned-unknown", node = node.as_str());
+        }
+        Refusal::NoQuestion { question } => {
+            return tr!("explain-refusal-no-question", question = question.as_str());
+        }
+        Refusal::NothingToSubmit => tr!("explain-refusal-nothing-to-submit"),
+        Refusal::NothingToExclude => tr!("explain-refusal-nothing-to-exclude"),
+        Refusal::PackNotHere => tr!("explain-refusal-pack-not-here"),
+        Refusal::BadPack { problems, first } => return describe_invalid_pack(*problems, first),
+        Refusal::OtherFramework => tr!("explain-refusal-other-framework"),
+        Refusal::NothingToSign => tr!("explain-refusal-nothing-to-sign"),
+        Refusal::ResultMoved { fingerprint } => return describe_moved_result(fingerprint),
+        Refusal::NoKey => tr!("explain-refusal-no-key"),
+        Refusal::LastOwner => tr!("explain-refusal-last-owner"),
+        Refusal::OtherCode => tr!("explain-refusal-other-code"),
+        Refusal::CodeReplaced => tr!("explain-refusal-code-replaced"),
+        Refusal::OtherDevice => tr!("explain-refusal-other-device"),
+        Refusal::NotWaiting => tr!("explain-refusal-not-waiting"),
+        Refusal::FileUnnamed => tr!("explain-refusal-file-unnamed"),
+        Refusal::NoAnswerToProve => tr!("explain-refusal-no-answer-to-prove"),
+        Refusal::HereAlready => tr!("explain-refusal-here-already"),
+        Refusal::OnlyFacilitatorsSet => tr!("explain-refusal-only-facilitators-set"),
+        Refusal::SealedToSign => tr!("explain-refusal-sealed-to-sign"),
+        Refusal::NoUsableKey => tr!("explain-refusal-no-usable-key"),
+        Refusal::JoinIncomplete => tr!("explain-refusal-join-incomplete"),
+        Refusal::MemberAlready => tr!("explain-refusal-member-already"),
+        Refusal::DeviceWasRemoved => tr!("explain-refusal-device-was-removed"),
+        Refusal::BadName { what, most } => return describe_invalid_name(*what, *most),
+        Refusal::TooLong { what, most } => return describe_long_text(*what, *most),
+        Refusal::OwnName { name } => return tr!("explain-refusal-own-name", name = name),
+        Refusal::NameTaken { what, name } => return describe_taken_name(*what, name),
+        Refusal::Answer(why) => return describe_answer_error(why),
+        Refusal::Setting(why) => return describe_setting_error(why),
+        Refusal::Plan(why) => return advice::headlines::plan_headline(why),
+        Refusal::InvalidEdit(why) => return describe_invalid_edit(why),
+        Refusal::Envelope(flaw) => return describe_flaw(flaw),
+        Refusal::RoleTooLow(permission) => describe_role_needed(*permission),
+        // Assessments and reviews.
+
+        // Answers and agreed answers.
+
+        // Members, devices and invitations.
+
+        // Targets, actions and exercises.
+
+        // Refusals from elsewhere.
+        Refusal::Words(text) => text,
+    }
+    .to_owned()
+}
+
+/// Returns a refusal as the reason of a disabled control, or as the headline of an error.
+pub fn headline(it: &Refusal) -> String {
+    labels::capitalize(&describe_refusal(it))
+}
+
+/// Names the roles that have a permission.
+fn describe_role_needed(permission: Permission) -> &'static str {
+    match permission {
+        Permission::SetDue(_) => tr!("rights-set-due"),
+        // Assessments and reviews.
+
+        // Answers and agreed answers.
+
+        // Members, devices and invitations.
+
+        // Targets, actions and exercises.
+    }
+}
+
+fn item_name(it: NamedItem) -> &'static str {
+    match it {
+        NamedItem::Workspace => tr!("explain-named-workspace"),
+        NamedItem::Member => tr!("explain-named-member"),
+        NamedItem::Device => tr!("explain-named-device"),
+        NamedItem::Assessment => tr!("explain-named-assessment"),
+        NamedItem::Scope => tr!("explain-named-scope"),
+        NamedItem::Review => tr!("explain-named-review"),
+    }
+}
+
+fn describe_moved_result(fingerprint: &str) -> String {
+    tr!("explain-refusal-result-moved", fingerprint = fingerprint)
+}
+
+fn describe_long_text(what: LimitedText, most: usize) -> String {
+    tr!("explain-refusal-too-long", what = limited_text_name(what), most = most)
+}
+
+fn describe_invalid_pack(problems: usize, first: &str) -> String {
+    tr!("explain-refusal-bad-pack", problems = problems, first = first)
+}
+
+fn describe_invalid_name(what: NamedItem, most: usize) -> String {
+    tr!("explain-refusal-bad-name", what = item_name(what), most = most)
+}
+
+fn limited_text_name(it: LimitedText) -> &'static str {
+    match it {
+        LimitedText::Reason => tr!("explain-limited-reason"),
+        LimitedText::Dissent => tr!("explain-limited-dissent"),
+        LimitedText::SignOffNote => tr!("explain-limited-sign-off-note"),
+        LimitedText::InvitationNote => tr!("explain-limited-invitation-note"),
+        LimitedText::Team => tr!("explain-limited-team"),
+    }
+}
+
+fn describe_taken_name(what: NamedItem, name: &str) -> String {
+    match what {
+        NamedItem::Workspace => tr!("explain-taken-workspace", name = name),
+        NamedItem::Member => tr!("explain-taken-member", name = name),
+        NamedItem::Device => tr!("explain-taken-device", name = name),
+        NamedItem::Assessment | NamedItem::Scope => tr!("explain-taken-assessment", name = name),
+        NamedItem::Review => tr!("explain-taken-review", name = name),
+    }
+}
+
+/// Explains why an answer doesn't fit its question.
+pub fn describe_answer_error(it: &AnswerError) -> String {
+    match it {
+        AnswerError::NoQuestion(id) => tr!("explain-refusal-no-question", question = id.as_str()),
+        AnswerError::NoOption { question, option, known } => tr!(
+            "explain-answer-no-option",
+            question = question.as_str(),
+            option = option.as_str(),
+            known = known
+        ),
+        AnswerError::LevelForOpenQuestion(id, what) => {
+            tr!("explain-answer-open", question = id.as_str(), what = input_name(*what))
+        }
+        AnswerError::LevelRequired(id) => tr!("explain-answer-not-open", question = id.as_str()),
+        AnswerError::NotApplicableDenied(id) => tr!("explain-answer-no-na", question = id.as_str()),
+        AnswerError::NoReason(id) => tr!("explain-answer-no-reason", question = id.as_str()),
+        AnswerError::WrongKindOfInput(id, what) => {
+            tr!("explain-answer-no-number", question = id.as_str(), what = input_name(*what))
+        }
+        AnswerError::TooLong(id, part) => tr!(
+            "explain-answer-too-long",
+            question = id.as_str(),
+            what = answer_part_name(*part),
+            most = MAX_TEXT_KIB
+        ),
+        AnswerError::TooMuchEvidence(id) => {
+            tr!("explain-answer-too-much-evidence", question = id.as_str(), most = MAX_EVIDENCE)
+        }
+        AnswerError::InFuture(id, day) => {
+            tr!("explain-answer-in-future", question = id.as_str(), day = labels::format_day(*day))
+        }
+    }
+}
+
+fn input_name(it: AcceptedInput) -> &'static str {
+    match it {
+        AcceptedInput::Text => tr!("explain-takes-text"),
+        AcceptedInput::Share => tr!("explain-takes-share"),
+        AcceptedInput::Number => tr!("explain-takes-number"),
+    }
+}
+
+fn answer_part_name(it: AnswerPart) -> &'static str {
+    match it {
+        AnswerPart::Note => tr!("explain-part-note"),
+        AnswerPart::Evidence => tr!("explain-part-evidence"),
+        AnswerPart::Text => tr!("explain-part-text"),
+        AnswerPart::Reason => tr!("explain-part-reason"),
+    }
+}
+
+fn describe_setting_error(it: &SettingError) -> String {
+    match it {
+        SettingError::NoNode(id) => tr!("explain-setting-no-node", place = id.as_str()),
+        SettingError::NoTargetLevel { node, target_level, known } => {
+            tr!(
+                "explain-setting-no-target-level",
+                place = node.as_str(),
+                level = target_level.as_str(),
+                known = known
+            )
+        }
+        SettingError::NoLevels(id) => tr!("explain-setting-no-levels", place = id.as_str()),
+        SettingError::NoBaseline { name, known } => {
+            tr!("explain-setting-no-baseline", name = name.as_str(), known = list_known(known))
+        }
+        SettingError::NoFact { id, known } => {
+            tr!("explain-setting-no-fact", name = id.as_str(), known = list_known(known))
+        }
+        SettingError::TooLong(id) => {
+            tr!("explain-setting-too-long", name = id.as_str(), most = MAX_DIGITS)
+        }
+        SettingError::NoReview(id) => tr!("explain-setting-no-review", name = id.as_str()),
+    }
+}
+
+fn list_known(names: &[Name]) -> String {
+    let names: Vec<&str> = names.iter().map(Name::as_str).collect();
+    if names.is_empty() {
+        tr!("explain-setting-has-none").to_owned()
+    } else {
+        tr!("explain-setting-has", names = names.join(", "))
+    }
+}
+
+fn describe_invalid_edit(it: &InvalidEdit) -> String {
+    match it {
+        InvalidEdit::Empty => tr!("explain-invalid-edit-empty").to_owned(),
+        InvalidEdit::Twice(id) => tr!("explain-invalid-edit-twice", question = id.as_str()),
+        InvalidEdit::SetTwice => tr!("explain-invalid-edit-set-twice").to_owned(),
+        InvalidEdit::TooLarge => tr!("explain-invalid-edit-too-large").to_owned(),
+    }
+}

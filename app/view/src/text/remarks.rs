@@ -1,0 +1,120 @@
+//! Remarks that a reader needs to judge a result: amendments, marked devices, changed titles, and names that look alike. Also the
+//! sentence about a doubtful clock. The sentences have no full stops.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    clock_check::ClockDoubt,
+    ids::MemberId,
+    workspace::{
+        Member, Review, Workspace,
+        amendments::{Amendment, AmendmentKind},
+    },
+};
+
+use crate::text::{i18n::tr, labels, marked_devices, sign_off::NameOfMember};
+
+/// Returns all remarks about `review`, with the members' names.
+pub fn review_remarks(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let mut remarks = describe_interventions(workspace, review, &|it| plain_name(workspace, it));
+    remarks.extend(describe_changed_titles(workspace, review));
+    remarks.extend(describe_lookalikes_in(workspace, review));
+    remarks
+}
+
+/// Describes the ways in which members affected other people's answers in `review`, or could have.
+pub fn describe_interventions(
+    workspace: &Workspace,
+    review: &Review,
+    name: NameOfMember<'_>,
+) -> Vec<String> {
+    let mut remarks = describe_amendments(&review.amendments, name);
+    remarks.extend(marked_devices::describe_uses(workspace, review, name));
+    let names: Vec<String> = review.opened_early.iter().copied().map(name).collect();
+    remarks
+        .extend((!names.is_empty()).then(|| tr!("explain-opened-early", names = names.join(", "))));
+    remarks
+}
+
+/// Returns the name of `member` without a note on their removal.
+pub fn plain_name(workspace: &Workspace, member: MemberId) -> String {
+    let known = workspace.members.get(&member).map(|it| it.name.clone());
+    known.unwrap_or_else(|| labels::member_label(workspace, member).name)
+}
+
+/// Describes `amendments`, with one sentence for each kind and deciding member.
+pub fn describe_amendments(amendments: &[Amendment], name: NameOfMember<'_>) -> Vec<String> {
+    let mut groups: BTreeMap<(AmendmentKind, MemberId), Vec<MemberId>> = BTreeMap::new();
+    for it in amendments {
+        let members = groups.entry((it.kind, it.by)).or_default();
+        if !members.contains(&it.member) {
+            members.push(it.member);
+        }
+    }
+    let sentences = groups.into_iter().map(|((kind, by), members)| {
+        let (by, names) = (name(by), members.into_iter().map(name).collect::<Vec<_>>().join(", "));
+        match kind {
+            AmendmentKind::AcceptedUnaware => {
+                tr!("explain-amended-unaware", by = by, names = names)
+            }
+            AmendmentKind::AcceptedAware => tr!("explain-amended-aware", by = by, names = names),
+            AmendmentKind::Excluded => tr!("explain-amended-excluded", by = by, names = names),
+        }
+    });
+    sentences.collect()
+}
+
+/// Describes the titles that were corrected after `review` was signed or closed.
+pub fn describe_changed_titles(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let sentences = workspace.changed_titles(review).into_iter().map(|(from, to)| match from {
+        "" => tr!("explain-earlier-scope", to = to),
+        from => tr!("explain-earlier-title", from = from, to = to),
+    });
+    sentences.collect()
+}
+
+/// Points out names that look alike or that two members have had, if one of them answers or signs in `review`.
+pub fn describe_lookalikes_in(workspace: &Workspace, review: &Review) -> Vec<String> {
+    let sign_off = workspace.sign_offs.get(&review.id);
+    let takes_part = |member: &Member| {
+        review.lanes.contains_key(&member.id)
+            || sign_off.is_some_and(|it| it.signature_of(member.id).is_some())
+    };
+    let mut pairs = workspace.lookalikes(|it| it.removed.is_none() || takes_part(it));
+    pairs.retain(|(earlier, later)| takes_part(earlier) || takes_part(later));
+    let passed_on = workspace.members.values().filter(|it| takes_part(it)).flat_map(|member| {
+        let others = workspace.other_bearers(member);
+        others.map(|it| tr!("explain-name-passed-on", name = &member.name, other = &it.name))
+    });
+    pairs
+        .into_iter()
+        .map(|(earlier, later)| describe_lookalike(earlier, later))
+        .chain(passed_on)
+        .collect()
+}
+
+/// Points out current members whose names look alike.
+pub(crate) fn describe_lookalikes(workspace: &Workspace) -> Vec<String> {
+    let pairs = workspace.lookalikes(|it| it.removed.is_none());
+    pairs.into_iter().map(|(earlier, later)| describe_lookalike(earlier, later)).collect()
+}
+
+/// Points out that the names of two members look alike.
+pub fn describe_lookalike(earlier: &Member, later: &Member) -> String {
+    tr!("explain-lookalikes", earlier = &earlier.name, later = &later.name)
+}
+
+/// Says that the answers of `member` will stop counting, and in which reviews. It has a full stop.
+pub fn describe_exclusion(workspace: &Workspace, member: &Member) -> Option<String> {
+    let reviews = workspace.reviews_to_exclude_from(member.id);
+    let titles: Vec<String> =
+        reviews.iter().map(|it| tr!("words-quoted", text = &it.title)).collect();
+    (!titles.is_empty())
+        .then(|| tr!("people-exclude-answers", name = &member.name, reviews = titles.join(", ")))
+}
+
+/// Describes a clock that is far from the records.
+pub fn describe_clock(doubt: ClockDoubt) -> String {
+    let (today, recorded) = (labels::format_day(doubt.today), labels::format_day(doubt.recorded));
+    tr!("explain-clock", today = today, recorded = recorded)
+}

@@ -1,0 +1,82 @@
+//! Summary of a workspace that was just restored, for the window and the command line. The sentences have no full
+//! stops.
+
+use muster_model::{
+    control::history_event::EventKind, ids::DeviceId, time::Timestamp, workspace::Workspace,
+};
+use muster_sync::{files::FileStatus, node::state::SyncedWorkspace};
+use muster_system::local_time;
+
+use crate::text::i18n::tr;
+
+/// Contents of a restored workspace.
+#[derive(Debug)]
+pub struct RestoreSummary {
+    people: usize,
+    reviews: usize,
+    /// Number of answers that can be read on this device.
+    answers: usize,
+    files_here: usize,
+    pub files_missing: usize,
+    /// Time of the latest change in the copy.
+    pub latest_change: Option<Timestamp>,
+    /// Whether another member has a device to sync with.
+    pub has_colleagues: bool,
+}
+
+impl RestoreSummary {
+    pub fn new(synced: &SyncedWorkspace) -> Self {
+        let (workspace, files) = (&synced.workspace, &synced.sync.files);
+        let lanes = workspace.reviews.values().flat_map(|it| it.lanes.values());
+        let answers = lanes.flat_map(|it| it.answers.values());
+        let files_here = files.values().filter(|it| it.status == FileStatus::Here).count();
+        let mut others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
+        Self {
+            people: workspace.members.values().filter(|it| it.removed.is_none()).count(),
+            reviews: workspace.reviews.len(),
+            answers: answers.filter(|it| it.now.answer.is_some()).count(),
+            files_here,
+            files_missing: files.len().saturating_sub(files_here),
+            latest_change: latest_change(workspace),
+            has_colleagues: others.any(|it| it.own_devices().next().is_some()),
+        }
+    }
+
+    /// Describes the contents, the age of the copy, the missing files, and the next backup.
+    pub fn sentences(&self) -> Vec<String> {
+        let mut sentences = vec![tr!(
+            "welcome-restored-holds",
+            people = tr!("bundles-n-people", n = self.people),
+            reviews = tr!("bundles-n-reviews", n = self.reviews),
+            answers = tr!("bundles-n-answers", n = self.answers),
+            files = tr!("welcome-restored-files", n = self.files_here)
+        )];
+        let latest = self.latest_change.map(local_time::format_minute);
+        sentences.extend(latest.map(|it| tr!("welcome-restored-latest", time = it)));
+        if self.files_missing > 0 {
+            sentences.push(tr!("welcome-restored-missing", n = self.files_missing));
+            sentences.push(if self.has_colleagues {
+                tr!("welcome-restored-missing-sync").to_owned()
+            } else {
+                tr!("welcome-restored-missing-alone").to_owned()
+            });
+        }
+        sentences.push(tr!("welcome-restored-code").to_owned());
+        sentences
+    }
+}
+
+/// Returns the time of the latest answer or event, other than a restore and what this device wrote since.
+fn latest_change(workspace: &Workspace) -> Option<Timestamp> {
+    let cards = workspace.members.values().flat_map(|it| &it.devices);
+    let stand_ins = cards.filter(|it| it.recorder == Some(workspace.device)).map(|it| it.device);
+    let own: Vec<DeviceId> = stand_ins.chain([workspace.device]).collect();
+    let events = workspace
+        .events
+        .iter()
+        .filter(|it| !own.contains(&it.device) && !matches!(it.what.kind, EventKind::Recovered(_)));
+    let lanes = workspace.reviews.values().flat_map(|it| it.lanes.values());
+    let answers = lanes.flat_map(|it| it.answers.values()).map(|it| &it.now);
+    let answers = answers.filter(|it| it.device.is_none_or(|device| !own.contains(&device)));
+    events.map(|it| it.at).chain(answers.map(|it| it.at)).max()
+}

@@ -1,0 +1,231 @@
+//! The pages of the window, with their names.
+
+use super::i18n::tr;
+
+/// A page.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Screen {
+    /// Create or join a workspace, or open the example.
+    #[default]
+    Welcome,
+    /// All workspaces.
+    Home,
+    /// Join with a ticket or file.
+    Join,
+    /// Progress of the review, and the next step.
+    Overview,
+    /// Open a review.
+    NewReview,
+    /// Shipped and imported frameworks.
+    Frameworks,
+    /// Invite members with a ticket.
+    Invite,
+    /// Assignment of questions to people.
+    Assign,
+    /// Answer one's questions.
+    Answer,
+    /// Map of disagreements.
+    Compare,
+    /// Agreed answers.
+    Agree,
+    /// Conflicts between concurrent edits.
+    Conflicts,
+    /// The tier and its reasons.
+    Results,
+    /// Two reviews side by side.
+    History,
+    /// Results of many sites side by side.
+    Sites,
+    /// Targets and gaps.
+    Targets,
+    /// Plan of action.
+    Plan,
+    /// Tabletop exercises.
+    Exercise,
+    /// Reports as files.
+    Report,
+    /// People, devices, network.
+    People,
+    /// Answers from phones during a meeting.
+    Room,
+    /// Appearance, names, folders and networks of this device.
+    Settings,
+}
+
+impl Screen {
+    /// Every page, in the order of the help and the manual page.
+    pub const ALL: [Self; 22] = [
+        Self::Home,
+        Self::Overview,
+        Self::Invite,
+        Self::Assign,
+        Self::Answer,
+        Self::Room,
+        Self::Compare,
+        Self::Agree,
+        Self::Results,
+        Self::History,
+        Self::Sites,
+        Self::Targets,
+        Self::Plan,
+        Self::Exercise,
+        Self::Report,
+        Self::People,
+        Self::Conflicts,
+        Self::NewReview,
+        Self::Frameworks,
+        Self::Join,
+        Self::Welcome,
+        Self::Settings,
+    ];
+
+    /// Returns its name for the navigation and for titles.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Welcome => tr!("command-page-welcome"),
+            Self::Home => tr!("command-page-home"),
+            Self::Join => tr!("command-page-join"),
+            Self::Overview => tr!("command-page-overview"),
+            Self::NewReview => tr!("command-page-new-review"),
+            Self::Frameworks => tr!("command-page-frameworks"),
+            Self::Invite => tr!("command-page-invite"),
+            Self::Assign => tr!("command-page-assign"),
+            Self::Answer => tr!("command-page-answer"),
+            Self::Compare => tr!("command-page-compare"),
+            Self::Agree => tr!("command-page-agree"),
+            Self::Conflicts => tr!("command-page-conflicts"),
+            Self::Results => tr!("command-page-results"),
+            Self::History => tr!("command-page-history"),
+            Self::Sites => tr!("command-page-sites"),
+            Self::Targets => tr!("command-page-targets"),
+            Self::Plan => tr!("command-page-plan"),
+            Self::Exercise => tr!("command-page-exercise"),
+            Self::Report => tr!("command-page-report"),
+            Self::People => tr!("command-page-people"),
+            Self::Room => tr!("command-page-room"),
+            Self::Settings => tr!("command-page-settings"),
+        }
+    }
+
+    /// Returns its name in the settings file, the same in every language and version.
+    pub fn stored_name(self) -> &'static str {
+        // Not translated: it is written to the settings file.
+        match self {
+            Self::Welcome => "Welcome",
+            Self::Home => "Home",
+            Self::Join => "Join",
+            Self::Overview => "Overview",
+            Self::NewReview => "New review",
+            Self::Frameworks => "Frameworks",
+            Self::Invite => "Invite",
+            Self::Assign => "Assign",
+            Self::Answer => "Answer",
+            Self::Compare => "Compare",
+            Self::Agree => "Agree",
+            Self::Conflicts => "Conflicts",
+            Self::Results => "Results",
+            Self::History => "History",
+            Self::Sites => "Sites",
+            Self::Targets => "Targets and gaps",
+            Self::Plan => "Plan of action",
+            Self::Exercise => "Exercises",
+            Self::Report => "Report",
+            Self::People => "People & sync",
+            Self::Room => "Room",
+            Self::Settings => "Settings",
+        }
+    }
+
+    /// Returns the title of the command that opens the page.
+    pub fn go_title(self) -> &'static str {
+        match self {
+            Self::Welcome => tr!("command-go-welcome"),
+            Self::Home => tr!("command-go-home"),
+            Self::Join => tr!("command-go-join"),
+            Self::Overview => tr!("command-go-overview"),
+            Self::NewReview => tr!("command-go-new-review"),
+            Self::Frameworks => tr!("command-go-frameworks"),
+            Self::Invite => tr!("command-go-invite"),
+            Self::Assign => tr!("command-go-assign"),
+            Self::Answer => tr!("command-go-answer"),
+            Self::Compare => tr!("command-go-compare"),
+            Self::Agree => tr!("command-go-agree"),
+            Self::Conflicts => tr!("command-go-conflicts"),
+            Self::Results => tr!("command-go-results"),
+            Self::History => tr!("command-go-history"),
+            Self::Sites => tr!("command-go-sites"),
+            Self::Targets => tr!("command-go-targets"),
+            Self::Plan => tr!("command-go-plan"),
+            Self::Exercise => tr!("command-go-exercise"),
+            Self::Report => tr!("command-go-report"),
+            Self::People => tr!("command-go-people"),
+            Self::Room => tr!("command-go-room"),
+            Self::Settings => tr!("command-go-settings"),
+        }
+    }
+
+    /// Returns synonyms for the search in the palette.
+    pub fn synonyms(self) -> &'static str {
+        match self {
+            Self::Welcome => tr!("command-find-welcome"),
+            Self::Home => tr!("command-find-home"),
+            Self::Join => tr!("command-find-join"),
+            Self::Overview => tr!("command-find-overview"),
+            Self::NewReview => tr!("command-find-new-review"),
+            Self::Frameworks => tr!("command-find-frameworks"),
+            Self::Invite => tr!("command-find-invite"),
+            Self::Assign => tr!("command-find-assign"),
+            Self::Answer => tr!("command-find-answer"),
+            Self::Compare => tr!("command-find-compare"),
+            Self::Agree => tr!("command-find-agree"),
+            Self::Conflicts => tr!("command-find-conflicts"),
+            Self::Results => tr!("command-find-results"),
+            Self::History => tr!("command-find-history"),
+            Self::Sites => tr!("command-find-sites"),
+            Self::Targets => tr!("command-find-targets"),
+            Self::Plan => tr!("command-find-plan"),
+            Self::Exercise => tr!("command-find-exercise"),
+            Self::Report => tr!("command-find-report"),
+            Self::People => tr!("command-find-people"),
+            Self::Room => tr!("command-find-room"),
+            Self::Settings => tr!("command-find-settings"),
+        }
+    }
+
+    /// Returns whether the page has a list that can be filtered by words.
+    pub fn has_filter(self) -> bool {
+        matches!(
+            self,
+            Self::Answer | Self::Compare | Self::Agree | Self::Targets | Self::Plan | Self::People
+        )
+    }
+
+    /// Returns whether the page shows the content of a workspace.
+    pub fn needs_workspace(self) -> bool {
+        match self {
+            Self::Welcome | Self::Home | Self::Join | Self::Frameworks | Self::Settings => false,
+            Self::Overview
+            | Self::NewReview
+            | Self::Invite
+            | Self::Assign
+            | Self::Answer
+            | Self::Compare
+            | Self::Agree
+            | Self::Conflicts
+            | Self::Results
+            | Self::History
+            | Self::Sites
+            | Self::Targets
+            | Self::Plan
+            | Self::Report
+            | Self::Exercise
+            | Self::Room
+            | Self::People => true,
+        }
+    }
+
+    /// Returns whether the sidebar hides the page while it is disabled.
+    pub fn is_hidden_while_disabled(self) -> bool {
+        self == Self::Conflicts
+    }
+}

@@ -1,0 +1,258 @@
+//! Sentences about the sign-off of a review, for the window, the command line and reports.
+
+use muster_model::{
+    framework::Framework,
+    ids::{MemberId, NodeId},
+    signing::{
+        MissingInput, SignOff, SignOffProgress, Signature, SignatureStatus, SignedPart,
+        changes::ReviewChange,
+    },
+    workspace::{Review, Workspace},
+};
+use muster_system::local_time;
+use serde::{Serialize, Serializer};
+
+use crate::text::{i18n::tr, labels, marked_devices};
+
+/// Function that returns the name of a member, as it should be shown.
+pub(crate) type NameOfMember<'a> = &'a dyn Fn(MemberId) -> String;
+
+/// One person's part in a sign-off.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SignOffRow {
+    pub member: MemberId,
+    /// Name of the member.
+    pub name: String,
+    /// Whether the member signed, and whether the signature still matches.
+    pub state: SignOffRowState,
+    /// Description of the state.
+    pub text: String,
+    /// Fingerprint of the signed result; empty without a signature.
+    pub fingerprint: String,
+    /// Note with the signature; may be empty.
+    pub note: String,
+    /// Changes since the signature, a line each.
+    pub changes: Vec<String>,
+}
+
+/// State of one member's signature.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SignOffRowState {
+    /// Asked to sign, and has not signed yet.
+    Asked,
+    /// Signed, and the result is unchanged since.
+    Signed,
+    /// Signed, and the result has changed since.
+    Changed,
+    /// Signed, and this device lacks data to verify the signature.
+    Unchecked,
+    /// Signed, and the signature doesn't match the signed result.
+    Broken,
+}
+
+impl Serialize for SignOffRowState {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.json_name())
+    }
+}
+
+impl SignOffRowState {
+    fn new(signature: &Signature) -> Self {
+        match signature.status {
+            SignatureStatus::Holds if signature.outdated => Self::Changed,
+            SignatureStatus::Holds => Self::Signed,
+            SignatureStatus::Unchecked(_) => Self::Unchecked,
+            SignatureStatus::Broken(_) => Self::Broken,
+        }
+    }
+
+    /// Returns the name of the state in JSON.
+    fn json_name(self) -> &'static str {
+        // Not translated: values for scripts.
+        match self {
+            Self::Asked => "asked",
+            Self::Signed => "signed",
+            Self::Changed => "changed-since",
+            Self::Unchecked => "unchecked",
+            Self::Broken => "broken",
+        }
+    }
+}
+
+/// Describes the progress of a sign-off in one line.
+pub fn describe_progress(sign_off: Option<&SignOff>) -> String {
+    let Some(sign_off) = sign_off else { return tr!("results-signed-none").to_owned() };
+    let since = describe_changes(sign_off);
+    match sign_off.progress() {
+        SignOffProgress::None if sign_off.signatures.is_empty() => {
+            tr!("results-signed-none").to_owned()
+        }
+        SignOffProgress::None => tr!("results-signed-none-holds").to_owned(),
+        SignOffProgress::Waiting { signed: 0, asked } => {
+            tr!("results-signed-waiting", n = asked)
+        }
+        SignOffProgress::Waiting { signed, asked } => {
+            tr!("results-signed-some", n = signed, of = asked) + &since
+        }
+        SignOffProgress::Signed | SignOffProgress::Changed => {
+            let n = sign_off.signatures.iter().filter(|it| it.is_valid()).count();
+            tr!("results-signed-off", n = n) + &since
+        }
+    }
+}
+
+/// Returns a suffix with the number of answers that have changed since the signatures, or of other changes if no answer
+/// has. Empty if nothing has changed.
+fn describe_changes(sign_off: &SignOff) -> String {
+    let changes = sign_off.changes_since_signing();
+    let answers = changes.iter().filter(|it| it.is_answer()).count();
+    if changes.is_empty() {
+        String::new()
+    } else if answers == 0 {
+        format!(" · {}", tr!("results-signed-since-beside", n = changes.len()))
+    } else {
+        format!(" · {}", tr!("results-signed-since", n = answers))
+    }
+}
+
+/// Returns a row for each member: signatures first, then open requests.
+pub fn sign_off_rows(
+    workspace: &Workspace,
+    framework: &Framework,
+    review: &Review,
+    name: NameOfMember<'_>,
+) -> Vec<SignOffRow> {
+    let Some(sign_off) = workspace.sign_offs.get(&review.id) else { return Vec::new() };
+    let describe = |it: &Signature| {
+        let text = describe_signature(sign_off, it, &review.fingerprint, name);
+        match workspace.marks.get(&it.device) {
+            Some(mark) => format!("{text}; {}", marked_devices::describe_origin(mark, name)),
+            None => text,
+        }
+    };
+    let mut out: Vec<SignOffRow> = sign_off
+        .signatures
+        .iter()
+        .map(|it| SignOffRow {
+            member: it.by,
+            name: name(it.by),
+            state: SignOffRowState::new(it),
+            text: describe(it),
+            fingerprint: it.fingerprint.clone(),
+            note: it.note.clone(),
+            changes: list_changes(framework, &it.changes, name),
+        })
+        .collect();
+    let pending = sign_off.asked.iter().filter(|(it, _)| sign_off.signature_of(**it).is_none());
+    out.extend(pending.map(|(member, asked)| SignOffRow {
+        member: *member,
+        name: name(*member),
+        state: SignOffRowState::Asked,
+        text: tr!(
+            "results-signed-asked-by",
+            name = name(asked.by),
+            day = labels::format_day(local_time::local_day(asked.at)),
+        ),
+        fingerprint: String::new(),
+        note: String::new(),
+        changes: Vec::new(),
+    }));
+    out
+}
+
+fn describe_signature(
+    sign_off: &SignOff,
+    signature: &Signature,
+    fingerprint: &str,
+    name: NameOfMember<'_>,
+) -> String {
+    let at = labels::format_moment(signature.at);
+    let signed = if sign_off.asked.contains_key(&signature.by) {
+        tr!("results-signed-at", at = at)
+    } else {
+        tr!("results-signed-at-unasked", at = at)
+    };
+    match signature.status {
+        SignatureStatus::Holds
+            if signature.changes.is_empty() && signature.fingerprint == fingerprint =>
+        {
+            tr!("results-signed-same", signed = signed)
+        }
+        SignatureStatus::Holds if signature.changes.is_empty() => {
+            tr!("results-signed-back", signed = signed)
+        }
+        SignatureStatus::Holds => match signature.changed_answers() {
+            0 => tr!("results-signed-beside", signed = signed),
+            n => tr!("results-signed-changed", signed = signed, n = n),
+        },
+        SignatureStatus::Unchecked(missing) => {
+            tr!("results-signed-unchecked", signed = signed, lack = missing_data(missing))
+        }
+        SignatureStatus::Broken(place) => {
+            tr!("results-signed-broken", signed = signed, place = describe_mismatch(place, name))
+        }
+    }
+}
+
+/// Returns the differences, one line each.
+pub fn list_changes(
+    framework: &Framework,
+    changes: &[ReviewChange],
+    name: NameOfMember<'_>,
+) -> Vec<String> {
+    changes.iter().map(|it| describe_change(framework, it, name)).collect()
+}
+
+fn describe_change(framework: &Framework, change: &ReviewChange, name: NameOfMember<'_>) -> String {
+    match change {
+        ReviewChange::Answer { question, member } => {
+            let place = short_node_title(framework, question);
+            tr!("results-change-answer", place = place, name = name(*member))
+        }
+        ReviewChange::Agreed(question) => {
+            tr!("results-change-agreed", place = short_node_title(framework, question))
+        }
+        ReviewChange::Target(node) => {
+            tr!("results-change-target", place = short_node_title(framework, node))
+        }
+        ReviewChange::Fact(id) => tr!("results-change-fact", fact = id.to_string()),
+        ReviewChange::Baselines => tr!("results-change-baselines").to_owned(),
+        ReviewChange::Person(member) => tr!("results-change-person", name = name(*member)),
+        ReviewChange::Assigned(question) => {
+            tr!("results-change-assigned", place = short_node_title(framework, question))
+        }
+        ReviewChange::Day(day) => tr!("results-change-day", day = labels::format_day(*day)),
+    }
+}
+
+/// Returns the short name of a question, or the title of a dimension.
+pub(crate) fn short_node_title(framework: &Framework, id: &NodeId) -> String {
+    let Some(node) = framework.node(id) else { return id.to_string() };
+    let title = framework.localized(&node.text);
+    if !node.is_question() && !title.is_empty() {
+        title.to_owned()
+    } else if node.reference.is_empty() {
+        node.id.to_string()
+    } else {
+        node.reference.clone()
+    }
+}
+
+/// Describes the part of the signed data that is missing on this device.
+pub fn missing_data(missing: MissingInput) -> &'static str {
+    match missing {
+        MissingInput::Changes => tr!("results-lack-changes"),
+        MissingInput::Key => tr!("results-lack-key"),
+        MissingInput::Framework => tr!("results-lack-framework"),
+    }
+}
+
+/// Describes the part of the result that differs from the signed one.
+pub fn describe_mismatch(place: SignedPart, name: NameOfMember<'_>) -> String {
+    match place {
+        SignedPart::Lane(member) => tr!("results-pin-lane", name = name(member)),
+        SignedPart::Inputs => tr!("results-pin-inputs").to_owned(),
+        SignedPart::Result => tr!("results-pin-result").to_owned(),
+        SignedPart::Tier => tr!("results-pin-tier").to_owned(),
+    }
+}

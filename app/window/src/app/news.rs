@@ -1,0 +1,28 @@
+//! Messages about changes by others, such as the reveal and the end of a review, and own changes that came too late to
+//! count.
+
+use muster_model::ids::WorkspaceId;
+use muster_sync::node::state::NodeState;
+use muster_view::text::{late, news};
+
+/// Most sentences shown at once. The other events are listed under Messages.
+const MAX_LISTED: usize = 3;
+
+/// Returns sentences about the differences between two states of the node, at most [`MAX_LISTED`] for each workspace.
+///
+/// They report the user's changes that turned out to be too late, new events caused by other members, and results or
+/// admissions of members that changes by others have overturned.
+pub(super) fn news_since(before: &NodeState, after: &NodeState) -> Vec<(WorkspaceId, String)> {
+    let mut listed = Vec::new();
+    for (id, new) in &after.workspaces {
+        let Some(old) = before.workspaces.get(id) else { continue };
+        let (old, new) = (&old.workspace, &new.workspace);
+        let mut sentences = Vec::new();
+        sentences.extend(late::describe_new_late(old, new));
+        sentences.extend(news::describe_new_events(old, new));
+        sentences.extend(news::describe_side_effects(old, new));
+        let skipped = sentences.len().saturating_sub(MAX_LISTED);
+        listed.extend(sentences.into_iter().skip(skipped).map(|it| (*id, it)));
+    }
+    listed
+}

@@ -1,0 +1,263 @@
+//! Performs the effects of the pages and the commands of the window.
+
+use muster_model::intent::EditPlan;
+use muster_model::{edit::Edit, ids::WorkspaceId};
+use muster_sync::node::command::{NetworkMode, NodeCommand};
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use super::App;
+use crate::{
+    command::{Effect, WindowCommand},
+    pages::{files, targets::data::describe_new_baselines},
+    state::{Overlay, requests::RequestPurpose, toasts::ToastKind, undo::UndoDirection},
+    theme::{Appearance, Contrast},
+    widgets::{filter, palette::PaletteInput},
+};
+
+/// Longest wait of a “Sync now”, in milliseconds.
+const SYNC_TIMEOUT_MS: u64 = 20_000;
+
+impl App {
+    pub(super) fn perform(&mut self, ctx: &egui::Context, effect: Effect) {
+        let now = ctx.input(|it| it.time);
+        match effect {
+            Effect::Edit(edit) => self.edit(edit, now),
+            Effect::Commit(plan) => self.commit(plan, now),
+            Effect::CallNode(command, purpose) => self.call_node(command, purpose),
+            Effect::Run(command) => self.run(ctx, command, now),
+            Effect::Go(screen) => self.state.go(screen),
+            Effect::Open(workspace) => self.state.open(workspace),
+            Effect::ShowReview(review) => {
+                self.state.review = Some(review);
+                self.state.question = None;
+            }
+            Effect::SetFullScreen(on) => self.state.full_screen = on,
+            Effect::ShowQuestion(question) => self.state.question = question,
+            Effect::SetMode(mode) => self.set_mode(mode, now),
+            Effect::UseRelay(relay) => {
+                if let Some(workspace) = self.state.workspace {
+                    let relay = Some(relay);
+                    self.call_node(
+                        NodeCommand::SetRelay { workspace, relay },
+                        RequestPurpose::Network,
+                    );
+                }
+            }
+            Effect::ConfirmPublicRelays => {
+                self.state.settings.public_relays_known = true;
+                self.save_settings();
+            }
+            Effect::OpenRelayDialog => self.state.overlay = Overlay::OwnRelay,
+            Effect::Copy(text, what) => {
+                ctx.copy_text(text);
+                self.state.toasts.show(ToastKind::Done, &tr!("shell-copied", what = what), "", now);
+            }
+            Effect::ShowMessage(kind, headline, remedy) => {
+                self.state.toasts.show(kind, &headline, &remedy, now);
+            }
+            Effect::ShowSavedFile(path, headline, remedy) => {
+                self.state.toasts.show_saved_file(path, &headline, &remedy, now);
+            }
+            Effect::OpenFile(path) => self.file_launches.push(files::launch_file(ctx, path)),
+            Effect::ShowInFolder(path) => self.file_launches.push(files::show_in_folder(ctx, path)),
+            Effect::CloseToast(id) => self.state.toasts.close(id),
+            Effect::CloseOverlay => self.state.overlay = Overlay::None,
+            Effect::RememberNames { me, device } => {
+                self.state.settings.me = me;
+                self.state.settings.device = device;
+                self.save_settings();
+            }
+            Effect::ChangeSetting(change) => {
+                self.state.settings.change(change);
+                self.save_settings();
+                // If the language changed, framework texts are translated at the start of the next frame.
+                ctx.request_repaint();
+            }
+            Effect::OpenExample => self.create_example(),
+            Effect::ExportAssessment(request) => {
+                self.state.requests.mark_waiting(&RequestPurpose::FinalExport);
+                self.bridge.export_assessment(request);
+            }
+            Effect::ClearResult(purpose) => self.state.requests.clear(&purpose),
+        }
+    }
+
+    pub(super) fn call_node(&mut self, command: NodeCommand, purpose: RequestPurpose) {
+        self.state.requests.mark_waiting(&purpose);
+        self.bridge.send(command, purpose);
+    }
+
+    /// Makes a change that the user can undo.
+    pub(super) fn edit(&mut self, edit: Edit, now: f64) {
+        let Some(workspace) = self.state.workspace(&self.node_state) else { return };
+        if let Some(edit) = self.drafts.clock.admit(workspace, edit, self.bridge.now()) {
+            self.commit(EditPlan::unchecked(vec![edit]), now);
+        }
+    }
+
+    /// Writes a plan as one step that the user can undo.
+    pub(super) fn commit(&mut self, plan: EditPlan, now: f64) {
+        if let Some(reason) = self.state.read_only.clone() {
+            self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
+            return;
+        }
+        self.state.toasts.close_replaceable();
+        let Some(workspace) = self.state.workspace(&self.node_state) else { return };
+        let undo = self.state.undo.inverse(workspace, plan.edits());
+        let baseline_change =
+            plan.edits().iter().find_map(|it| describe_new_baselines(workspace, it));
+        let id = workspace.id;
+        self.send_plan(id, plan, RequestPurpose::Edit { undo });
+        if let Some(sentence) = baseline_change {
+            self.state.toasts.show_undoable(tr!("shell-asked-changed"), &sentence, now);
+        }
+    }
+
+    /// Sends `plan` to the node, as a new change or to undo or repeat one.
+    pub(super) fn send_plan(
+        &mut self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+        purpose: RequestPurpose,
+    ) {
+        self.state.undo.note_sent(workspace, plan.edits());
+        self.call_node(NodeCommand::Commit { workspace, plan }, purpose);
+    }
+
+    /// Sets the network mode, or opens the dialog that has to come first.
+    fn set_mode(&mut self, mode: NetworkMode, now: f64) {
+        if let Some(reason) = self.state.read_only.clone() {
+            self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
+            return;
+        }
+        let has_relay =
+            self.state.synced_workspace(&self.node_state).is_some_and(|it| it.sync.relay.is_some());
+        if mode == NetworkMode::Relay && !has_relay {
+            self.state.overlay = Overlay::OwnRelay;
+        } else if mode == NetworkMode::Public && !self.state.settings.public_relays_known {
+            self.state.overlay = Overlay::PublicRelays;
+        } else if let Some(workspace) = self.state.workspace {
+            self.call_node(NodeCommand::SetMode { workspace, mode }, RequestPurpose::Network);
+        }
+    }
+
+    /// Opens the example workspace, and creates it if there is none.
+    fn create_example(&mut self) {
+        let existing = self
+            .node_state
+            .workspaces
+            .values()
+            .find(|it| muster_demo::is_example(&it.workspace.name));
+        if let Some(existing) = existing {
+            self.state.open(existing.workspace.id);
+            return;
+        }
+        self.state.requests.mark_waiting(&RequestPurpose::Example);
+        self.bridge.create_example();
+    }
+
+    /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.
+    fn run(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
+        let is_on_answer = self.state.screen == Screen::Answer;
+        if is_on_answer && command == WindowCommand::Undo && self.drafts.answer.undo_unsaved() {
+            return;
+        }
+        let is_postponed = if command == WindowCommand::Undo {
+            self.state.undo.postpone_if_saving(UndoDirection::Undo)
+        } else if command == WindowCommand::Redo {
+            self.state.undo.postpone_if_saving(UndoDirection::Redo)
+        } else {
+            false
+        };
+        if !is_postponed {
+            self.run_now(ctx, command, now);
+        }
+    }
+
+    /// Runs `command`, or shows a message if it is disabled.
+    pub(super) fn run_now(&mut self, ctx: &egui::Context, command: WindowCommand, now: f64) {
+        if let Some(reason) = command.why_not(&self.state, &self.node_state) {
+            let title = command.label().title;
+            self.state.toasts.show(
+                ToastKind::Warning,
+                &tr!("shell-not-now", what = title),
+                reason,
+                now,
+            );
+            return;
+        }
+        match command {
+            WindowCommand::Go(screen) => self.state.go(screen),
+            WindowCommand::Palette => {
+                self.palette_input = PaletteInput::default();
+                self.toggle(Overlay::Palette);
+            }
+            WindowCommand::Find if self.state.screen.has_filter() => {
+                self.state.overlay = Overlay::None;
+                ctx.memory_mut(|it| it.request_focus(filter::id()));
+            }
+            WindowCommand::Find => self.run_now(ctx, WindowCommand::Palette, now),
+            WindowCommand::Help => self.toggle(Overlay::Help),
+            WindowCommand::Messages => {
+                self.toggle(Overlay::Messages);
+                self.state.toasts.mark_read();
+            }
+            WindowCommand::Details => self.state.details = !self.state.details,
+            WindowCommand::Undo => self.undo(now),
+            WindowCommand::Redo => self.redo(now),
+            WindowCommand::SyncNow => self.sync_now(),
+            WindowCommand::NetworkOff => self.set_mode(NetworkMode::Off, now),
+            WindowCommand::NetworkLan => self.set_mode(NetworkMode::Lan, now),
+            WindowCommand::NetworkRelay => self.state.overlay = Overlay::OwnRelay,
+            WindowCommand::NetworkPublic => self.set_mode(NetworkMode::Public, now),
+            WindowCommand::Larger => self.zoom(1),
+            WindowCommand::Smaller => self.zoom(-1),
+            WindowCommand::NormalSize => self.zoom(0),
+            WindowCommand::FollowSystem => self.set_appearance(Appearance::System),
+            WindowCommand::Light => self.set_appearance(Appearance::Light),
+            WindowCommand::Dark => self.set_appearance(Appearance::Dark),
+            WindowCommand::Contrast => {
+                let contrast = &mut self.state.settings.contrast;
+                *contrast = match contrast {
+                    Contrast::High => Contrast::Normal,
+                    Contrast::Normal => Contrast::High,
+                };
+                self.state.overlay = Overlay::None;
+                self.save_settings();
+            }
+            WindowCommand::Verify => self.verify(),
+            WindowCommand::Quit => ctx.send_viewport_cmd(egui::ViewportCommand::Close),
+        }
+    }
+
+    fn toggle(&mut self, overlay: Overlay) {
+        let shown = &mut self.state.overlay;
+        *shown = if *shown == overlay { Overlay::None } else { overlay };
+    }
+
+    fn sync_now(&mut self) {
+        self.state.overlay = Overlay::None;
+        if let Some(workspace) = self.state.workspace {
+            let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: SYNC_TIMEOUT_MS };
+            self.call_node(command, RequestPurpose::Sync);
+        }
+    }
+
+    fn verify(&mut self) {
+        self.state.overlay = Overlay::None;
+        if let Some(workspace) = self.state.workspace {
+            self.call_node(NodeCommand::Verify { workspace }, RequestPurpose::Verify);
+        }
+    }
+
+    fn zoom(&mut self, steps: i16) {
+        self.state.settings.zoom_by(steps);
+        self.save_settings();
+    }
+
+    fn set_appearance(&mut self, appearance: Appearance) {
+        self.state.settings.appearance = appearance;
+        self.state.overlay = Overlay::None;
+        self.save_settings();
+    }
+}

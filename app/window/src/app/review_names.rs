@@ -1,0 +1,60 @@
+//! Gives the pages of a signed or closed review the names that members have in it.
+
+use std::sync::Arc;
+
+use muster_model::ids::ReviewId;
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+
+use crate::state::WindowState;
+
+/// Keeps the last result, so that the pages' caches stay valid between frames.
+#[derive(Debug, Default)]
+pub(super) struct ReviewNames {
+    last: Option<RenamedState>,
+}
+
+/// A state of the node, and the same with the names of a review.
+#[derive(Debug)]
+struct RenamedState {
+    review: ReviewId,
+    original: Arc<NodeState>,
+    renamed: Arc<NodeState>,
+}
+
+impl ReviewNames {
+    /// Returns the state to draw. Pages about the workspace or the plan have current names.
+    pub(super) fn apply(
+        &mut self,
+        original: &Arc<NodeState>,
+        state: &WindowState,
+    ) -> Arc<NodeState> {
+        let shows_review = matches!(
+            state.screen,
+            Screen::Overview
+                | Screen::Answer
+                | Screen::Assign
+                | Screen::Compare
+                | Screen::Agree
+                | Screen::Results
+                | Screen::Targets
+        );
+        let review = state.review(original).filter(|it| shows_review && it.fixed_names.is_some());
+        let (Some(review), Some(synced)) = (review, state.synced_workspace(original)) else {
+            return Arc::clone(original);
+        };
+        self.last.take_if(|it| it.review != review.id || !Arc::ptr_eq(&it.original, original));
+        let last = self.last.get_or_insert_with(|| {
+            let mut renamed = NodeState::clone(original);
+            renamed
+                .workspaces
+                .insert(synced.workspace.id, Arc::clone(synced).with_names_of(review));
+            RenamedState {
+                review: review.id,
+                original: Arc::clone(original),
+                renamed: Arc::new(renamed),
+            }
+        });
+        Arc::clone(&last.renamed)
+    }
+}

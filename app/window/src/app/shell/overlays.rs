@@ -1,0 +1,217 @@
+//! Overlays above the page. Those drawn here are the help behind `?`, the messages of this session, and the recovery
+//! code; the palette and the dialogs about relays are in modules of their own.
+
+use egui::{ScrollArea, Ui};
+use muster_model::ids::WorkspaceId;
+use muster_sync::identity::RecoverySecret;
+use muster_view::text::{help, i18n::tr, news};
+
+use super::{guide, network, search};
+use crate::{
+    command::{Effect, WindowCommand},
+    pages::{PageContext, files, timeline},
+    state::{
+        Overlay,
+        requests::RequestPurpose,
+        toasts::{ToastKind, ToastMessage, ToastOffer},
+    },
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        layout,
+        palette::PaletteInput,
+        table, text,
+    },
+};
+
+/// Most events of the workspace listed under Messages.
+const MAX_EVENTS: usize = 20;
+
+/// Draws the overlay, if there is one.
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
+    if let Some((workspace, code)) = cx.state.requests.recovery_code.result().cloned() {
+        draw_recovery_code(ui, cx, workspace, &code);
+        return;
+    }
+    match cx.state.overlay {
+        Overlay::None => cx.drafts.guide = None,
+        Overlay::Palette => search::ui(ui, cx, palette_input),
+        Overlay::Help => draw_help(ui, cx),
+        Overlay::Messages => draw_messages(ui, cx),
+        Overlay::OwnRelay => network::draw_own_relay_dialog(ui, cx),
+        Overlay::PublicRelays => network::draw_public_relays_dialog(ui, cx),
+    }
+}
+
+/// Shows the recovery code. It isn't stored, so it can't be shown again.
+///
+/// Only its confirmation button closes it. Enter is ignored, because it may be meant for the previous form.
+fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: WorkspaceId, code: &str) {
+    report_saved_code(cx);
+    let result = dialog::show(ui, tr!("shell-recovery-dialog"), 520.0, |ui| {
+        dialog::head(ui, tr!("shell-recovery-title"), tr!("shell-recovery-about"));
+        layout::card(ui, |ui| {
+            text::big_code(ui, code);
+        });
+        dialog::buttons(ui, |ui| {
+            let done = Button::primary(tr!("shell-recovery-done")).ignores_enter().ui(ui).clicked();
+            if Button::secondary(tr!("shell-recovery-save")).icon(icon::SAVE).ui(ui).clicked() {
+                // Not translated: the name of a file.
+                let name = "muster-recovery-code.txt";
+                let synced = cx.node_state.workspaces.get(&workspace);
+                let text =
+                    RecoverySecret::file_text(code, synced.map_or("", |it| &it.workspace.name))
+                        .into_bytes();
+                cx.drafts.recovery_file = Some(files::save_bytes(ui.ctx(), name, text));
+            }
+            if Button::secondary(tr!("shell-copy")).icon(icon::COPY).ui(ui).clicked() {
+                cx.effects.push(Effect::Copy(code.to_owned(), tr!("shell-recovery-dialog")));
+            }
+            done.then_some(())
+        })
+    });
+    // Escape and a click beside the dialog don't close it.
+    if result == DialogResult::With(()) {
+        cx.effects.push(Effect::ClearResult(RequestPurpose::Create));
+    }
+}
+
+/// Shows a message once the recovery code is saved to a file, or if that failed.
+fn report_saved_code(cx: &mut PageContext<'_>) {
+    let pending = &mut cx.drafts.recovery_file;
+    let Some(result) = pending.as_ref().and_then(files::BackgroundTask::result) else { return };
+    *pending = None;
+    match result {
+        None => {}
+        Some(Ok(path)) => {
+            let headline = tr!("shell-recovery-saved", path = path.display().to_string());
+            let remedy = tr!("shell-recovery-saved-means").to_owned();
+            cx.effects.push(Effect::ShowSavedFile(path, headline, remedy));
+        }
+        Some(Err(sentence)) => {
+            cx.effects.push(Effect::ShowMessage(ToastKind::Error, sentence, String::new()));
+        }
+    }
+}
+
+/// Draws help about the current page: the guides, its purpose, its keys, and the keys that work on every page.
+fn draw_help(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    if let Some(open) = cx.drafts.guide {
+        let height = list_height(ui, 560.0);
+        return guide::draw_guide(ui, cx, open, height);
+    }
+    let shortcuts: Vec<(String, &str)> = WindowCommand::all()
+        .into_iter()
+        .filter_map(|it| Some((it.label().keys?.text(), it.label().title)))
+        .collect();
+    let global_keys: Vec<(&str, &str)> =
+        shortcuts.iter().map(|(key, title)| (key.as_str(), *title)).collect();
+    let screen = cx.state.screen;
+    let help = help::page_help(screen);
+    let result = dialog::show(ui, tr!("shell-keys-dialog"), 720.0, |ui| {
+        dialog::head(ui, &tr!("shell-keys-title", page = screen.title()), help.about);
+        let page_keys_title = tr!("shell-keys-on", page = screen.title());
+        let list_height = list_height(ui, 560.0);
+        ScrollArea::vertical()
+            .max_height(list_height)
+            .min_scrolled_height(list_height)
+            .auto_shrink([false, true])
+            .show(ui, |ui| {
+                guide::draw_list(ui, &mut cx.drafts.guide);
+                let half = ui.available_width() / 2.0;
+                table::cells(ui, &[half, half], |ui, column| match column {
+                    0 if help.keys.is_empty() => {
+                        text::caption(ui, &page_keys_title);
+                        text::body(ui, tr!("shell-keys-none"));
+                        text::small(ui, tr!("shell-keys-tab"));
+                    }
+                    0 => draw_key_list(ui, &page_keys_title, &help.keys),
+                    _ => draw_key_list(ui, tr!("shell-keys-anywhere"), &global_keys),
+                });
+            });
+        text::small(ui, tr!("shell-keys-more"));
+        dialog::buttons(ui, |ui| {
+            Button::secondary(tr!("shell-close")).ui(ui).clicked().then_some(())
+        })
+    });
+    if result != DialogResult::Open {
+        cx.effects.push(Effect::CloseOverlay);
+    }
+}
+
+/// Returns the height of a list in a dialog: at most `max`, less in a window of little height.
+fn list_height(ui: &Ui, max: f32) -> f32 {
+    (ui.ctx().content_rect().height() - 220.0).clamp(120.0, max)
+}
+
+/// Width of the column with keys; their titles follow.
+const KEY_COLUMN_WIDTH: f32 = 104.0;
+
+fn draw_key_list(ui: &mut Ui, title: &str, keys: &[(&str, &str)]) {
+    ui.spacing_mut().interact_size.y = 22.0;
+    ui.spacing_mut().item_spacing.y = theme::S;
+    text::caption(ui, title);
+    for (key, title) in keys {
+        ui.horizontal(|ui| {
+            let titles_left = ui.cursor().left() + KEY_COLUMN_WIDTH;
+            text::key_hint(ui, key);
+            ui.add_space((titles_left - ui.cursor().left()).max(0.0));
+            text::body(ui, title);
+        });
+    }
+}
+
+fn draw_message(ui: &mut Ui, mark: icon::Icon, ink: egui::Color32, message: &ToastMessage) {
+    ui.horizontal_top(|ui| {
+        text::icon_in(ui, mark, 16.0, ink);
+        ui.vertical(|ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            text::body(ui, &message.headline);
+            if !message.remedy.is_empty() {
+                text::small(ui, &message.remedy);
+            }
+        });
+    });
+}
+
+/// Draws the messages of this session, newest first, and recent events of the workspace.
+fn draw_messages(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let result = dialog::show(ui, tr!("shell-bell"), 480.0, |ui| {
+        dialog::head(ui, tr!("shell-bell"), tr!("shell-bell-about"));
+        let list_height = list_height(ui, 420.0);
+        ScrollArea::vertical().max_height(list_height).min_scrolled_height(list_height).show(
+            ui,
+            |ui| {
+                let colors = theme::colors(ui);
+                for message in cx.state.toasts.all() {
+                    let (mark, ink) = match message.kind {
+                        ToastKind::Done => (icon::CIRCLE_CHECK, colors.accent),
+                        ToastKind::Warning => (icon::TRIANGLE_ALERT, colors.warn.ink),
+                        ToastKind::Error => (icon::CIRCLE_ALERT, colors.bad.ink),
+                    };
+                    draw_message(ui, mark, ink, message);
+                    if let ToastOffer::File(path) = &message.offer {
+                        files::draw_saved_file_actions(ui, cx.effects, path);
+                    }
+                    layout::rule(ui);
+                }
+                if cx.state.toasts.all().next().is_none() {
+                    text::muted(ui, tr!("shell-bell-empty"));
+                }
+                let events = cx.workspace().map(|it| it.events.as_slice()).unwrap_or_default();
+                if events.iter().any(news::is_news) {
+                    ui.add_space(theme::M);
+                    text::heading(ui, tr!("shell-bell-workspace"));
+                    timeline::ui(ui, events.iter().filter(|it| news::is_news(it)), MAX_EVENTS);
+                }
+            },
+        );
+        dialog::buttons(ui, |ui| {
+            Button::secondary(tr!("shell-close")).ui(ui).clicked().then_some(())
+        })
+    });
+    if result != DialogResult::Open {
+        cx.effects.push(Effect::CloseOverlay);
+    }
+}

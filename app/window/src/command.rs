@@ -1,0 +1,410 @@
+//! Commands of the window. The command palette, shortcuts, tooltips and the list of keys are made from them.
+//!
+//! Pages push an [`Effect`], and `app` performs it.
+
+mod keys;
+pub mod screen;
+
+use std::path::PathBuf;
+
+use muster_model::intent::EditPlan;
+use muster_model::{
+    edit::Edit,
+    ids::{NodeId, ReviewId, WorkspaceId},
+};
+use muster_sync::node::{
+    command::{NetworkMode, NodeCommand, Relay},
+    state::NodeState,
+};
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use crate::{
+    bridge::FinalExportRequest,
+    state::{
+        WindowState,
+        requests::RequestPurpose,
+        settings::{MAX_TEXT_PERCENT, MIN_TEXT_PERCENT, SettingChange},
+        toasts::ToastKind,
+        undo::UndoDirection,
+    },
+    theme::{
+        Appearance, Contrast,
+        icon::{self, Icon},
+    },
+};
+
+pub use keys::{KeyShortcut, ShortcutKey};
+pub use screen::ScreenGroup;
+
+/// An action that the user requested with a click, a key or the palette.
+#[derive(Debug)]
+pub enum Effect {
+    /// Changes the workspace shown.
+    Edit(Edit),
+    /// Writes a plan to the workspace shown.
+    Commit(EditPlan),
+    /// Sends any other command to the node. [`RequestResults`](crate::state::requests::RequestResults) gets the
+    /// reply.
+    CallNode(NodeCommand, RequestPurpose),
+    /// Runs a command of the window.
+    Run(WindowCommand),
+    /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the page is disabled.
+    Go(Screen),
+    /// Opens a workspace.
+    Open(WorkspaceId),
+    /// Shows another review of the workspace.
+    ShowReview(ReviewId),
+    /// Switches the full screen, with large letters for a projector, on or off.
+    SetFullScreen(bool),
+    /// Shows a question on the pages that show one question at a time.
+    ShowQuestion(Option<NodeId>),
+    /// Sets the network mode of the workspace shown. A dialog comes first if the mode needs an address or a
+    /// confirmation.
+    SetMode(NetworkMode),
+    /// Sets the user's own relay for the workspace shown.
+    UseRelay(Relay),
+    /// Remembers that the user has read what public relays learn.
+    ConfirmPublicRelays,
+    /// Opens the dialog for the user's own relay.
+    OpenRelayDialog,
+    /// Copies a text to the clipboard. The second value describes it in the message that follows.
+    Copy(String, &'static str),
+    /// Shows a message with a headline and a remedy.
+    ShowMessage(ToastKind, String, String),
+    /// Shows a message with a headline and a remedy about the file that was saved at this path, and offers to open it.
+    ShowSavedFile(PathBuf, String, String),
+    /// Opens a file in the program that the desktop uses for it.
+    OpenFile(PathBuf),
+    /// Shows a file in the file manager.
+    ShowInFolder(PathBuf),
+    /// Closes the message with this number.
+    CloseToast(u64),
+    /// Closes the overlay above the page.
+    CloseOverlay,
+    /// Remembers the names of this person and device, to suggest them for the next workspace.
+    RememberNames {
+        /// The person.
+        me: String,
+        /// The device.
+        device: String,
+    },
+    /// Changes a setting of this device.
+    ChangeSetting(SettingChange),
+    /// Opens the example workspace, and creates it if there is none.
+    OpenExample,
+    /// Exports an assessment before it is destroyed.
+    ExportAssessment(FinalExportRequest),
+    /// Removes the result of a request from [`RequestResults`](crate::state::requests::RequestResults).
+    ClearResult(RequestPurpose),
+}
+
+/// Effects of one frame, in order.
+pub type Effects = Vec<Effect>;
+
+/// A command of the window, as listed in the palette.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WindowCommand {
+    /// Goes to a page.
+    Go(Screen),
+    /// Opens or closes the palette.
+    Palette,
+    /// Goes to the filter of the list shown. On a page without one, opens the palette.
+    Find,
+    /// Opens or closes the help about the page and its keys.
+    Help,
+    /// Opens or closes the messages of this session.
+    Messages,
+    /// Opens or closes the details panel.
+    Details,
+    /// Undoes the user's last change.
+    Undo,
+    /// Repeats the change that was undone last.
+    Redo,
+    /// Exchanges changes with all members that can be reached.
+    SyncNow,
+    /// Switches the network off for this workspace.
+    NetworkOff,
+    /// Exchanges changes of this workspace within the local network.
+    NetworkLan,
+    /// Opens the dialog for the user's own relay.
+    NetworkRelay,
+    /// Exchanges changes of this workspace through public relays.
+    NetworkPublic,
+    /// Enlarges the text.
+    Larger,
+    /// Reduces the text.
+    Smaller,
+    /// Restores the normal size of the text.
+    NormalSize,
+    /// Uses the light or dark theme, as the system does.
+    FollowSystem,
+    /// Uses the light theme.
+    Light,
+    /// Uses the dark theme.
+    Dark,
+    /// Switches high contrast on or off.
+    Contrast,
+    /// Verifies every signature of the workspace again.
+    Verify,
+    /// Closes the window.
+    Quit,
+}
+
+/// Title, icon and keys of a command.
+#[derive(Debug, Clone, Copy)]
+pub struct CommandLabel {
+    /// Title: a verb with its object.
+    pub title: &'static str,
+    pub icon: Icon,
+    /// Keys, if any.
+    pub keys: Option<KeyShortcut>,
+}
+
+impl CommandLabel {
+    /// Returns the name of the keyboard shortcut, such as `Ctrl+Shift+Z`; empty if there is none.
+    pub fn shortcut(&self) -> String {
+        self.keys.map(KeyShortcut::text).unwrap_or_default()
+    }
+}
+
+impl WindowCommand {
+    /// Every command, in the order of the palette.
+    pub fn all() -> Vec<Self> {
+        let mut all: Vec<Self> = Screen::ALL.into_iter().map(Self::Go).collect();
+        all.extend([
+            Self::Undo,
+            Self::Redo,
+            Self::SyncNow,
+            Self::NetworkLan,
+            Self::NetworkRelay,
+            Self::NetworkPublic,
+            Self::NetworkOff,
+            Self::Details,
+            Self::Messages,
+            Self::Palette,
+            Self::Find,
+            Self::Help,
+            Self::Larger,
+            Self::Smaller,
+            Self::NormalSize,
+            Self::FollowSystem,
+            Self::Light,
+            Self::Dark,
+            Self::Contrast,
+            Self::Verify,
+            Self::Quit,
+        ]);
+        all
+    }
+
+    /// Returns the name of the page it opens; empty if it opens none.
+    pub fn page(self) -> &'static str {
+        if let Self::Go(screen) = self { screen.title() } else { "" }
+    }
+
+    /// Returns synonyms for the search in the palette.
+    pub fn synonyms(self) -> &'static str {
+        match self {
+            Self::Go(screen) => screen.synonyms(),
+            Self::Palette => "",
+            Self::Find => tr!("command-find-do-find"),
+            Self::Help => tr!("command-find-do-keys"),
+            Self::Messages => tr!("command-find-do-bell"),
+            Self::Details => tr!("command-find-do-details"),
+            Self::Undo => tr!("command-find-do-undo"),
+            Self::Redo => tr!("command-find-do-redo"),
+            Self::SyncNow => tr!("command-find-do-sync-now"),
+            Self::NetworkOff => tr!("command-find-do-network-off"),
+            Self::NetworkLan => tr!("command-find-do-network-lan"),
+            Self::NetworkRelay => tr!("command-find-do-network-relay"),
+            Self::NetworkPublic => tr!("command-find-do-network-public"),
+            Self::Larger => tr!("command-find-do-larger"),
+            Self::Smaller => tr!("command-find-do-smaller"),
+            Self::NormalSize => tr!("command-find-do-normal-size"),
+            Self::FollowSystem => tr!("command-find-do-follow-system"),
+            Self::Light => tr!("command-find-do-light"),
+            Self::Dark => tr!("command-find-do-dark"),
+            Self::Contrast => tr!("command-find-do-contrast"),
+            Self::Verify => tr!("command-find-do-verify"),
+            Self::Quit => tr!("command-find-do-quit"),
+        }
+    }
+
+    /// Returns title, icon and keys.
+    pub fn label(self) -> CommandLabel {
+        let (title, icon) = match self {
+            Self::Go(screen) => (screen.go_title(), screen::icon(screen)),
+            Self::Palette => (tr!("command-do-palette"), icon::COMMAND),
+            Self::Find => (tr!("command-do-find"), icon::SEARCH),
+            Self::Help => (tr!("command-do-keys"), icon::CIRCLE_HELP),
+            Self::Messages => (tr!("command-do-bell"), icon::BELL),
+            Self::Details => (tr!("command-do-details"), icon::PANEL_RIGHT),
+            Self::Undo => (tr!("command-do-undo"), icon::UNDO_2),
+            Self::Redo => (tr!("command-do-redo"), icon::REDO_2),
+            Self::SyncNow => (tr!("command-do-sync-now"), icon::REFRESH_CW),
+            Self::NetworkOff => (tr!("command-do-network-off"), icon::WIFI_OFF),
+            Self::NetworkLan => (tr!("command-do-network-lan"), icon::WIFI),
+            Self::NetworkRelay => (tr!("command-do-network-relay"), icon::NETWORK),
+            Self::NetworkPublic => (tr!("command-do-network-public"), icon::GLOBE),
+            Self::Larger => (tr!("command-do-larger"), icon::PLUS),
+            Self::Smaller => (tr!("command-do-smaller"), icon::MINUS),
+            Self::NormalSize => (tr!("command-do-normal-size"), icon::TYPE),
+            Self::FollowSystem => (tr!("command-do-follow-system"), icon::MONITOR),
+            Self::Light => (tr!("command-do-light"), icon::SUN),
+            Self::Dark => (tr!("command-do-dark"), icon::MOON),
+            Self::Contrast => (tr!("command-do-contrast"), icon::CONTRAST),
+            Self::Verify => (tr!("command-do-verify"), icon::SHIELD_CHECK),
+            Self::Quit => (tr!("command-do-quit"), icon::POWER),
+        };
+        CommandLabel { title, icon, keys: self.keys() }
+    }
+
+    fn keys(self) -> Option<KeyShortcut> {
+        Some(match self {
+            Self::Go(screen) => return screen::keys(screen),
+            Self::Palette => KeyShortcut::ctrl(ShortcutKey::K),
+            Self::Find => KeyShortcut::ctrl(ShortcutKey::F),
+            Self::Help => KeyShortcut::plain(ShortcutKey::Questionmark),
+            Self::Details => KeyShortcut::plain(ShortcutKey::F4),
+            Self::Undo => KeyShortcut::ctrl(ShortcutKey::Z),
+            Self::Redo => KeyShortcut::ctrl_shift(ShortcutKey::Z),
+            Self::SyncNow => KeyShortcut::plain(ShortcutKey::F5),
+            Self::Larger => KeyShortcut::ctrl(ShortcutKey::Plus),
+            Self::Smaller => KeyShortcut::ctrl(ShortcutKey::Minus),
+            Self::NormalSize => KeyShortcut::ctrl(ShortcutKey::Num0),
+            Self::Quit => KeyShortcut::ctrl(ShortcutKey::Q),
+            Self::Messages
+            | Self::NetworkOff
+            | Self::NetworkLan
+            | Self::NetworkRelay
+            | Self::NetworkPublic
+            | Self::FollowSystem
+            | Self::Light
+            | Self::Dark
+            | Self::Contrast
+            | Self::Verify => return None,
+        })
+    }
+
+    /// Returns the reason why the command is disabled, if it is.
+    pub fn why_not(self, state: &WindowState, node_state: &NodeState) -> Option<&'static str> {
+        let no_workspace =
+            state.workspace(node_state).is_none().then_some(tr!("command-why-workspace-first"));
+        let mode = state.synced_workspace(node_state).map(|it| it.sync.mode);
+        match self {
+            Self::Go(screen) => screen::why_not(screen, state, node_state),
+            Self::Undo => why_no_undo(UndoDirection::Undo, state, node_state),
+            Self::Redo => why_no_undo(UndoDirection::Redo, state, node_state),
+            Self::SyncNow => no_workspace
+                .or((mode == Some(NetworkMode::Off)).then_some(tr!("command-why-network-off"))),
+            Self::NetworkOff => no_workspace
+                .or((mode == Some(NetworkMode::Off)).then_some(tr!("command-why-off-already"))),
+            Self::NetworkLan => no_workspace
+                .or((mode == Some(NetworkMode::Lan)).then_some(tr!("command-why-on-already"))),
+            Self::NetworkPublic => no_workspace
+                .or((mode == Some(NetworkMode::Public)).then_some(tr!("command-why-on-already"))),
+            Self::Verify | Self::NetworkRelay => no_workspace,
+            Self::Larger => (state.settings.text_percent >= MAX_TEXT_PERCENT)
+                .then_some(tr!("command-why-largest")),
+            Self::Smaller => (state.settings.text_percent <= MIN_TEXT_PERCENT)
+                .then_some(tr!("command-why-smallest")),
+            Self::NormalSize => {
+                (state.settings.text_percent == 100).then_some(tr!("command-why-size-normal"))
+            }
+            Self::FollowSystem => already_chosen(state, Appearance::System),
+            Self::Light => already_chosen(state, Appearance::Light),
+            Self::Dark => already_chosen(state, Appearance::Dark),
+            Self::Palette
+            | Self::Find
+            | Self::Help
+            | Self::Messages
+            | Self::Details
+            | Self::Contrast
+            | Self::Quit => None,
+        }
+    }
+
+    /// Returns whether the option that the command switches is on.
+    pub fn is_on(self, state: &WindowState) -> bool {
+        match self {
+            Self::FollowSystem => state.settings.appearance == Appearance::System,
+            Self::Light => state.settings.appearance == Appearance::Light,
+            Self::Dark => state.settings.appearance == Appearance::Dark,
+            Self::Contrast => state.settings.contrast == Contrast::High,
+            Self::Details => state.details,
+            Self::Go(screen) => state.screen == screen,
+            Self::Palette
+            | Self::Find
+            | Self::Help
+            | Self::Messages
+            | Self::Undo
+            | Self::Redo
+            | Self::SyncNow
+            | Self::NetworkOff
+            | Self::NetworkLan
+            | Self::NetworkRelay
+            | Self::NetworkPublic
+            | Self::Larger
+            | Self::Smaller
+            | Self::NormalSize
+            | Self::Verify
+            | Self::Quit => false,
+        }
+    }
+}
+
+/// Returns the reason why Undo or Redo is disabled, if it is.
+fn why_no_undo(
+    direction: UndoDirection,
+    state: &WindowState,
+    node_state: &NodeState,
+) -> Option<&'static str> {
+    if state.read_only.is_some() {
+        return Some(tr!("command-why-read-only"));
+    }
+    let Some(step) = state.workspace.and_then(|it| state.undo.next(direction, it)) else {
+        return Some(match direction {
+            UndoDirection::Undo => tr!("command-why-nothing-to-undo"),
+            UndoDirection::Redo => tr!("command-why-nothing-to-redo"),
+        });
+    };
+    let synced = node_state.workspaces.get(&step.workspace);
+    let is_closed = synced.is_some_and(|it| {
+        step.edits.iter().any(|edit| it.workspace.closed_review_affected(edit).is_some())
+    });
+    is_closed.then_some(tr!("command-why-closed-since"))
+}
+
+fn already_chosen(state: &WindowState, appearance: Appearance) -> Option<&'static str> {
+    (state.settings.appearance == appearance).then_some(tr!("command-why-already"))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn no_two_commands_share_a_title_or_a_key() {
+        let mut titles = BTreeSet::new();
+        let mut keys = BTreeSet::new();
+        for command in WindowCommand::all() {
+            let label = command.label();
+            assert!(titles.insert(label.title), "{}", label.title);
+            if let Some(shortcut) = label.keys {
+                assert!(keys.insert(shortcut.text()), "{}", label.title);
+            }
+        }
+    }
+
+    #[test]
+    fn without_a_workspace_every_command_says_what_is_missing() {
+        let (state, node_state) = (WindowState::default(), NodeState::default());
+        let why_not = |command: WindowCommand| command.why_not(&state, &node_state);
+        assert_eq!(why_not(WindowCommand::Go(Screen::Answer)), Some("Open a workspace first"));
+        assert_eq!(why_not(WindowCommand::SyncNow), Some("Open a workspace first"));
+        assert_eq!(why_not(WindowCommand::Undo), Some("Nothing to undo"));
+        assert_eq!(why_not(WindowCommand::Palette), None);
+    }
+}

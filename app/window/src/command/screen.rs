@@ -1,0 +1,181 @@
+//! Pages of the window, each with an id of type [`Screen`]: their position in the sidebar, their icons and keys, and
+//! the reasons why one is disabled.
+
+use muster_model::workspace::ReviewState;
+use muster_sync::node::state::NodeState;
+use muster_view::text::{i18n::tr, screen::Screen};
+
+use super::{KeyShortcut, ShortcutKey};
+use crate::{
+    state::WindowState,
+    theme::icon::{self, Icon},
+};
+
+/// Group of pages in the sidebar, in the order of a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ScreenGroup {
+    /// At the top, without a title.
+    Top,
+    /// Opening a review, inviting people and assigning questions.
+    Prepare,
+    Answer,
+    /// Comparing answers.
+    Compare,
+    /// Agreeing on answers.
+    Agree,
+    /// Results of this review and earlier ones.
+    Results,
+    /// Targets, actions and the report.
+    Plan,
+    /// At the bottom, without a title.
+    Bottom,
+}
+
+impl ScreenGroup {
+    /// Returns the title in the sidebar; empty if the group has none.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Top | Self::Bottom => "",
+            Self::Prepare => tr!("command-group-prepare"),
+            Self::Answer => tr!("command-group-answer"),
+            Self::Compare => tr!("command-group-compare"),
+            Self::Agree => tr!("command-group-agree"),
+            Self::Results => tr!("command-group-results"),
+            Self::Plan => tr!("command-group-plan"),
+        }
+    }
+}
+
+/// Pages of the sidebar with their groups, in order.
+pub const SIDEBAR: [(ScreenGroup, Screen); 15] = [
+    (ScreenGroup::Top, Screen::Home),
+    (ScreenGroup::Prepare, Screen::Overview),
+    (ScreenGroup::Prepare, Screen::NewReview),
+    (ScreenGroup::Prepare, Screen::Invite),
+    (ScreenGroup::Prepare, Screen::Assign),
+    (ScreenGroup::Answer, Screen::Answer),
+    (ScreenGroup::Compare, Screen::Compare),
+    (ScreenGroup::Agree, Screen::Agree),
+    (ScreenGroup::Results, Screen::Results),
+    (ScreenGroup::Results, Screen::History),
+    (ScreenGroup::Plan, Screen::Targets),
+    (ScreenGroup::Plan, Screen::Plan),
+    (ScreenGroup::Plan, Screen::Report),
+    (ScreenGroup::Bottom, Screen::Conflicts),
+    (ScreenGroup::Bottom, Screen::People),
+];
+
+/// Returns the icon of the page.
+pub fn icon(screen: Screen) -> Icon {
+    match screen {
+        Screen::Welcome => icon::SPROUT,
+        Screen::Home => icon::HOME,
+        Screen::Join => icon::TICKET,
+        Screen::Overview => icon::GAUGE,
+        Screen::NewReview => icon::CLIPBOARD_LIST,
+        Screen::Frameworks => icon::LAYERS,
+        Screen::Invite => icon::USER_PLUS,
+        Screen::Assign => icon::GRID_3X3,
+        Screen::Answer => icon::LIST_CHECKS,
+        Screen::Compare => icon::MESSAGES_SQUARE,
+        Screen::Agree => icon::HANDSHAKE,
+        Screen::Conflicts => icon::SPLIT,
+        Screen::Results => icon::SHIELD_CHECK,
+        Screen::History => icon::HISTORY,
+        Screen::Sites => icon::BUILDING_2,
+        Screen::Targets => icon::TARGET,
+        Screen::Plan => icon::ROUTE,
+        Screen::Exercise => icon::PLAY,
+        Screen::Report => icon::FILE_TEXT,
+        Screen::People => icon::USERS,
+        Screen::Room => icon::QR_CODE,
+        Screen::Settings => icon::SETTINGS,
+    }
+}
+
+/// Returns the keyboard shortcut of the page. With Alt, digits follow the order of a review.
+pub fn keys(screen: Screen) -> Option<KeyShortcut> {
+    let key = match screen {
+        Screen::Home => ShortcutKey::Num1,
+        Screen::Overview => ShortcutKey::Num2,
+        Screen::Invite => ShortcutKey::Num3,
+        Screen::Assign => ShortcutKey::Num4,
+        Screen::Answer => ShortcutKey::Num5,
+        Screen::Compare => ShortcutKey::Num6,
+        Screen::Agree => ShortcutKey::Num7,
+        Screen::Results => ShortcutKey::Num8,
+        Screen::Targets => ShortcutKey::Num9,
+        Screen::Plan => ShortcutKey::P,
+        Screen::People => ShortcutKey::Num0,
+        Screen::Settings => return Some(KeyShortcut::ctrl(ShortcutKey::Comma)),
+        Screen::Welcome
+        | Screen::Join
+        | Screen::NewReview
+        | Screen::Frameworks
+        | Screen::History
+        | Screen::Sites
+        | Screen::Report
+        | Screen::Exercise
+        | Screen::Room
+        | Screen::Conflicts => return None,
+    };
+    Some(KeyShortcut::alt(key))
+}
+
+/// Returns the reason why the page is disabled, if it is.
+pub fn why_not(
+    screen: Screen,
+    state: &WindowState,
+    node_state: &NodeState,
+) -> Option<&'static str> {
+    if !screen.needs_workspace() {
+        return None;
+    }
+    if state.workspace(node_state).is_none() {
+        return Some(tr!("command-why-workspace-first"));
+    }
+    let review = state.review(node_state);
+    match screen {
+        Screen::Conflicts if !state.has_conflicts() => Some(tr!("command-why-no-conflicts")),
+        Screen::Assign
+        | Screen::Answer
+        | Screen::Compare
+        | Screen::Agree
+        | Screen::Results
+        | Screen::History
+        | Screen::Targets
+        | Screen::Plan
+        | Screen::Report
+        | Screen::Exercise
+        | Screen::Room
+            if review.is_none() =>
+        {
+            Some(tr!("command-why-review-first"))
+        }
+        Screen::Assign if review.is_some_and(|it| it.state == ReviewState::Closed) => {
+            Some(tr!("command-why-review-closed"))
+        }
+        Screen::Welcome
+        | Screen::Home
+        | Screen::Join
+        | Screen::Overview
+        | Screen::NewReview
+        | Screen::Frameworks
+        | Screen::Invite
+        | Screen::Assign
+        | Screen::Answer
+        | Screen::Compare
+        | Screen::Agree
+        | Screen::Conflicts
+        | Screen::Results
+        | Screen::History
+        | Screen::Sites
+        | Screen::Targets
+        | Screen::Plan
+        | Screen::Report
+        | Screen::People
+        | Screen::Exercise
+        | Screen::Room
+        | Screen::Settings => None,
+    }
+}

@@ -1,0 +1,341 @@
+//! The pages of the window, and parts that several pages share, such as `filter`. Each page computes its content in
+//! `data.rs`, without drawing, and then draws it.
+//!
+//! Conventions of all pages:
+//! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
+//! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
+//! - `why_not` is the reason why a control is disabled; `None` enables the control.
+
+pub mod agree;
+pub mod answer;
+pub mod ask;
+pub mod assign;
+pub mod bundles;
+pub mod cautions;
+pub mod clock_check;
+pub mod compare;
+pub mod conflicts;
+pub mod correct;
+pub mod day_field;
+pub mod destroy_assessment;
+pub mod details;
+pub mod dropped_files;
+pub mod early_reading;
+pub mod exercise;
+pub mod files;
+pub mod filter;
+pub mod frameworks;
+pub mod history;
+pub mod home;
+pub mod invite;
+pub mod join;
+pub mod join_file;
+pub mod keys;
+pub mod new_review;
+pub mod overview;
+pub mod page_memo;
+pub mod people;
+pub mod plan;
+pub mod question_list;
+pub mod report;
+pub mod results;
+pub mod rights;
+pub mod room;
+pub mod settings;
+pub mod sites;
+pub mod targets;
+pub mod timeline;
+pub mod unsaved;
+pub mod welcome;
+
+use std::{mem::swap, sync::Arc};
+
+use muster_model::{
+    edit::Edit,
+    framework::Framework,
+    time::Timestamp,
+    workspace::{Review, Workspace},
+};
+use muster_model::{
+    intent::{EditPlan, Intent, IntentContext},
+    rights::Permission,
+};
+use muster_sync::node::{
+    command::CommandError,
+    state::{NodeState, SyncedWorkspace},
+};
+use muster_system::local_time;
+use muster_view::text::{advice::Advice, guide::Guide, screen::Screen};
+use muster_view::text::{i18n::tr, refusal};
+
+use crate::{
+    command::{Effect, Effects},
+    state::{WindowState, requests::window_advice, toasts::ToastKind},
+    widgets::dialog,
+};
+
+/// Everything a page needs to draw itself, and the list that takes its requests.
+#[derive(Debug)]
+pub struct PageContext<'a> {
+    /// State published by the node.
+    pub node_state: &'a NodeState,
+    /// State of the window.
+    pub state: &'a WindowState,
+    /// State that the pages keep between frames, such as unsaved input.
+    pub drafts: &'a mut PageDrafts,
+    /// Effects to perform after this frame.
+    pub effects: &'a mut Effects,
+    /// Current time.
+    pub now: Timestamp,
+}
+
+impl<'a> PageContext<'a> {
+    /// Returns the current workspace with its sync status.
+    pub fn synced_workspace(&self) -> Option<&'a Arc<SyncedWorkspace>> {
+        self.state.synced_workspace(self.node_state)
+    }
+
+    /// Returns the workspace shown.
+    pub fn workspace(&self) -> Option<&'a Workspace> {
+        self.state.workspace(self.node_state)
+    }
+
+    /// Returns the review shown.
+    pub fn review(&self) -> Option<&'a Arc<Review>> {
+        self.state.review(self.node_state)
+    }
+
+    /// Returns the framework of the review shown.
+    pub fn framework(&self) -> Option<&'a Arc<Framework>> {
+        self.state.framework(self.node_state)
+    }
+
+    /// Returns the reason why the current workspace is read-only, if it is.
+    pub fn read_only(&self) -> Option<&'a str> {
+        let for_all_workspaces = self.state.read_only.as_deref();
+        for_all_workspaces.or_else(|| self.synced_workspace()?.sync.read_only.as_deref())
+    }
+
+    /// Queues an effect.
+    pub fn push_effect(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+
+    /// Shows `err` as a message.
+    pub fn show_error(&mut self, err: &CommandError) {
+        let Advice { headline, remedy } = window_advice(err);
+        self.push_effect(Effect::ShowMessage(ToastKind::Error, headline, remedy));
+    }
+
+    /// Returns the reason why the user can't do something in the workspace shown, for a disabled control.
+    pub fn why_not(&self, permission: Permission) -> Option<String> {
+        let refused = self.workspace()?.may(permission).err().map(|it| refusal::headline(&it));
+        self.read_only().map(str::to_owned).or(refused)
+    }
+
+    /// Plans an intent in the workspace shown. The error is the reason for a disabled control.
+    pub fn plan(&self, intent: &dyn Intent) -> Result<EditPlan, String> {
+        if let Some(reason) = self.read_only() {
+            return Err(reason.to_owned());
+        }
+        let workspace = self.workspace().ok_or(tr!("command-why-workspace-first"))?;
+        let context =
+            IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) };
+        intent.plan(&context).map_err(|it| refusal::headline(&it))
+    }
+
+    /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open a dialog first.
+    pub fn commit(&mut self, intent: &dyn Intent) {
+        match self.plan(intent) {
+            Ok(plan) if plan.cautions().is_empty() => self.commit_confirmed(plan),
+            Ok(plan) => self.drafts.cautions.0 = Some(plan),
+            Err(reason) => self.push_effect(Effect::ShowMessage(
+                ToastKind::Warning,
+                tr!("shell-no-change").to_owned(),
+                reason,
+            )),
+        }
+    }
+
+    /// Writes a plan whose cautions the page has shown.
+    pub fn commit_confirmed(&mut self, plan: EditPlan) {
+        if !plan.is_empty() {
+            self.push_effect(Effect::Commit(plan));
+        }
+    }
+
+    /// Queues a change to the current workspace.
+    pub fn edit(&mut self, edit: Edit) {
+        self.effects.push(Effect::Edit(edit));
+    }
+}
+
+/// The state that each page keeps between frames, such as unsaved input. Drawing may change nothing else.
+#[derive(Debug, Default)]
+pub struct PageDrafts {
+    /// On Welcome.
+    pub welcome: welcome::WelcomeDraft,
+    /// The guide that is shown in the help, which the key `?` opens.
+    pub guide: Option<Guide>,
+    /// The dialog that restores a backup, while it is open.
+    pub restore: Option<welcome::RestoreDraft>,
+    /// The dialog that saves the recovery code, while it is open.
+    pub recovery_file: Option<files::BackgroundTask<std::path::PathBuf>>,
+    /// On Home.
+    pub home: home::HomeDraft,
+    /// On Answer.
+    pub answer: answer::AnswerDraft,
+    /// Filter of the list on the page shown.
+    pub filter: filter::FilterDraft,
+    /// Requests by mail, and the replies to them.
+    pub ask: ask::AskDraft,
+    /// Blind reviews whose answers the user decided to read early.
+    pub early_reading: early_reading::EarlyReadingDraft,
+    /// The question about the cautions of a plan, which any page can raise.
+    pub cautions: cautions::CautionsDraft,
+    /// The question about a doubtful clock, which any page can raise.
+    pub clock: clock_check::ClockDraft,
+    /// On Compare.
+    pub compare: compare::CompareDraft,
+    /// On Agree.
+    pub agree: agree::AgreeDraft,
+    /// On Conflicts.
+    pub conflicts: conflicts::ConflictsDraft,
+    /// Corrections of names, due dates and reviews.
+    pub correct: correct::CorrectionDialog,
+    /// On Assign.
+    pub assign: assign::AssignDraft,
+    /// On Overview.
+    pub overview: overview::OverviewDraft,
+    /// On Invite.
+    pub invite: invite::InviteDraft,
+    /// On Join.
+    pub join: join::JoinDraft,
+    /// The dialog for joining by file, which any page can open.
+    pub join_file: join_file::JoinFileDraft,
+    /// On New review.
+    pub new_review: new_review::NewReviewDraft,
+    /// On Frameworks.
+    pub frameworks: frameworks::FrameworksDraft,
+    /// The frameworks on this device.
+    pub packs: frameworks::packs::FrameworkPacks,
+    /// On People & sync.
+    pub people: people::PeopleDraft,
+    /// The dialog for exporting or importing a bundle.
+    pub bundles: bundles::BundleDraft,
+    /// The dialog for the user's own relay.
+    pub relay: crate::state::relay::RelayDraft,
+    /// In the details panel beside a page.
+    pub details: details::DetailsDraft,
+    /// On Results.
+    pub results: results::ResultsDraft,
+    /// On History.
+    pub history: history::HistoryDraft,
+    /// On History, in the form that destroys an assessment.
+    pub destroy_assessment: destroy_assessment::DestroyDraft,
+    /// On Targets and gaps.
+    pub targets: targets::TargetsDraft,
+    /// On Plan.
+    pub plan: plan::PlanDraft,
+    /// On Exercises.
+    pub exercise: exercise::ExerciseDraft,
+    /// On Report.
+    pub report: report::ReportDraft,
+    /// On the page for meetings in which guests answer on their phones.
+    pub room: room::RoomDraft,
+    /// On Sites.
+    pub sites: sites::SitesDraft,
+    /// On Settings.
+    pub settings: settings::SettingsDraft,
+}
+
+impl PageDrafts {
+    /// Exchanges the drafts with those of another workspace. A draft belongs to one workspace unless it is listed here.
+    pub fn swap_workspace(&mut self, other: &mut Self) {
+        swap(self, other);
+        // These belong to the device.
+        swap(&mut self.welcome, &mut other.welcome);
+        swap(&mut self.restore, &mut other.restore);
+        swap(&mut self.recovery_file, &mut other.recovery_file);
+        swap(&mut self.home, &mut other.home);
+        swap(&mut self.join, &mut other.join);
+        swap(&mut self.join_file, &mut other.join_file);
+        swap(&mut self.bundles, &mut other.bundles);
+        swap(&mut self.settings, &mut other.settings);
+        // These keep their input by workspace, and save or store it while another one is shown.
+        swap(&mut self.answer, &mut other.answer);
+        swap(&mut self.agree, &mut other.agree);
+        swap(&mut self.new_review, &mut other.new_review);
+        self.plan.swap_forms(&mut other.plan);
+        // An open room goes on recording answers for its workspace.
+        if matches!(other.room, room::RoomDraft::Open(_)) {
+            swap(&mut self.room, &mut other.room);
+        }
+    }
+}
+
+/// Draws the page `screen`, and the dialogs that can be open on any page.
+pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
+    if screen != Screen::Answer {
+        answer::save_and_leave(cx);
+    }
+    if screen != Screen::Agree {
+        cx.drafts.agree.leave();
+    }
+    if screen != Screen::Settings {
+        settings::save_and_leave(cx);
+    }
+    cx.drafts.filter.enter_page(screen);
+    new_review::continue_opening(ui, cx);
+    room::continue_room(ui, cx);
+    exercise::poll_record_tasks(cx);
+    dropped_files::handle_dropped(screen, ui, cx);
+    // Each page has its own scroll position in each workspace.
+    ui.push_id((screen, cx.state.workspace), |ui| draw_page(screen, ui, cx));
+    if screen != Screen::Plan {
+        plan::draw_form_above(screen, ui, cx);
+    }
+    bundles::ui(ui, cx);
+    join_file::ui(ui, cx);
+    ask::ui(ui, cx);
+    correct::ui(ui, cx);
+    cautions::ui(ui, cx);
+    clock_check::ui(ui, cx);
+    // These texts wait in their drafts while another page is shown.
+    let has_note =
+        !cx.drafts.invite.note.trim().is_empty() && cx.state.requests.ticket.result().is_none();
+    if has_note || cx.drafts.exercise.has_typed_decision() {
+        dialog::mark_unsaved_text(ui);
+    }
+}
+
+/// Draws the page without the dialogs that every page has.
+fn draw_page(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
+    if early_reading::draw_confirmation(screen, ui, cx) {
+        return;
+    }
+    match screen {
+        Screen::Answer => answer::ui(ui, cx),
+        Screen::Compare => compare::ui(ui, cx),
+        Screen::Agree => agree::ui(ui, cx),
+        Screen::Results => results::ui(ui, cx),
+        Screen::History => history::ui(ui, cx),
+        Screen::Sites => sites::ui(ui, cx),
+        Screen::Targets => targets::ui(ui, cx),
+        Screen::Plan => plan::ui(ui, cx),
+        Screen::Exercise => exercise::ui(ui, cx),
+        Screen::Report => report::ui(ui, cx),
+        Screen::Overview => overview::ui(ui, cx),
+        Screen::Assign => assign::ui(ui, cx),
+        Screen::Welcome => welcome::ui(ui, cx),
+        Screen::Join => join::ui(ui, cx),
+        Screen::People => people::ui(ui, cx),
+        Screen::Invite => invite::ui(ui, cx),
+        Screen::Conflicts => conflicts::ui(ui, cx),
+        Screen::Home => home::ui(ui, cx),
+        Screen::NewReview => new_review::ui(ui, cx),
+        Screen::Frameworks => frameworks::ui(ui, cx),
+        Screen::Room => room::ui(ui, cx),
+        Screen::Settings => settings::ui(ui, cx),
+    }
+}

@@ -1,0 +1,489 @@
+//! Model of Answer: the list of questions with their states, and the current question.
+
+mod card;
+mod fields;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use muster_model::{
+    answer::{Answer, AnswerValue},
+    compare::succession::PreviousAnswer,
+    control::op::{Role, Secrecy},
+    framework::{Framework, Node},
+    ids::{MemberId, NodeId, ReviewId, WorkspaceId},
+    workspace::{LaneView, Review, ReviewState, Workspace},
+};
+use muster_view::{
+    review::questions_below,
+    text::{i18n::tr, labels},
+};
+use serde::{Deserialize, Serialize};
+
+use crate::pages::rights;
+
+pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind, answer_details};
+pub(super) use fields::is_attached;
+pub use fields::{AnswerFields, FieldProblem, SaveTrigger};
+
+/// Answers that the window has sent to the node and that aren't saved yet; `None` clears an answer.
+pub type PendingAnswers = BTreeMap<AnswerPlace, Option<Answer>>;
+
+/// Identifies an answer.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct AnswerPlace {
+    /// The workspace.
+    pub workspace: WorkspaceId,
+    /// The review.
+    pub review: ReviewId,
+    /// The question.
+    pub question: NodeId,
+    /// The guest who answers; `None` for the user.
+    pub guest: Option<MemberId>,
+}
+
+/// Filter of the questions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum AnswerFilter {
+    /// Questions assigned to the respondent.
+    Mine,
+    /// Assigned questions without an answer.
+    Unanswered,
+    /// Every question of the framework.
+    All,
+}
+
+impl AnswerFilter {
+    /// Every filter, in the order shown.
+    pub const ALL: [Self; 3] = [Self::Mine, Self::Unanswered, Self::All];
+
+    /// Returns its label.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Mine => tr!("answer-filter-mine"),
+            Self::Unanswered => tr!("answer-filter-unanswered"),
+            Self::All => tr!("answer-filter-all"),
+        }
+    }
+}
+
+/// The answers of one respondent in a review: the inputs of the page model.
+#[derive(Debug, Clone, Copy)]
+pub struct AnswerContext<'a> {
+    /// The workspace.
+    pub workspace: &'a Workspace,
+    /// The review.
+    pub review: &'a Review,
+    /// Its framework.
+    pub framework: &'a Framework,
+    /// The guest whose answers are recorded; `None` for the user's own.
+    pub guest: Option<MemberId>,
+    /// Answers that aren't saved yet.
+    pub pending: &'a PendingAnswers,
+}
+
+impl<'a> AnswerContext<'a> {
+    /// Returns the member whose answers are shown: the user, or a guest.
+    pub fn respondent(&self) -> Option<MemberId> {
+        self.guest.or(self.workspace.me)
+    }
+
+    /// Returns the lane of the respondent.
+    pub fn lane(&self) -> Option<&'a LaneView> {
+        self.review.lanes.get(&self.respondent()?)
+    }
+
+    /// Returns a remark if the user gave answers in this review that this device can't read.
+    pub fn sealed_note(&self) -> Option<&'static str> {
+        labels::sealed_note(self.workspace, self.review).filter(|_| self.guest.is_none())
+    }
+
+    /// Returns the place of the answer to `question`.
+    pub fn place(&self, question: &NodeId) -> AnswerPlace {
+        let (workspace, review) = (self.workspace.id, self.review.id);
+        AnswerPlace { workspace, review, question: question.clone(), guest: self.guest }
+    }
+
+    /// Returns whether `place` belongs to this respondent and review.
+    pub fn contains(&self, place: &AnswerPlace) -> bool {
+        (place.workspace, place.review, place.guest)
+            == (self.workspace.id, self.review.id, self.guest)
+    }
+
+    /// Returns the respondent's answer to `question`, also if it isn't saved yet.
+    pub fn answer(&self, question: &NodeId) -> Option<&'a Answer> {
+        if let Some(pending) = self.pending.get(&self.place(question)) {
+            return pending.as_ref();
+        }
+        self.lane()?.answers.get(question)?.now.answer.as_deref()
+    }
+
+    /// Returns whether the respondent's devices have conflicting answers to `question`, and one can still be chosen.
+    pub fn is_conflict(&self, question: &NodeId) -> bool {
+        let stated = self.lane().and_then(|it| it.answers.get(question));
+        self.review.state == ReviewState::Open
+            && stated.is_some_and(muster_model::answer::AnswerState::is_conflict)
+            && !self.pending.contains_key(&self.place(question))
+    }
+
+    /// Returns the respondent's answer to `question` in the previous review, if there was one.
+    pub fn previous_answer(&self, question: &NodeId) -> Option<PreviousAnswer> {
+        self.workspace.previous_answer(self.review, self.respondent()?, question)
+    }
+
+    /// Returns the questions assigned to the respondent.
+    pub fn mine(&self) -> Vec<&'a Node> {
+        let respondent = self.respondent();
+        respondent.map(|it| self.review.questions_of(self.framework, it)).unwrap_or_default()
+    }
+}
+
+/// Answer to a question, as shown by an icon in the list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AnswerStatus {
+    /// Not answered.
+    Unanswered,
+    /// A level with its number. `step` is its position on the scale and the number of levels, which decide the colour.
+    Level { number: usize, step: (usize, usize) },
+    /// “Don't know”.
+    DontKnow,
+    /// “Not applicable”.
+    NotApplicable,
+    /// A text or a number.
+    TextOrNumber,
+    /// This number of conflicting values.
+    Conflict(usize),
+}
+
+impl AnswerStatus {
+    fn new(context: &AnswerContext<'_>, question: &Node) -> Self {
+        if context.is_conflict(&question.id) {
+            let stated = context.lane().and_then(|it| it.answers.get(&question.id));
+            return Self::Conflict(stated.map_or(2, |it| it.conflicting_values.len() + 1));
+        }
+        match context.answer(&question.id).map(|it| &it.value) {
+            None => Self::Unanswered,
+            Some(AnswerValue::Option(option)) => {
+                let number = labels::level_number(context.framework, question, option);
+                match number.zip(labels::level_at(context.framework, question, option)) {
+                    Some((number, step)) => Self::Level { number, step },
+                    None => Self::TextOrNumber,
+                }
+            }
+            Some(AnswerValue::DontKnow) => Self::DontKnow,
+            Some(AnswerValue::NotApplicable { .. }) => Self::NotApplicable,
+            Some(AnswerValue::Text(_) | AnswerValue::Number(_)) => Self::TextOrNumber,
+        }
+    }
+
+    /// Returns it as text.
+    pub fn describe(&self) -> String {
+        match self {
+            Self::Unanswered => tr!("answer-mark-open").to_owned(),
+            Self::Level { number, .. } => tr!("words-level", n = *number),
+            Self::DontKnow => tr!("words-dont-know").to_owned(),
+            Self::NotApplicable => tr!("answer-mark-not-applicable").to_owned(),
+            Self::TextOrNumber => tr!("answer-mark-written").to_owned(),
+            Self::Conflict(n) => tr!("answer-mark-values", n = *n),
+        }
+    }
+}
+
+/// One line of the list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AnswerLine {
+    /// Heading of a dimension, with the number of its answered questions and of all.
+    Dimension { title: String, answered: usize, total: usize },
+    /// A question.
+    Question(AnswerRow),
+}
+
+/// A question in the list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AnswerRow {
+    pub id: NodeId,
+    /// Reference and text.
+    pub text: String,
+    pub status: AnswerStatus,
+    /// Whether the user marked it for later.
+    pub flagged: bool,
+}
+
+/// The page.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AnswerPage {
+    /// Review and scope: “2026 H2 · For: ships and offices”.
+    pub scope: String,
+    /// Lines of the list.
+    pub lines: Vec<AnswerLine>,
+    /// Number of answered questions, of those assigned to the respondent.
+    pub answered: usize,
+    /// Number of questions assigned to the respondent; of all questions if none is.
+    pub total: usize,
+    /// Current filter.
+    pub filter: AnswerFilter,
+    /// Whether any question is assigned to the respondent.
+    pub has_assignments: bool,
+    /// Guests whose answers the user can record, by name.
+    pub guests: Vec<(MemberId, String)>,
+    /// Reason why the user can't answer, if so.
+    pub why_not: Option<&'static str>,
+    /// Note on who can read the answers, or whether they still count.
+    pub phase_note: Option<&'static str>,
+    /// The last time the respondent submitted, if they did.
+    pub submitted: Option<SubmissionRecord>,
+    /// Whether the respondent can submit now.
+    pub submit: SubmissionState,
+    /// Summary of the answers to submit.
+    pub summary: AnswerSummary,
+}
+
+/// The latest submission of a respondent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SubmissionRecord {
+    /// Time, as text.
+    pub when: String,
+    /// Number of answers that changed since.
+    pub changed: usize,
+}
+
+/// Whether answers can be submitted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SubmissionState {
+    /// It is possible, for the first time or again.
+    Offered,
+    /// Nothing is left to submit.
+    Done,
+    /// It isn't possible, with the reason.
+    Refused(&'static str),
+}
+
+impl SubmissionState {
+    /// Returns the state for a respondent with `answered` answers.
+    fn new(
+        context: &AnswerContext<'_>,
+        submitted: Option<&SubmissionRecord>,
+        answered: usize,
+    ) -> Self {
+        let (review, is_open) = (context.review, context.review.state == ReviewState::Open);
+        let has_late = context.lane().is_some_and(|it| !it.late.is_empty());
+        let takes_submission = is_open || (has_late && review.can_be_amended());
+        match submitted {
+            // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if
+            // the answer was changed on a device that didn't know of the submission yet.
+            Some(it) if it.changed == 0 || !takes_submission => Self::Done,
+            Some(_) | None => match why_not(context) {
+                Some(reason) => Self::Refused(reason),
+                None if !takes_submission => Self::Refused(tr!("answer-submit-late")),
+                None if answered == 0 => Self::Refused(tr!("answer-first")),
+                None => Self::Offered,
+            },
+        }
+    }
+}
+
+/// Number of answers in each state.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct AnswerSummary {
+    /// With a level, a text or a number.
+    pub answered: usize,
+    /// “Don't know”.
+    pub dont_know: usize,
+    /// “Not applicable”.
+    pub not_applicable: usize,
+    /// Without an answer.
+    pub unanswered: usize,
+    /// With conflicting values.
+    pub conflicts: usize,
+}
+
+impl AnswerPage {
+    /// Computes the page model. The question `current` is listed, whatever the filter says.
+    pub fn new(
+        context: &AnswerContext<'_>,
+        filter: Option<AnswerFilter>,
+        flagged: &BTreeSet<AnswerPlace>,
+        current: Option<&NodeId>,
+    ) -> Self {
+        let mine = context.mine();
+        let has_assignments = !mine.is_empty();
+        let default_filter = if has_assignments { AnswerFilter::Mine } else { AnswerFilter::All };
+        let filter = filter.unwrap_or(default_filter);
+        let asked =
+            if has_assignments { mine } else { context.review.questions(context.framework) };
+        let summary = AnswerSummary::new(context, &asked);
+        let mut listed = listed_questions(context, filter, &asked);
+        listed.extend(current);
+        let lines = answer_lines(context, &listed, flagged);
+        let scope = labels::scope(context.workspace, context.review);
+        let answered = asked.len() - summary.unanswered;
+        let submitted = last_submission(context);
+        Self {
+            scope: if scope.is_empty() {
+                context.review.title.clone()
+            } else {
+                tr!("answer-scope", review = &context.review.title, scope = scope)
+            },
+            lines,
+            answered,
+            total: asked.len(),
+            filter,
+            has_assignments,
+            guests: guests(context.workspace, context.review),
+            why_not: why_not(context),
+            phase_note: phase_note(context),
+            submit: SubmissionState::new(context, submitted.as_ref(), answered),
+            submitted,
+            summary,
+        }
+    }
+
+    /// Returns the questions listed.
+    pub fn questions(&self) -> Vec<&NodeId> {
+        let rows = self.lines.iter().filter_map(|it| match it {
+            AnswerLine::Question(row) => Some(&row.id),
+            AnswerLine::Dimension { .. } => None,
+        });
+        rows.collect()
+    }
+
+    /// Returns the question `steps` after `from`; the first or last one if the list ends before.
+    pub fn step(&self, from: &NodeId, steps: isize) -> Option<NodeId> {
+        let all = self.questions();
+        let start = all.iter().position(|it| *it == from)?;
+        let target = start.saturating_add_signed(steps).min(all.len().saturating_sub(1));
+        all.get(target).map(|it| (*it).clone())
+    }
+
+    /// Returns the next unanswered question after `from`, continuing at the top.
+    pub fn next_unanswered(&self, from: &NodeId) -> Option<NodeId> {
+        let rows: Vec<&AnswerRow> = self
+            .lines
+            .iter()
+            .filter_map(|it| match it {
+                AnswerLine::Question(row) => Some(row),
+                AnswerLine::Dimension { .. } => None,
+            })
+            .collect();
+        let start = rows.iter().position(|it| it.id == *from).map_or(0, |it| it + 1);
+        let (before, after) = rows.split_at_checked(start)?;
+        let is_unanswered =
+            |it: &&&AnswerRow| it.status == AnswerStatus::Unanswered && it.id != *from;
+        after.iter().chain(before).find(is_unanswered).map(|it| it.id.clone())
+    }
+}
+
+/// Returns the questions that `filter` lets through. `asked` are the assigned ones, or all if none is assigned.
+fn listed_questions<'a>(
+    context: &AnswerContext<'a>,
+    filter: AnswerFilter,
+    asked: &[&'a Node],
+) -> BTreeSet<&'a NodeId> {
+    match filter {
+        AnswerFilter::Mine => asked.iter().map(|it| &it.id).collect(),
+        AnswerFilter::Unanswered => {
+            let unanswered = asked.iter().filter(|it| context.answer(&it.id).is_none());
+            unanswered.map(|it| &it.id).collect()
+        }
+        // Answered questions stay visible even if the review no longer asks them.
+        AnswerFilter::All => {
+            let in_review: BTreeSet<&NodeId> =
+                context.review.questions(context.framework).into_iter().map(|it| &it.id).collect();
+            let all = context.framework.questions().into_iter().map(|it| &it.id);
+            all.filter(|it| in_review.contains(it) || context.answer(it).is_some()).collect()
+        }
+    }
+}
+
+fn answer_lines(
+    context: &AnswerContext<'_>,
+    listed: &BTreeSet<&NodeId>,
+    flagged: &BTreeSet<AnswerPlace>,
+) -> Vec<AnswerLine> {
+    let mut lines = Vec::new();
+    for dimension in context.framework.dimensions() {
+        let rows: Vec<AnswerRow> = questions_below(dimension)
+            .into_iter()
+            .filter(|it| listed.contains(&it.id))
+            .map(|it| AnswerRow {
+                id: it.id.clone(),
+                text: labels::question_title(context.framework, it),
+                status: AnswerStatus::new(context, it),
+                flagged: flagged.contains(&context.place(&it.id)),
+            })
+            .collect();
+        if rows.is_empty() {
+            continue;
+        }
+        let answered = rows.iter().filter(|it| it.status != AnswerStatus::Unanswered).count();
+        let title = context.framework.localized(&dimension.text).to_owned();
+        lines.push(AnswerLine::Dimension { title, answered, total: rows.len() });
+        lines.extend(rows.into_iter().map(AnswerLine::Question));
+    }
+    lines
+}
+
+impl AnswerSummary {
+    fn new(context: &AnswerContext<'_>, asked: &[&Node]) -> Self {
+        let mut summary = Self::default();
+        for question in asked {
+            match context.answer(&question.id).map(|it| &it.value) {
+                None => summary.unanswered += 1,
+                Some(AnswerValue::DontKnow) => summary.dont_know += 1,
+                Some(AnswerValue::NotApplicable { .. }) => summary.not_applicable += 1,
+                Some(AnswerValue::Option(_) | AnswerValue::Text(_) | AnswerValue::Number(_)) => {
+                    summary.answered += 1;
+                }
+            }
+            summary.conflicts += usize::from(context.is_conflict(&question.id));
+        }
+        summary
+    }
+}
+
+/// Returns the guests whose answers the user can record in `review`, sorted by name.
+pub fn guests(workspace: &Workspace, review: &Review) -> Vec<(MemberId, String)> {
+    if workspace.my_role() < Some(Role::Facilitator) || review.secrecy == Secrecy::Strict {
+        return Vec::new();
+    }
+    let guests = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
+    let mut guests: Vec<_> = guests.map(|it| (it.id, it.name.clone())).collect();
+    guests.sort_by(|(_, name), (_, other)| name.cmp(other));
+    guests
+}
+
+/// Returns the reason why the user can't answer, if there is one.
+pub fn why_not(context: &AnswerContext<'_>) -> Option<&'static str> {
+    match (context.workspace.my_role(), context.review.state) {
+        (None, _) => rights::why_outside(context.workspace),
+        (Some(Role::Observer), _) => Some(tr!("answer-observers")),
+        (Some(_), ReviewState::Closed) => Some(tr!("answer-closed")),
+        (Some(_), ReviewState::Open | ReviewState::Revealed) => None,
+    }
+}
+
+fn phase_note(context: &AnswerContext<'_>) -> Option<&'static str> {
+    if let Some(note) = context.sealed_note() {
+        return Some(note);
+    }
+    match (context.review.state, context.review.secrecy) {
+        (ReviewState::Open, Secrecy::Blind) => Some(tr!("answer-round-blind")),
+        (ReviewState::Open, Secrecy::Strict) => Some(tr!("answer-round-strict")),
+        (ReviewState::Revealed, _) if context.review.can_be_amended() => {
+            Some(tr!("answer-round-late"))
+        }
+        (ReviewState::Revealed, _) => Some(tr!("answer-round-revealed")),
+        (ReviewState::Open, Secrecy::Open) | (ReviewState::Closed, _) => None,
+    }
+}
+
+fn last_submission(context: &AnswerContext<'_>) -> Option<SubmissionRecord> {
+    let lane = context.lane()?;
+    let (at, _) = lane.submitted.as_ref()?;
+    let is_waiting = context.review.late_submissions.contains(&lane.member);
+    let changed = if context.review.state == ReviewState::Open || is_waiting {
+        lane.answers.values().filter(|it| it.now.at > *at).count()
+    } else {
+        lane.late.len()
+    };
+    Some(SubmissionRecord { when: labels::format_moment(*at), changed })
+}

@@ -1,0 +1,274 @@
+//! Model of the current question on Answer: its levels, the answer, and the previous one.
+
+use muster_model::{
+    answer::{Answer, AnswerState, AnswerValue},
+    compare::{succession::PreviousAnswer, versions::QuestionChange},
+    framework::{Node, OpenAnswerKind, Permission},
+    ids::{NodeId, OptionId},
+};
+use muster_view::text::{i18n::tr, labels};
+
+use super::AnswerContext;
+
+/// The current question.
+#[derive(Debug, Clone, PartialEq)]
+pub struct AnswerCard {
+    pub id: NodeId,
+    /// Dimension and topics above it: “Leadership · Direction”.
+    pub parent_titles: String,
+    /// Reference; may be empty.
+    pub reference: String,
+    /// The question.
+    pub text: String,
+    /// Help; may be empty.
+    pub guidance: String,
+    /// Kind of answer.
+    pub kind: QuestionKind,
+    /// The respondent's answer.
+    pub answer: Option<Answer>,
+    /// Position of the chosen level.
+    pub chosen: Option<usize>,
+    /// Reason why “not applicable” isn't allowed, if so.
+    pub na_why_not: Option<&'static str>,
+    /// The respondent's answer in the previous review, as text and as an answer to save again.
+    pub previous: Option<(String, Answer)>,
+    /// Expected evidence; may be empty.
+    pub evidence: String,
+    /// Conflicting answers from the respondent's devices, or empty. The first one counts until one is chosen.
+    pub conflicting_answers: Vec<ConflictingAnswer>,
+    /// Whether the answer is being saved.
+    pub is_saving: bool,
+}
+
+/// Kind of answer that a question takes.
+#[derive(Debug, Clone, PartialEq)]
+pub enum QuestionKind {
+    /// One of these levels, lowest first.
+    Levels(Vec<AnswerLevel>),
+    /// Free text.
+    Text,
+    /// A number from 0 to 100.
+    Percent,
+    /// A number.
+    Number,
+}
+
+impl QuestionKind {
+    /// Returns whether the question is answered by typing. Letters and digits then aren't shortcuts.
+    pub fn takes_typed_answer(&self) -> bool {
+        !matches!(self, Self::Levels(_))
+    }
+
+    /// Returns `key` if it is a shortcut on this question; else an empty text.
+    pub fn shortcut(&self, key: &'static str) -> &'static str {
+        if self.takes_typed_answer() { "" } else { key }
+    }
+
+    /// Returns the position of the level that a digit chooses.
+    pub fn level_of_digit(&self, digit: usize) -> Option<usize> {
+        match self {
+            Self::Levels(levels) => levels.iter().position(|it| it.key == digit.to_string()),
+            Self::Text | Self::Percent | Self::Number => None,
+        }
+    }
+
+    /// Returns the key for “don’t know”: 0, unless that is the number of a level.
+    pub fn dont_know_key(&self) -> &'static str {
+        if self.level_of_digit(0).is_some() { "D" } else { "0" }
+    }
+
+    /// Returns the hint in the field for a comment.
+    pub fn comment_hint(&self) -> &'static str {
+        match self {
+            Self::Levels(levels) if levels.len() > 2 => tr!("answer-comment-level"),
+            Self::Levels(_) | Self::Text | Self::Percent | Self::Number => {
+                tr!("answer-comment-any")
+            }
+        }
+    }
+}
+
+/// One level.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AnswerLevel {
+    /// Id of the level.
+    pub option: OptionId,
+    /// Its number. Up to 9, it is also the key that chooses the level.
+    pub key: String,
+    pub label: String,
+    /// Meaning of the level for this question; may be empty.
+    pub sentence: String,
+    /// “last time” if the respondent chose this level in the previous review; else empty.
+    pub note: &'static str,
+}
+
+/// One of several conflicting answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ConflictingAnswer {
+    /// Value as text.
+    pub text: String,
+    /// Basis, note and evidence, in words; may be empty.
+    pub details: String,
+    /// Device, and the time according to its clock.
+    pub source: String,
+    /// The answer; `None` if it was cleared.
+    pub answer: Option<Answer>,
+}
+
+impl AnswerCard {
+    /// Computes the card of `question`.
+    pub fn new(context: &AnswerContext<'_>, question: &NodeId) -> Option<Self> {
+        let node = context.framework.node(question).filter(|it| it.is_question())?;
+        let answer = context.answer(question);
+        let previous = context.previous_answer(question);
+        let kind = question_kind(context, node, previous.as_ref().map(|it| &it.answer));
+        let chosen = answer.and_then(|it| match &it.value {
+            AnswerValue::Option(option) => {
+                labels::level_at(context.framework, node, option).map(|(index, _)| index)
+            }
+            AnswerValue::NotApplicable { .. }
+            | AnswerValue::DontKnow
+            | AnswerValue::Text(_)
+            | AnswerValue::Number(_) => None,
+        });
+        let denied = context.framework.scale_of(node).is_some_and(|it| it.na == Permission::Deny);
+        Some(Self {
+            id: question.clone(),
+            parent_titles: join_parent_titles(context, question),
+            reference: node.reference.clone(),
+            text: context.framework.localized(&node.text).to_owned(),
+            guidance: context.framework.localized(&node.guidance).to_owned(),
+            kind,
+            answer: answer.cloned(),
+            chosen,
+            na_why_not: denied.then_some(tr!("answer-no-na")),
+            previous: previous.map(|it| {
+                // Takes `recording` (how a guest's answer arrived) from the current answer, so that the two answers
+                // compare as equal if nothing else differs.
+                let recording = answer.and_then(|it| it.recording);
+                (describe_previous_answer(context, node, &it), Answer { recording, ..it.answer })
+            }),
+            evidence: describe_expected_evidence(node),
+            conflicting_answers: conflicting_answers(context, node),
+            is_saving: context.pending.contains_key(&context.place(question)),
+        })
+    }
+
+    /// Returns the level at `index`.
+    pub fn level(&self, index: usize) -> Option<&AnswerLevel> {
+        match &self.kind {
+            QuestionKind::Levels(levels) => levels.get(index),
+            QuestionKind::Text | QuestionKind::Percent | QuestionKind::Number => None,
+        }
+    }
+}
+
+/// Returns the previous answer as text, with a note if the question has changed since.
+fn describe_previous_answer(
+    context: &AnswerContext<'_>,
+    node: &Node,
+    earlier: &PreviousAnswer,
+) -> String {
+    let text = labels::describe_statement(context.framework, node, &earlier.answer.value);
+    match earlier.change {
+        QuestionChange::Same | QuestionChange::New | QuestionChange::Removed => text,
+        QuestionChange::Reworded => tr!("answer-before-reworded", said = text),
+        QuestionChange::Split => tr!("answer-before-split", said = text),
+        QuestionChange::Merged => tr!("answer-before-merged", said = text),
+        QuestionChange::Regrouped => tr!("answer-before-regrouped", said = text),
+    }
+}
+
+fn question_kind(
+    context: &AnswerContext<'_>,
+    node: &Node,
+    previous: Option<&Answer>,
+) -> QuestionKind {
+    let Some(scale) = context.framework.scale_of(node) else {
+        return match node.answer {
+            None | Some(OpenAnswerKind::Text) => QuestionKind::Text,
+            Some(OpenAnswerKind::Percent) => QuestionKind::Percent,
+            Some(OpenAnswerKind::Number) => QuestionKind::Number,
+        };
+    };
+    let levels = scale.numbered_levels().map(|(number, level)| {
+        let id = &level.id;
+        let anchor = node.anchors.get(id).map_or("", |it| context.framework.localized(it));
+        let was_chosen = previous.is_some_and(|it| it.value == AnswerValue::Option(id.clone()));
+        AnswerLevel {
+            option: id.clone(),
+            key: number.to_string(),
+            label: labels::option_label(context.framework, node, id).to_owned(),
+            sentence: anchor.to_owned(),
+            note: if was_chosen { tr!("answer-last-time") } else { "" },
+        }
+    });
+    QuestionKind::Levels(levels.collect())
+}
+
+/// Returns the titles of the dimension and topics that contain `question`.
+fn join_parent_titles(context: &AnswerContext<'_>, question: &NodeId) -> String {
+    let mut titles: Vec<&str> = Vec::new();
+    let mut nodes = context.framework.dimensions();
+    while let Some(node) = nodes.iter().find(|it| contains(it, question)) {
+        if node.id == *question {
+            break;
+        }
+        titles.push(context.framework.localized(&node.text));
+        nodes = &node.children;
+    }
+    titles.join(" · ")
+}
+
+/// Returns whether `question` is `node` or below it.
+fn contains(node: &Node, question: &NodeId) -> bool {
+    let mut to_visit = vec![node];
+    while let Some(node) = to_visit.pop() {
+        if node.id == *question {
+            return true;
+        }
+        to_visit.extend(node.children.iter());
+    }
+    false
+}
+
+fn describe_expected_evidence(node: &Node) -> String {
+    let Some(rule) = &node.evidence else { return String::new() };
+    let kind = labels::evidence_kind(&rule.kind);
+    match rule.max_age_days {
+        Some(days) => tr!("answer-asked-for-recent", kind = kind, days = days),
+        None => tr!("answer-asked-for", kind = kind),
+    }
+}
+
+fn conflicting_answers(context: &AnswerContext<'_>, node: &Node) -> Vec<ConflictingAnswer> {
+    let stated = context.lane().and_then(|it| it.answers.get(&node.id));
+    let Some(AnswerState { now, conflicting_values }) =
+        stated.filter(|_| context.is_conflict(&node.id))
+    else {
+        return Vec::new();
+    };
+    std::iter::once(now)
+        .chain(conflicting_values)
+        .map(|it| ConflictingAnswer {
+            text: labels::describe_answer(context.framework, node, it.answer.as_deref()),
+            details: it.answer.as_deref().map(answer_details).unwrap_or_default(),
+            source: format!(
+                "{}, {}",
+                labels::device_name(context.workspace, it.device),
+                labels::format_moment(it.at)
+            ),
+            answer: it.answer.as_deref().cloned(),
+        })
+        .collect()
+}
+
+/// Returns basis, note and evidence of `answer` in words.
+pub fn answer_details(answer: &Answer) -> String {
+    let mut parts = vec![labels::describe_basis(answer.basis, &answer.evidence)];
+    if !answer.note.is_empty() {
+        parts.push(tr!("words-quoted", text = &answer.note));
+    }
+    parts.extend(answer.evidence.iter().map(muster_view::text::file_status::describe_evidence));
+    parts.join(" · ")
+}

@@ -1,0 +1,319 @@
+//! Model of the dialog “Ask by mail”: the members to ask, the mails written to them, and the preview of their replies.
+
+use std::{
+    io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use muster_guests::intake::{
+    IntakeContext, ReceivedResponse, describe, outbox,
+    page::{PageDestination, PageRequest},
+    preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
+    read_files,
+    request::{self, MissingRespondent, RequestContext},
+    sender::is_address,
+};
+use muster_model::{
+    control::op::Role,
+    framework::Framework,
+    ids::{MemberId, ReviewId},
+    time::Timestamp,
+    workspace::{GuestHistory, Review, ReviewState, Workspace},
+};
+use muster_sync::request_book::RequestBook;
+use muster_system::local_time;
+use muster_view::text::i18n::{self, tr};
+
+use crate::pages::{files, rights};
+
+/// A member who can be asked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AskRow {
+    pub member: MemberId,
+    pub name: String,
+    pub is_guest: bool,
+    /// Number of unanswered questions, as text.
+    pub unanswered_label: String,
+    pub address: String,
+}
+
+/// The kind of files with which members are asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RequestMedium {
+    Mails,
+    Sheets,
+    /// One web page for all guests.
+    Page,
+}
+
+/// A file that was written, for the user to send.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WrittenFile {
+    /// Name of the file, which contains the name of the recipient.
+    pub name: String,
+    pub path: PathBuf,
+}
+
+/// Mails, sheets or the web page that were written, with the texts of their dialog.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct WrittenRequests {
+    pub title: &'static str,
+    pub about: &'static str,
+    pub files: Vec<WrittenFile>,
+}
+
+/// A reply in the preview.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ResponseRow {
+    pub title: String,
+    /// The file, and the sender of a mail.
+    pub origin: String,
+    /// Whether the user has to say whose answers these are.
+    pub is_in_doubt: bool,
+    pub respondent: Option<MemberId>,
+    /// Reason why it can’t be accepted, if there is one.
+    pub obstacle: Option<String>,
+    /// New answers with their comments.
+    pub added: Vec<String>,
+    /// Recorded answers that it would replace, each with the new one.
+    pub replaced: Vec<String>,
+    /// Lines that weren’t understood, each with the reason.
+    pub unread: Vec<String>,
+    /// Heading with the number of `remarks`; `None` if there are none.
+    pub remarks_title: Option<String>,
+    /// Lines of the reply that contain no answer.
+    pub remarks: Vec<String>,
+    /// Whether the lines without answers are shown.
+    pub is_expanded: bool,
+}
+
+/// A review that replies could answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReviewChoice {
+    pub review: ReviewId,
+    pub title: String,
+}
+
+/// Replies that were read, with the changes that they would make.
+#[derive(Debug, Clone, Default)]
+pub struct ReceivedReplies {
+    pub rows: Vec<ResponseRow>,
+    /// The open reviews, if the user has to choose the one that the replies answer.
+    pub choices: Vec<ReviewChoice>,
+    /// The guests to whom the user can give a reply, with their names.
+    pub guests: Vec<(MemberId, String)>,
+    /// Answers that were recorded for guests.
+    pub history: Arc<GuestHistory>,
+    pub files: DroppedReplies,
+    pub problems: Vec<String>,
+    pub preview: IntakePreview,
+    /// Whether recorded answers are replaced even if they may be newer than the reply.
+    pub replaces_newer: bool,
+    /// Whether each reply is attached as evidence.
+    pub attaches_originals: bool,
+}
+
+/// Returns the reason why the user can’t ask by mail, if there is one.
+pub fn why_not(workspace: &Workspace, review: Option<&Review>) -> Option<&'static str> {
+    match workspace.my_role() {
+        None => rights::why_outside(workspace),
+        Some(Role::Observer | Role::Respondent) => Some(tr!("ask-why-not")),
+        Some(Role::Facilitator | Role::Owner) => {
+            let is_open = review.is_some_and(|it| it.state == ReviewState::Open);
+            (!is_open).then_some(tr!("ask-no-open-review"))
+        }
+    }
+}
+
+/// Returns the members who have unanswered questions and haven’t submitted.
+pub fn rows_to_ask(workspace: &Workspace, review: &Review, book: &RequestBook) -> Vec<AskRow> {
+    let Some(framework) = workspace.framework_of(review) else { return Vec::new() };
+    let missing = request::missing(workspace, review, framework);
+    let asked = missing.into_iter().filter(|it| !it.has_submitted);
+    let row = |it: MissingRespondent<'_>| AskRow {
+        member: it.member.id,
+        name: it.member.name.clone(),
+        is_guest: it.member.guest,
+        unanswered_label: if it.member.guest {
+            tr!("ask-row-guest", n = it.questions.len())
+        } else {
+            tr!("ask-row-member", n = it.questions.len())
+        },
+        address: book.address(review.id, it.member.id).to_owned(),
+    };
+    asked.map(row).collect()
+}
+
+/// Returns a sentence about the first invalid address, if any.
+pub fn wrong_address(rows: &[AskRow]) -> Option<String> {
+    let wrong = rows.iter().find(|it| !it.address.trim().is_empty() && !is_address(&it.address));
+    wrong.map(|it| tr!("ask-address-wrong", name = &it.name))
+}
+
+/// Requests that the node has recorded, and whose files are still to be written.
+#[derive(Debug)]
+pub struct RecordedRequests {
+    pub workspace: Arc<Workspace>,
+    pub review: ReviewId,
+    pub rows: Vec<AskRow>,
+    pub book: Arc<RequestBook>,
+}
+
+impl RecordedRequests {
+    /// Writes a mail draft for each member into the workspace's `folder`.
+    pub fn write_mails(&self, folder: &Path, now: Timestamp) -> Result<WrittenRequests, String> {
+        let files = self.compose(|context, missing| outbox::compose(context, missing, now))?;
+        let paths =
+            outbox::replace(&outbox::folder(folder), &files).map_err(|it| not_written(&it))?;
+        let written =
+            files.into_iter().zip(paths).map(|(file, path)| WrittenFile { name: file.name, path });
+        let (title, about) = (tr!("ask-written"), tr!("ask-written-about"));
+        Ok(WrittenRequests { title, about, files: written.collect() })
+    }
+
+    /// Writes a sheet for each guest into `folder`. Replaces no file: it could be a returned sheet.
+    pub fn write_sheets(&self, folder: &Path) -> Result<WrittenRequests, String> {
+        let sheets = self.compose(outbox::compose_sheets)?;
+        if let Some(existing) = sheets.iter().find(|it| folder.join(&it.name).exists()) {
+            return Err(tr!("ask-sheet-exists", name = &existing.name));
+        }
+        let mut written = Vec::new();
+        for sheet in sheets {
+            let path = files::write_file(&folder.join(&sheet.name), &sheet.bytes)?;
+            written.push(WrittenFile { name: sheet.name, path });
+        }
+        let (title, about) = (tr!("ask-sheets-written"), tr!("ask-sheets-written-about"));
+        Ok(WrittenRequests { title, about, files: written })
+    }
+
+    /// Writes the web page on which any guest can answer into `folder`.
+    pub fn write_page(&self, folder: &Path) -> Result<WrittenRequests, String> {
+        // Not translated: a file name.
+        let name = format!("muster-{}.html", self.review.short());
+        let workspace = self.workspace.as_ref();
+        let (review, framework) = find_review(workspace, self.review)?;
+        let (framework, questions) = (framework.as_ref(), review.questions(&framework));
+        let destination = PageDestination::Reply(&self.book);
+        let page =
+            PageRequest { workspace, review, framework, guest: None, questions, destination };
+        let path = files::write_file(&folder.join(&name), page.write().as_bytes())?;
+        let (title, about) = (tr!("ask-page-written"), tr!("ask-page-written-about"));
+        Ok(WrittenRequests { title, about, files: vec![WrittenFile { name, path }] })
+    }
+
+    /// Calls `compose` with the members of `rows` who still have questions to answer.
+    fn compose(
+        &self,
+        compose: impl FnOnce(
+            RequestContext<'_>,
+            &[MissingRespondent<'_>],
+        ) -> io::Result<Vec<outbox::OutgoingFile>>,
+    ) -> Result<Vec<outbox::OutgoingFile>, String> {
+        let (workspace, requests) = (self.workspace.as_ref(), self.book.as_ref());
+        let (review, framework) = find_review(workspace, self.review)?;
+        let mut missing = request::missing(workspace, review, &framework);
+        missing.retain(|it| self.rows.iter().any(|row| row.member == it.member.id));
+        let context = RequestContext { workspace, review, framework: &framework, requests };
+        compose(context, &missing).map_err(|it| not_written(&it))
+    }
+}
+
+fn not_written(err: &io::Error) -> String {
+    tr!("ask-not-written", why = err.to_string())
+}
+
+/// Returns a review, and its framework in the user's language.
+fn find_review(workspace: &Workspace, id: ReviewId) -> Result<(&Review, Arc<Framework>), String> {
+    let review = workspace.reviews.get(&id).ok_or(tr!("ask-no-open-review"))?;
+    let framework = workspace
+        .framework_of(review)
+        .ok_or_else(|| tr!("ask-file-framework", name = &review.title))?;
+    Ok((review, framework.in_language(i18n::current_locale().code())))
+}
+
+/// Files with replies, and the time at which they were dropped on the window.
+#[derive(Debug, Clone, Default)]
+pub struct DroppedReplies {
+    pub paths: Vec<PathBuf>,
+    pub now: Timestamp,
+    /// The review that the user chose for replies that name none.
+    pub review: Option<ReviewId>,
+}
+
+/// Data that the node provides for reading replies.
+#[derive(Debug, Clone)]
+pub struct IntakeInputs {
+    pub requests: Arc<RequestBook>,
+    /// Answers that were recorded for guests.
+    pub history: Arc<GuestHistory>,
+}
+
+/// Reads replies and compares them with what is recorded.
+pub fn read_replies(
+    workspace: &Workspace,
+    inputs: &IntakeInputs,
+    review: ReviewId,
+    files: &DroppedReplies,
+) -> ReceivedReplies {
+    let now = files.now;
+    let context = IntakeContext {
+        workspace,
+        requests: &inputs.requests,
+        review: files.review.unwrap_or(review),
+        is_review_chosen: files.review.is_some(),
+        today: local_time::local_day(now),
+        now,
+    };
+    let received = read_files(context, &files.paths);
+    let guests = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
+    let mut replies = ReceivedReplies {
+        guests: guests.map(|it| (it.id, it.name.clone())).collect(),
+        history: Arc::clone(&inputs.history),
+        files: files.clone(),
+        problems: received.problems.iter().map(describe::file_problem).collect(),
+        ..ReceivedReplies::default()
+    };
+    replies.guests.sort_by_key(|it| it.1.to_lowercase());
+    replies.compare(workspace, received.responses);
+    replies
+}
+
+impl ReceivedReplies {
+    /// Gives the reply in the row `index` to `guest`, and compares the replies again.
+    pub fn assign(&mut self, workspace: &Workspace, index: usize, guest: MemberId) {
+        let previewed = std::mem::take(&mut self.preview.responses);
+        let mut responses: Vec<_> = previewed.into_iter().map(|it| it.response).collect();
+        if let Some(response) = responses.get_mut(index) {
+            response.assign_to(guest);
+        }
+        self.compare(workspace, responses);
+    }
+
+    /// Compares `responses` with the recorded answers, and makes a row for each.
+    fn compare(&mut self, workspace: &Workspace, responses: Vec<ReceivedResponse>) {
+        self.preview = IntakePreview::with_history(workspace, &self.history, responses);
+        let rows = self.preview.responses.iter().map(|it| ResponseRow {
+            title: describe::summarize(workspace, it),
+            origin: describe::origin(&it.response),
+            is_in_doubt: it.response.doubt.is_some() && it.response.has_answers(),
+            respondent: it.response.respondent,
+            obstacle: describe::obstacle(workspace, it),
+            added: describe::new_answers(workspace, it),
+            replaced: describe::replaced_answers(workspace, it),
+            unread: describe::lines_to_read(workspace, it),
+            remarks_title: describe::remarks_title(it),
+            remarks: it.response.remarks.clone(),
+            is_expanded: false,
+        });
+        self.rows = rows.collect();
+        let is_unclear =
+            |it: &PreviewedResponse| it.obstacle == Some(IntakeObstacle::UnclearReview);
+        self.choices.clear();
+        if self.preview.responses.iter().any(is_unclear) {
+            let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
+            self.choices
+                .extend(open.map(|it| ReviewChoice { review: it.id, title: it.title.clone() }));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! Draws one person's answer, here and on Agree.
+
+use egui::Ui;
+use muster_view::text::{
+    i18n::tr,
+    labels::{self, PersonLabel},
+};
+
+use super::data::CompareAnswer;
+use crate::{
+    theme::icon,
+    widgets::{
+        layout,
+        people::{self, PersonBadge},
+        prose::prose,
+        text,
+    },
+};
+
+/// Draws the answer of one person.
+pub(in crate::pages) fn draw_answer(ui: &mut Ui, answer: &CompareAnswer) {
+    layout::rule(ui);
+    ui.horizontal_top(|ui| {
+        let PersonLabel { name, seniority, .. } = &answer.who;
+        if name.is_empty() {
+            text::icon(ui, icon::CIRCLE_USER);
+        } else {
+            people::avatar(ui, PersonBadge { name, seniority: *seniority }, 24.0);
+        }
+        ui.vertical(|ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            text::strong(ui, &labels::capitalize(&answer.text));
+            if !answer.note.is_empty() {
+                prose(ui, &answer.note);
+            }
+            let who = if name.is_empty() { tr!("compare-somebody") } else { name };
+            let line = if answer.late {
+                tr!("compare-late", who = who, known = &answer.basis)
+            } else {
+                format!("{who} · {}", answer.basis)
+            };
+            text::small(ui, &line);
+        });
+    });
+}

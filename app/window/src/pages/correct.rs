@@ -1,0 +1,309 @@
+//! Dialogs that correct names and due dates, remove a review, or clear all answers of a member.
+
+pub mod data;
+
+use egui::{Key, Response, Ui};
+use muster_model::intent::EditPlan;
+use muster_model::{
+    control::op::RenameTarget,
+    edit::{Edit, GuestEdit},
+    ids::{MemberId, ReviewId, WorkspaceId},
+};
+use muster_model::{intent::SetDue, rights::Permission};
+use muster_sync::node::command::NodeCommand;
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels};
+
+use super::{PageContext, day_field};
+use crate::{
+    command::Effect,
+    state::requests::RequestPurpose,
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        field, text,
+    },
+};
+use data::{NameForm, ReviewForm, ReviewRemoval, clearing_edit};
+
+/// The dialog that is open, if one is.
+#[derive(Debug, Default)]
+pub enum CorrectionDialog {
+    #[default]
+    Closed,
+    /// Corrects one name in a workspace.
+    Name(WorkspaceId, NameForm),
+    /// Corrects title, due date and scope of a review.
+    Review(Box<ReviewForm>),
+    /// Asks before a review is removed.
+    Remove(ReviewId),
+    /// Asks before all answers of a member in a review are cleared.
+    Clear(ReviewId, MemberId),
+}
+
+/// Action of a button.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum CorrectionAction {
+    Save,
+    Cancel,
+    Remove,
+}
+
+/// Opens the dialog that corrects `name`.
+pub fn open_name_dialog(
+    cx: &mut PageContext<'_>,
+    workspace: WorkspaceId,
+    target: RenameTarget,
+    name: &str,
+) {
+    cx.drafts.correct = CorrectionDialog::Name(workspace, NameForm::new(target, name));
+}
+
+/// Opens the dialog that corrects the review shown.
+pub fn open_review_dialog(cx: &mut PageContext<'_>) {
+    let today = local_time::local_day(cx.now);
+    let form = cx.workspace().zip(cx.review());
+    let form = form.and_then(|(it, review)| ReviewForm::new(it, review, today));
+    if let Some(form) = form {
+        cx.drafts.correct = CorrectionDialog::Review(Box::new(form));
+    }
+}
+
+/// Draws the dialog that is open, if one is.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    cx.drafts.correct = match std::mem::take(&mut cx.drafts.correct) {
+        CorrectionDialog::Closed => CorrectionDialog::Closed,
+        CorrectionDialog::Name(workspace, form) => draw_name_dialog(ui, cx, workspace, form),
+        CorrectionDialog::Review(form) => draw_review_dialog(ui, cx, form),
+        CorrectionDialog::Remove(id) => draw_removal_dialog(ui, cx, id),
+        CorrectionDialog::Clear(id, member) => draw_clearing_dialog(ui, cx, id, member),
+    };
+}
+
+fn draw_name_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    id: WorkspaceId,
+    mut form: NameForm,
+) -> CorrectionDialog {
+    let Some(synced) = cx.node_state.workspaces.get(&id) else { return CorrectionDialog::Closed };
+    let title = match form.target {
+        RenameTarget::Workspace => tr!("correct-workspace"),
+        RenameTarget::Member(_) => tr!("correct-member"),
+        RenameTarget::Device(_) => tr!("correct-device"),
+        RenameTarget::Assessment(_) | RenameTarget::Scope(_) | RenameTarget::Review(_) => {
+            tr!("correct-review")
+        }
+    };
+    // `NameForm::problem` sees only one workspace, so the names of the other workspaces are checked here.
+    let others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
+    let mut others = others.map(|it| it.workspace.name.as_str());
+    let is_taken = form.target == RenameTarget::Workspace
+        && others.any(|it| muster_model::names::is_same_name(it, &form.typed));
+    let name_taken = is_taken.then_some(tr!("correct-taken"));
+    let read_only = cx.read_only();
+    let result = dialog::show(ui, title, 440.0, |ui| {
+        dialog::head(ui, title, "");
+        let typed = field::field(ui, tr!("correct-name"), "", &mut form.typed);
+        let problem = form.problem(&synced.workspace).or(name_taken);
+        text::small(ui, problem.unwrap_or(tr!("correct-means")));
+        save_or_cancel(ui, read_only.or(problem), &[typed])
+    });
+    match result {
+        DialogResult::Open => return CorrectionDialog::Name(id, form),
+        DialogResult::With(CorrectionAction::Save) => {
+            if let Some(edit) = form.edit() {
+                request_edit(cx, id, edit);
+            }
+        }
+        DialogResult::With(CorrectionAction::Cancel | CorrectionAction::Remove)
+        | DialogResult::Dismissed => {}
+    }
+    CorrectionDialog::Closed
+}
+
+/// Sends an edit of `workspace`, which needn't be the workspace shown.
+fn request_edit(cx: &mut PageContext<'_>, workspace: WorkspaceId, edit: Edit) {
+    remember_names(cx, &edit);
+    if cx.state.workspace == Some(workspace) {
+        cx.edit(edit);
+    } else {
+        cx.push_effect(Effect::CallNode(
+            NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) },
+            RequestPurpose::Quiet,
+        ));
+    }
+}
+
+/// Remembers a corrected name of the user or this device, to suggest it in the next workspace.
+fn remember_names(cx: &mut PageContext<'_>, edit: &Edit) {
+    let (Some(workspace), Edit::Rename { of: target, to }) = (cx.workspace(), edit) else { return };
+    let (mut me, mut device) = (cx.state.settings.me.clone(), cx.state.settings.device.clone());
+    match target {
+        RenameTarget::Member(id) if Some(*id) == workspace.me => to.clone_into(&mut me),
+        RenameTarget::Device(id) if *id == workspace.device => to.clone_into(&mut device),
+        RenameTarget::Workspace
+        | RenameTarget::Member(_)
+        | RenameTarget::Device(_)
+        | RenameTarget::Assessment(_)
+        | RenameTarget::Scope(_)
+        | RenameTarget::Review(_) => return,
+    }
+    cx.push_effect(Effect::RememberNames { me, device });
+}
+
+/// Draws the buttons “Save” and “Cancel”. Enter in one of the `fields` also saves.
+fn save_or_cancel(
+    ui: &mut Ui,
+    why_not: Option<&str>,
+    fields: &[Response],
+) -> Option<CorrectionAction> {
+    let has_lost_focus = fields.iter().any(Response::lost_focus);
+    let is_entered = has_lost_focus && ui.input(|it| it.key_pressed(Key::Enter));
+    dialog::buttons(ui, |ui| {
+        let save = Button::primary(tr!("correct-save")).why_not(why_not).ui(ui).clicked();
+        if save || (is_entered && why_not.is_none()) {
+            return Some(CorrectionAction::Save);
+        }
+        Button::secondary(tr!("correct-cancel"))
+            .ui(ui)
+            .clicked()
+            .then_some(CorrectionAction::Cancel)
+    })
+}
+
+fn draw_review_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    mut form: Box<ReviewForm>,
+) -> CorrectionDialog {
+    let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
+    let Some(review) = workspace.reviews.get(&form.review) else { return CorrectionDialog::Closed };
+    let may_set_due = cx.why_not(Permission::SetDue(review.id)).is_none();
+    let (title, read_only) = (tr!("correct-review"), cx.read_only());
+    let result = dialog::show(ui, title, 480.0, |ui| {
+        dialog::head(ui, title, "");
+        let mut fields = vec![field::field(ui, tr!("correct-title"), "", &mut form.title.typed)];
+        if may_set_due {
+            fields.push(day_field::draw_field(ui, tr!("correct-due"), &mut form.due, form.today));
+        }
+        ui.add_space(theme::S);
+        text::strong(ui, tr!("correct-assessment"));
+        let label = tr!("correct-assessment-title");
+        fields.push(field::field(ui, label, "", &mut form.assessment.typed));
+        fields.push(field::field(ui, tr!("correct-scope"), "", &mut form.scope.typed));
+        let problem = form.problem(workspace);
+        text::small(ui, problem.unwrap_or(tr!("correct-means")));
+        let remove = Button::ghost(tr!("correct-remove")).icon(icon::TRASH_2).ui(ui).clicked();
+        let choice = save_or_cancel(ui, read_only.or(problem), &fields);
+        if remove { Some(CorrectionAction::Remove) } else { choice }
+    });
+    match result {
+        DialogResult::Open => CorrectionDialog::Review(form),
+        DialogResult::With(CorrectionAction::Remove) => CorrectionDialog::Remove(form.review),
+        DialogResult::With(CorrectionAction::Save) => {
+            for edit in form.edits() {
+                cx.edit(edit);
+            }
+            if let (Ok(due), true) = (form.due(), may_set_due) {
+                cx.commit(&SetDue { review: form.review, due });
+            }
+            CorrectionDialog::Closed
+        }
+        DialogResult::With(CorrectionAction::Cancel) | DialogResult::Dismissed => {
+            CorrectionDialog::Closed
+        }
+    }
+}
+
+fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, id: ReviewId) -> CorrectionDialog {
+    let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
+    let Some(review) = workspace.reviews.get(&id) else { return CorrectionDialog::Closed };
+    let removal = ReviewRemoval::new(workspace, review);
+    let why_not = cx.read_only().or(removal.why_not);
+    let confirmation = ConfirmQuestion {
+        title: &removal.title,
+        sentences: &[&removal.answers, tr!("correct-remove-means")],
+        button: tr!("correct-remove-now"),
+        why_not,
+    };
+    draw_confirmation(ui, cx, &confirmation, vec![Edit::RemoveReview(id)])
+        .unwrap_or(CorrectionDialog::Remove(id))
+}
+
+/// Opens the dialog that clears all answers of `member` in the review shown.
+pub fn open_clearing_dialog(cx: &mut PageContext<'_>, member: MemberId) {
+    if let Some(review) = cx.review() {
+        cx.drafts.correct = CorrectionDialog::Clear(review.id, member);
+    }
+}
+
+fn draw_clearing_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    id: ReviewId,
+    member: MemberId,
+) -> CorrectionDialog {
+    let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
+    let review = workspace.reviews.get(&id);
+    let edit = review.and_then(|it| clearing_edit(workspace, it, member));
+    let Some(Edit::Answer { answers, .. } | Edit::Guest(GuestEdit::Answer { answers, .. })) = &edit
+    else {
+        return CorrectionDialog::Closed;
+    };
+    let n = answers.len();
+    let title = if workspace.me == Some(member) {
+        tr!("correct-clear-title", n = n)
+    } else {
+        let name = labels::member_label(workspace, member).name;
+        tr!("correct-clear-title-guest", n = n, name = name)
+    };
+    let confirmation = ConfirmQuestion {
+        title: &title,
+        sentences: &[&tr!("correct-clear-means", n = n)],
+        button: tr!("correct-clear-now"),
+        why_not: cx.read_only(),
+    };
+    draw_confirmation(ui, cx, &confirmation, edit.into_iter().collect())
+        .unwrap_or(CorrectionDialog::Clear(id, member))
+}
+
+/// A question that the user has to confirm.
+struct ConfirmQuestion<'a> {
+    title: &'a str,
+    sentences: &'a [&'a str],
+    button: &'a str,
+    why_not: Option<&'a str>,
+}
+
+/// Draws the question, and queues `edits` if the user confirms. Returns `None` while the dialog stays open, else
+/// [`CorrectionDialog::Closed`].
+fn draw_confirmation(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    confirmation: &ConfirmQuestion<'_>,
+    edits: Vec<Edit>,
+) -> Option<CorrectionDialog> {
+    let result = dialog::show(ui, confirmation.title, 480.0, |ui| {
+        dialog::head(ui, confirmation.title, "");
+        for sentence in confirmation.sentences.iter().filter(|it| !it.is_empty()) {
+            text::body(ui, sentence);
+        }
+        if let Some(reason) = confirmation.why_not {
+            text::small(ui, reason);
+        }
+        let confirm = Button::danger(confirmation.button).why_not(confirmation.why_not);
+        dialog::choice(ui, Button::secondary(tr!("correct-cancel")), confirm)
+    });
+    match result {
+        DialogResult::Open => return None,
+        DialogResult::With(true) => {
+            for edit in edits {
+                cx.edit(edit);
+            }
+        }
+        DialogResult::With(false) | DialogResult::Dismissed => {}
+    }
+    Some(CorrectionDialog::Closed)
+}

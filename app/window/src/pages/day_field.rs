@@ -1,0 +1,32 @@
+//! Text field for a day, such as `2026-03-31` or `in 2 weeks`.
+
+use egui::{Response, Ui};
+use muster_model::time::Date;
+use muster_view::text::{day::parse_relative_day, i18n::tr, labels};
+
+use crate::{
+    theme,
+    widgets::{field, text},
+};
+
+/// Draws the field. A line below it shows the day that was understood, an error, or examples. The line is always
+/// drawn, so that the layout doesn't shift.
+pub fn draw_field(ui: &mut Ui, label: &str, typed: &mut String, today: Date) -> Response {
+    let response = field::field(ui, label, tr!("words-day-hint"), typed);
+    let parsed = parse_relative_day(typed, today);
+    if response.lost_focus()
+        && let Some(day) = parsed
+    {
+        *typed = labels::format_day(day);
+    }
+    let ink = theme::colors(ui).bad.ink;
+    match parsed {
+        _ if typed.trim().is_empty() => text::small(ui, tr!("words-day-examples")),
+        Some(day) => text::small(ui, &labels::format_day(day)),
+        None => {
+            let error = egui::RichText::new(tr!("words-day-wrong")).small().color(ink);
+            ui.label(error)
+        }
+    };
+    response
+}

@@ -1,0 +1,258 @@
+//! Section of History that destroys a finished assessment on every device, after an export, and lists destroyed ones.
+
+use std::path::{Path, PathBuf};
+
+use egui::Ui;
+use muster_model::{
+    control::{
+        fold::{DestroyedAssessment, SignatureRecord},
+        op::Role,
+    },
+    edit::Edit,
+    ids::AssessmentId,
+    workspace::{Assessment, ReviewState, Workspace},
+};
+use muster_report::final_export;
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels};
+
+use super::{
+    PageContext,
+    files::{self, BackgroundTask},
+};
+use crate::{
+    bridge::FinalExportRequest,
+    command::Effect,
+    state::requests::{RequestPurpose, RequestState},
+    theme::{self, icon},
+    widgets::{
+        Button, card,
+        dialog::{self, DialogResult},
+        feedback, field,
+        layout::section,
+        text,
+    },
+};
+
+/// The dialog that destroys an assessment, while it is open.
+#[derive(Debug, Default)]
+pub struct DestroyDraft {
+    dialog: Option<DestroyDialog>,
+}
+
+/// Input in the dialog.
+#[derive(Debug)]
+struct DestroyDialog {
+    assessment: AssessmentId,
+    /// Title of the assessment, typed by the user to confirm.
+    typed_title: String,
+    /// Folder for the final export.
+    folder: String,
+    /// Whether the assessment is destroyed without an export.
+    skips_export: bool,
+    /// The file dialog that chooses the folder, while it is open.
+    choosing: Option<BackgroundTask<String>>,
+    /// Whether the export is being written. The assessment is destroyed after it.
+    is_exporting: bool,
+}
+
+impl DestroyDialog {
+    fn new(assessment: AssessmentId) -> Self {
+        Self {
+            assessment,
+            typed_title: String::new(),
+            folder: String::new(),
+            skips_export: false,
+            choosing: None,
+            is_exporting: false,
+        }
+    }
+
+    /// Returns the reason why the assessment called `title` can't be destroyed yet, if there is one.
+    fn why_not(&self, title: &str) -> Option<&'static str> {
+        if self.is_exporting {
+            Some(tr!("destroyed-underway"))
+        } else if !self.skips_export && self.folder.trim().is_empty() {
+            Some(tr!("destroyed-where-first"))
+        } else if self.typed_title.trim() != title {
+            Some(tr!("destroyed-type-first"))
+        } else {
+            None
+        }
+    }
+}
+
+/// Draws the section.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+    let finished: Vec<&Assessment> =
+        workspace.assessments.values().filter(|it| is_finished(workspace, it)).collect();
+    if finished.is_empty() && workspace.destroyed.is_empty() {
+        return;
+    }
+    ui.add_space(theme::S);
+    section(
+        ui,
+        tr!("destroyed-title"),
+        |_| {},
+        |ui| {
+            for destroyed in workspace.destroyed.values() {
+                draw_destroyed_assessment(ui, workspace, destroyed);
+            }
+            if !finished.is_empty() {
+                text::muted(ui, tr!("destroyed-what-it-does"));
+            }
+            for assessment in finished {
+                let why_not = (workspace.my_role() != Some(Role::Owner))
+                    .then_some(tr!("destroyed-owners-only"));
+                let button = tr!("destroyed-button", title = &assessment.title);
+                if Button::ghost(&button).icon(icon::TRASH_2).why_not(why_not).ui(ui).clicked() {
+                    cx.push_effect(Effect::ClearResult(RequestPurpose::FinalExport));
+                    cx.drafts.destroy_assessment.dialog = Some(DestroyDialog::new(assessment.id));
+                }
+            }
+        },
+    );
+    draw_dialog(ui, cx, workspace);
+}
+
+/// Returns whether the assessment has reviews, and all of them are closed.
+fn is_finished(workspace: &Workspace, assessment: &Assessment) -> bool {
+    let mut reviews =
+        workspace.reviews.values().filter(|it| it.assessment == assessment.id).peekable();
+    reviews.peek().is_some() && reviews.all(|it| it.state == ReviewState::Closed)
+}
+
+fn draw_destroyed_assessment(ui: &mut Ui, workspace: &Workspace, destroyed: &DestroyedAssessment) {
+    card(ui, |ui| {
+        text::strong(ui, &destroyed.assessment.title);
+        let by = labels::member_label(workspace, destroyed.by).name;
+        let reviews = destroyed.remaining_reviews();
+        let (n, day) = (reviews.len(), labels::format_day(local_time::local_day(destroyed.at)));
+        text::body(ui, &tr!("destroyed-by", who = &by, day = &day, n = n));
+        for review in reviews {
+            for it in &review.signed {
+                let fixed = review.fixed_names.as_ref().and_then(|names| names.people.get(&it.by));
+                let who = fixed.map_or_else(
+                    || labels::member_label(workspace, it.by).name,
+                    |it| it.name.clone(),
+                );
+                let day = labels::format_day(local_time::local_day(it.at));
+                let signed = match signed_tier(workspace, destroyed, it) {
+                    Some(tier) => tr!(
+                        "destroyed-signed",
+                        review = &review.title,
+                        who = &who,
+                        day = &day,
+                        tier = tier
+                    ),
+                    None => tr!(
+                        "destroyed-signed-untold",
+                        review = &review.title,
+                        who = &who,
+                        day = &day
+                    ),
+                };
+                text::small(ui, &signed);
+            }
+        }
+    });
+}
+
+/// Returns the name of the tier in a signed result.
+fn signed_tier<'a>(
+    workspace: &'a Workspace,
+    destroyed: &DestroyedAssessment,
+    signed: &SignatureRecord,
+) -> Option<&'a str> {
+    let framework = workspace.frameworks.get(&destroyed.assessment.framework)?;
+    labels::tier_name(framework, signed.state.tier.as_ref()?)
+}
+
+/// Draws the dialog, which asks for the folder of the export and for the title of the assessment.
+fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+    let Some(mut dialog) = cx.drafts.destroy_assessment.dialog.take() else { return };
+    let Some(assessment) = workspace.assessments.get(&dialog.assessment) else { return };
+    if finish_export(cx, &mut dialog) {
+        return;
+    }
+    let result = dialog::show(ui, tr!("destroyed-dialog"), 480.0, |ui| {
+        let title = tr!("destroyed-dialog-title", title = &assessment.title);
+        dialog::head(ui, &title, tr!("destroyed-dialog-text"));
+        ui.add_enabled_ui(!dialog.is_exporting, |ui| draw_export_choice(ui, &mut dialog));
+        if let Some(warning) = final_export::secret_reviews_warning(workspace, assessment.id) {
+            feedback::warning_card(ui, &warning, "");
+        }
+        field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);
+        if let Some(problem) = cx.state.requests.final_export.error() {
+            feedback::error_card(ui, &problem.headline, &problem.remedy, None);
+        }
+        if dialog.is_exporting {
+            feedback::waiting(ui, &tr!("destroyed-writing", file = &cx.state.requests.progress));
+        }
+        let destroy = Button::danger(tr!("destroyed-do"))
+            .icon(icon::TRASH_2)
+            .why_not(dialog.why_not(&assessment.title));
+        dialog::choice(ui, Button::secondary(tr!("destroyed-keep")), destroy)
+    });
+    match result {
+        DialogResult::Open => cx.drafts.destroy_assessment.dialog = Some(dialog),
+        DialogResult::With(true) if dialog.skips_export => {
+            cx.edit(Edit::Destroy(dialog.assessment));
+        }
+        DialogResult::With(true) => {
+            let folder = PathBuf::from(dialog.folder.trim());
+            let assessment = dialog.assessment;
+            cx.push_effect(Effect::ExportAssessment(FinalExportRequest {
+                workspace: workspace.id,
+                assessment,
+                folder,
+            }));
+            cx.drafts.destroy_assessment.dialog =
+                Some(DestroyDialog { is_exporting: true, ..dialog });
+        }
+        // An export that has begun continues, but nothing is destroyed.
+        DialogResult::With(false) | DialogResult::Dismissed => {}
+    }
+}
+
+/// Draws the choice of the folder for the export, or of no export.
+fn draw_export_choice(ui: &mut Ui, dialog: &mut DestroyDialog) {
+    text::body(ui, tr!("destroyed-first"));
+    ui.add_enabled_ui(!dialog.skips_export, |ui| {
+        field::field(ui, tr!("destroyed-folder"), tr!("destroyed-folder-hint"), &mut dialog.folder);
+        let choose = Button::secondary(tr!("destroyed-choose")).icon(icon::FOLDER_OPEN);
+        let busy = dialog.choosing.is_some().then_some(tr!("destroyed-choosing"));
+        if choose.why_not(busy).ui(ui).clicked() {
+            let name = |path: &Path| Ok(path.display().to_string());
+            let title = tr!("destroyed-folder");
+            dialog.choosing = Some(files::open_folder_with(ui.ctx(), title, name));
+        }
+    });
+    if let Some(skips_export) = field::tick(ui, tr!("destroyed-without"), dialog.skips_export) {
+        dialog.skips_export = skips_export;
+    }
+}
+
+/// Stores the folder once the user has chosen it, and destroys the assessment once its export is written. Returns
+/// whether the assessment was destroyed, so that the dialog closes.
+fn finish_export(cx: &mut PageContext<'_>, dialog: &mut DestroyDialog) -> bool {
+    if let Some(chosen) = dialog.choosing.as_ref().and_then(BackgroundTask::result) {
+        dialog.choosing = None;
+        if let Some(Ok(folder)) = chosen {
+            dialog.folder = folder;
+        }
+    }
+    match &cx.state.requests.final_export {
+        RequestState::Ready(()) if dialog.is_exporting => {
+            let headline = tr!("destroyed-written", folder = dialog.folder.trim());
+            let folder = PathBuf::from(dialog.folder.trim());
+            cx.push_effect(Effect::ShowSavedFile(folder, headline, String::new()));
+            cx.push_effect(Effect::ClearResult(RequestPurpose::FinalExport));
+            cx.edit(Edit::Destroy(dialog.assessment));
+            return true;
+        }
+        RequestState::Failed(_) => dialog.is_exporting = false,
+        RequestState::Ready(()) | RequestState::Idle | RequestState::Waiting => {}
+    }
+    false
+}

@@ -1,0 +1,224 @@
+//! The details panel beside a page: the history of the current question, events of the workspace, or the verification
+//! words of each device.
+//!
+//! Two members compare these words to check that they mean the same device.
+
+use egui::{ScrollArea, Ui};
+use muster_model::{
+    framework::{Framework, Node},
+    ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId},
+    workspace::{LaneView, QuestionHistory, Review, Workspace, decisions::AgreementStatus},
+};
+use muster_sync::node::command::NodeCommand;
+use muster_view::text::{
+    explain,
+    i18n::tr,
+    labels,
+    late::{self, DecisionFormatter},
+    screen::Screen,
+};
+
+use super::{PageContext, people};
+use crate::{
+    command::Effect,
+    state::{requests::RequestPurpose, sync_status},
+    theme,
+    widgets::{feedback, layout, prose::prose, text},
+};
+
+/// Largest number of events listed.
+const MAX_LISTED: usize = 60;
+
+/// The question whose history was last requested from the node, with the `HistoryKey` at that time.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct DetailsDraft {
+    requested: Option<(WorkspaceId, ReviewId, NodeId, HistoryKey)>,
+}
+
+/// Identifies the current values of a question. If they change, its history is requested again.
+#[derive(Debug, PartialEq, Eq)]
+enum HistoryKey {
+    /// Edits that wrote the user's own answers.
+    Own(Vec<EditId>),
+    /// Hash of everything that counts in the review, including agreed answers.
+    Agreed(String),
+}
+
+/// Draws the details beside `screen`.
+pub fn ui(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
+    if screen == Screen::People {
+        return people::draw_details(ui, cx);
+    }
+    let node_state = cx.node_state;
+    let Some(workspace) = cx.state.workspace(node_state) else { return };
+    ScrollArea::vertical().auto_shrink([false, false]).show(ui, |ui| {
+        match (screen, current_question(cx, workspace)) {
+            (Screen::Answer, Some(question)) => {
+                draw_answer_history(ui, cx, workspace, question);
+                ui.add_space(theme::L);
+            }
+            (Screen::Agree, Some(question)) => {
+                draw_agreement_history(ui, cx, workspace, question);
+                ui.add_space(theme::L);
+            }
+            (_, _) => {}
+        }
+        draw_events(ui, cx, workspace);
+    });
+}
+
+/// The current question with its review and framework.
+#[derive(Debug, Clone, Copy)]
+struct CurrentQuestionView<'a> {
+    review: &'a Review,
+    framework: &'a Framework,
+    question: &'a Node,
+}
+
+fn current_question<'a>(
+    cx: &PageContext<'a>,
+    workspace: &'a Workspace,
+) -> Option<CurrentQuestionView<'a>> {
+    let review = cx.state.review(cx.node_state)?;
+    let framework = workspace.framework_of(review)?;
+    let question = framework.node(cx.state.question.as_ref()?)?;
+    Some(CurrentQuestionView { review, framework, question })
+}
+
+/// Draws every answer that the user gave to the question on any device, the latest first.
+fn draw_answer_history(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    shown: CurrentQuestionView<'_>,
+) {
+    let CurrentQuestionView { review, framework, question } = shown;
+    text::heading(ui, tr!("details-said"));
+    let lane = workspace.me.and_then(|it| review.lanes.get(&it));
+    let key = HistoryKey::Own(answer_changes(lane, &question.id));
+    let Some(history) = requested_history(ui, cx, workspace, shown, key) else { return };
+    let mut has_answers = false;
+    for past in history.lanes.iter().flat_map(|(_, answers)| answers.iter().rev()) {
+        has_answers = true;
+        layout::rule(ui);
+        ui.scope(|ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            let answer = labels::describe_answer(framework, question, past.value.answer.as_deref());
+            text::strong(ui, &labels::capitalize(&answer));
+            let note = past.value.answer.as_ref().map_or("", |it| it.note.as_str());
+            if !note.is_empty() {
+                prose(ui, note);
+            }
+
+            let from = labels::device_name(workspace, past.value.device);
+            let when = sync_status::format_ago(past.value.at, cx.now);
+            let description = match (past.counts, past.is_late) {
+                (true, _) => tr!("details-counts", when = when, from = from),
+                (false, true) => tr!("details-late", when = when, from = from),
+                (false, false) => labels::capitalize(&format!("{when} · {from}")),
+            };
+            text::small(ui, &description);
+        });
+    }
+    if !has_answers {
+        text::muted(ui, tr!("details-nothing"));
+    }
+}
+
+/// Returns the history of a question. Requests it first if the question or its values changed.
+fn requested_history<'a>(
+    ui: &mut Ui,
+    cx: &mut PageContext<'a>,
+    workspace: &Workspace,
+    shown: CurrentQuestionView<'_>,
+    key: HistoryKey,
+) -> Option<&'a QuestionHistory> {
+    let (review, question) = (shown.review.id, &shown.question.id);
+    let needed = Some((workspace.id, review, question.clone(), key));
+    if cx.drafts.details.requested != needed {
+        cx.drafts.details.requested = needed;
+        let (workspace, of) = (workspace.id, workspace.me);
+        let command = NodeCommand::History { workspace, review, question: question.clone(), of };
+        cx.push_effect(Effect::CallNode(command, RequestPurpose::History));
+        return None;
+    }
+    if let Some(it) = cx.state.requests.question_history.error() {
+        feedback::error_card(ui, &it.headline, &it.remedy, None);
+    }
+    cx.state.requests.question_history.result()
+}
+
+/// Draws every agreed answer that the group recorded for the question, the latest first.
+fn draw_agreement_history(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    workspace: &Workspace,
+    shown: CurrentQuestionView<'_>,
+) {
+    text::heading(ui, tr!("details-agreed"));
+    let key = HistoryKey::Agreed(shown.review.inputs_hash.clone());
+    let Some(history) = requested_history(ui, cx, workspace, shown, key) else { return };
+    let name = |it: MemberId| labels::member_label(workspace, it).name;
+    let framework = shown.framework;
+    let formatter = DecisionFormatter { framework, name: &name, text: &late::unchanged };
+    for past in history.agreed.iter().rev() {
+        layout::rule(ui);
+        ui.scope(|ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            let agreed = past.agreed.as_ref();
+            let agreement = agreed.map(|it| formatter.describe_agreement(&past.question, it));
+            let agreement = agreement.unwrap_or_else(|| tr!("words-taken-back").to_owned());
+            text::body(ui, &labels::capitalize(&agreement));
+            let when = sync_status::format_ago(past.at, cx.now);
+            let from = past.by.map_or_else(|| tr!("explain-somebody").to_owned(), name);
+            let description = match past.status {
+                AgreementStatus::Current => tr!("details-counts", when = when, from = from),
+                AgreementStatus::Replaced => labels::capitalize(&format!("{when} · {from}")),
+                AgreementStatus::Late => tr!("details-late", when = when, from = from),
+            };
+            text::small(ui, &description);
+        });
+    }
+    if history.agreed.is_empty() {
+        text::muted(ui, tr!("details-nothing"));
+    }
+}
+
+/// Returns the edits that wrote the current answer to `question`, or all conflicting ones.
+fn answer_changes(lane: Option<&LaneView>, question: &NodeId) -> Vec<EditId> {
+    let answer = lane.and_then(|it| it.answers.get(question));
+    let values =
+        answer.into_iter().flat_map(|it| std::iter::once(&it.now).chain(&it.conflicting_values));
+    values.map(|it| it.change).collect()
+}
+
+/// Draws the latest events of the workspace, such as joining, submitting and the reveal. They never contain answers.
+fn draw_events(ui: &mut Ui, cx: &PageContext<'_>, workspace: &Workspace) {
+    text::heading(ui, tr!("details-happened"));
+    for event in workspace.events.iter().rev().take(MAX_LISTED) {
+        layout::rule(ui);
+        ui.scope(|ui| {
+            ui.spacing_mut().item_spacing.y = 2.0;
+            text::body(ui, &explain::describe_event(&event.what));
+            let when = labels::capitalize(&sync_status::format_ago(event.at, cx.now));
+            text::small(
+                ui,
+                &match event.reject_reason {
+                    Some(why) => {
+                        tr!(
+                            "details-no-effect",
+                            when = when,
+                            why = explain::describe_reject_reason(why)
+                        )
+                    }
+                    None => when,
+                },
+            );
+        });
+    }
+    let more = workspace.events.len().saturating_sub(MAX_LISTED);
+    if more > 0 {
+        layout::rule(ui);
+        text::small(ui, &tr!("details-before", n = more));
+    }
+}

@@ -1,0 +1,291 @@
+//! File dialogs, and reading and writing of files. All of it runs on background threads, so that no frame waits for it.
+
+mod chooser;
+
+use std::{
+    fs,
+    io::{self, Read as _, Write as _},
+    path::{Path, PathBuf},
+    sync::mpsc,
+    thread,
+};
+
+use egui::{Context, Ui};
+use muster_system::{desktop, input_files};
+use muster_view::text::i18n::tr;
+use tempfile::TempDir;
+
+use crate::{
+    command::{Effect, Effects},
+    theme::icon,
+    widgets::Button,
+};
+use chooser::{PathKind, choose_path};
+pub use chooser::{ask_in_window, draw_path_dialog, save_into};
+
+/// Size limit of [`read_small_file`], in bytes.
+const MAX_SMALL_FILE: u64 = 8 * 1024 * 1024;
+/// Number of bytes by which [`read_checked`] recognises a file.
+const START_BYTES: u64 = 64;
+
+/// A file that was read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FileContent {
+    /// Its name, without its folder.
+    pub name: String,
+    pub bytes: Vec<u8>,
+}
+
+/// Outcome of a background task: `None` if the user cancelled it, else the result or an error as a sentence.
+pub type TaskOutcome<T> = Option<Result<T, String>>;
+
+/// A task on a background thread, such as choosing and reading a file.
+#[derive(Debug)]
+pub struct BackgroundTask<T>(mpsc::Receiver<TaskOutcome<T>>);
+
+impl<T> BackgroundTask<T> {
+    /// Returns the outcome once the task has ended.
+    pub fn result(&self) -> Option<TaskOutcome<T>> {
+        match self.0.try_recv() {
+            Ok(it) => Some(it),
+            Err(mpsc::TryRecvError::Empty) => None,
+            Err(mpsc::TryRecvError::Disconnected) => Some(None),
+        }
+    }
+}
+
+/// Lets the user choose a file, and reads it.
+pub fn open_file(ctx: &Context, title: &str) -> BackgroundTask<FileContent> {
+    open_with(ctx, title, read_small_file)
+}
+
+/// Reads a file that was dropped on the window.
+pub fn read_dropped(ctx: &Context, path: PathBuf) -> BackgroundTask<FileContent> {
+    run_in_background(ctx.clone(), move || Some(read_small_file(&path)))
+}
+
+/// Lets the user choose a file, and runs `make` with its path.
+pub fn open_with<T: Send + 'static>(
+    ctx: &Context,
+    title: &str,
+    make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
+) -> BackgroundTask<T> {
+    let path = choose_path(ctx, title, PathKind::File);
+    run_in_background(ctx.clone(), move || path().map(|it| make(&it)))
+}
+
+/// Lets the user choose a folder, and runs `make` with its path.
+pub fn open_folder_with<T: Send + 'static>(
+    ctx: &Context,
+    title: &str,
+    make: impl FnOnce(&Path) -> Result<T, String> + Send + 'static,
+) -> BackgroundTask<T> {
+    let path = choose_path(ctx, title, PathKind::Folder);
+    run_in_background(ctx.clone(), move || path().map(|it| make(&it)))
+}
+
+/// Lets the user choose where to save a file. The returned function waits for the choice.
+fn choose_save_path(ctx: &Context, name: &str) -> Box<dyn FnOnce() -> Option<PathBuf> + Send> {
+    choose_path(ctx, tr!("files-save-title"), PathKind::NewFile(name.to_owned()))
+}
+
+/// Lets the user choose where to save a file, then makes its content and writes it. `make` also returns a value for the
+/// caller.
+pub fn save_with<T: Send + 'static>(
+    ctx: &Context,
+    name: &str,
+    make: impl FnOnce() -> Result<(Vec<u8>, T), String> + Send + 'static,
+) -> BackgroundTask<(PathBuf, T)> {
+    let wait_for_path = choose_save_path(ctx, name);
+    run_in_background(ctx.clone(), move || {
+        let path = wait_for_path()?;
+        Some(make().and_then(|(bytes, value)| Ok((write_file(&path, &bytes)?, value))))
+    })
+}
+
+/// Lets the user choose where to save a file with the content `bytes`, and writes it.
+pub fn save_bytes(ctx: &Context, name: &str, bytes: Vec<u8>) -> BackgroundTask<PathBuf> {
+    let wait_for_path = choose_save_path(ctx, name);
+    run_in_background(ctx.clone(), move || wait_for_path().map(|path| write_file(&path, &bytes)))
+}
+
+/// Writes a file completely or not at all, and checks it by reading it again. Only the current user can read it.
+pub fn write_file(path: &Path, bytes: &[u8]) -> Result<PathBuf, String> {
+    let to_sentence = |err: io::Error| not_written(path, &err);
+    let target = muster_system::symlink::resolve_links(path).map_err(to_sentence)?;
+    let folder = match target.parent() {
+        Some(it) if !it.as_os_str().is_empty() => it,
+        Some(_) | None => Path::new("."),
+    };
+    let mut temporary_file = tempfile::Builder::new()
+        .prefix(TEMPORARY_PREFIX)
+        .tempfile_in(folder)
+        .map_err(to_sentence)?;
+    temporary_file.write_all(bytes).map_err(to_sentence)?;
+    temporary_file.as_file().sync_all().map_err(to_sentence)?;
+    temporary_file.persist(&target).map_err(|err| to_sentence(err.error))?;
+    if fs::read(path).map_err(to_sentence)? == bytes {
+        Ok(path.to_owned())
+    } else {
+        Err(tr!("files-differs", path = path.display().to_string()))
+    }
+}
+
+fn not_written(path: &Path, err: &io::Error) -> String {
+    tr!("files-not-written", path = path.display().to_string(), why = err.to_string())
+}
+
+/// Draws buttons that open the file saved at `path`, or show it in its folder.
+pub fn draw_saved_file_actions(ui: &mut Ui, effects: &mut Effects, path: &Path) {
+    ui.horizontal_wrapped(|ui| {
+        if can_open(path) && Button::secondary(tr!("files-open")).ui(ui).clicked() {
+            effects.push(Effect::OpenFile(path.to_owned()));
+        }
+        let folder = Button::secondary(tr!("files-show")).icon(icon::FOLDER_OPEN);
+        if folder.ui(ui).clicked() {
+            effects.push(Effect::ShowInFolder(path.to_owned()));
+        }
+    });
+}
+
+/// Returns whether another program can open the file. Only Muster reads its own formats.
+pub fn can_open(path: &Path) -> bool {
+    // Not translated: file extensions.
+    !path.extension().is_some_and(|it| {
+        ["bundle", "card", "need", "request", "ticket"].iter().any(|own| it == *own)
+    })
+}
+
+/// Returns whether `name` is the name of a document. Other files could be programs, and are never opened.
+pub fn is_document(name: &str) -> bool {
+    // Not translated: file extensions.
+    let documents = [
+        "bmp", "csv", "docx", "gif", "jpeg", "jpg", "json", "log", "md", "odp", "ods", "odt",
+        "pdf", "png", "pptx", "rtf", "tif", "tiff", "txt", "webp", "xlsx", "xml", "yaml", "yml",
+    ];
+
+    let extension = Path::new(name).extension().map(|it| it.to_string_lossy().to_lowercase());
+    extension.is_some_and(|it| documents.contains(&it.as_str()))
+}
+
+/// Writes a read-only copy into a temporary folder, to be opened by another program.
+pub fn copy_read_only(
+    ctx: &Context,
+    name: &str,
+    bytes: Vec<u8>,
+) -> BackgroundTask<(TempDir, PathBuf)> {
+    // The name comes from another device. Without its folders it can't point outside the temporary folder.
+    let name = Path::new(name).file_name().map_or_else(|| COPY_PREFIX.into(), ToOwned::to_owned);
+    run_in_background(ctx.clone(), move || {
+        let folder = match tempfile::Builder::new().prefix(COPY_PREFIX).tempdir() {
+            Ok(it) => it,
+            Err(err) => return Some(Err(not_written(&std::env::temp_dir(), &err))),
+        };
+        let path = folder.path().join(name);
+        Some(write_copy(&path, &bytes).map(|()| (folder, path)))
+    })
+}
+
+fn write_copy(path: &Path, bytes: &[u8]) -> Result<(), String> {
+    let to_sentence = |err: io::Error| not_written(path, &err);
+    write_file(path, bytes)?;
+    let mut permissions = fs::metadata(path).map_err(to_sentence)?.permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(path, permissions).map_err(to_sentence)
+}
+
+/// Opens the file at `path` with the program that the desktop uses for it.
+pub fn launch_file(ctx: &Context, path: PathBuf) -> BackgroundTask<()> {
+    run_in_background(ctx.clone(), move || {
+        Some(desktop::open_file(&path).map_err(|err| not_opened(&path, &err)))
+    })
+}
+
+/// Shows the file at `path` in the file manager.
+pub fn show_in_folder(ctx: &Context, path: PathBuf) -> BackgroundTask<()> {
+    let show = move || desktop::show_in_folder(&path).map_err(|err| not_opened(&path, &err));
+    run_in_background(ctx.clone(), move || Some(show()))
+}
+
+fn not_opened(path: &Path, err: &io::Error) -> String {
+    // The file exists, so it is the program that opens files that wasn't found.
+    let is_missing = err.kind() == io::ErrorKind::NotFound;
+    let why = if is_missing { tr!("files-no-opener").to_owned() } else { err.to_string() };
+    tr!("files-not-opened", path = path.display().to_string(), why = why)
+}
+
+// Not translated: the name of a thread, and prefixes of temporary files.
+const THREAD_NAME: &str = "window task";
+const TEMPORARY_PREFIX: &str = ".muster-";
+const COPY_PREFIX: &str = "muster-";
+
+/// Runs `work` on a background thread, and wakes the window when it is done.
+pub fn run_in_background<T: Send + 'static>(
+    ctx: Context,
+    work: impl FnOnce() -> TaskOutcome<T> + Send + 'static,
+) -> BackgroundTask<T> {
+    let (sender, receiver) = mpsc::sync_channel(1);
+    start_thread(Box::new(move || {
+        if sender.send(work()).is_ok() {
+            ctx.request_repaint();
+        }
+    }));
+    BackgroundTask(receiver)
+}
+
+/// Starts the thread of a background task. `work` is boxed, so that this is compiled once for all tasks.
+fn start_thread(work: Box<dyn FnOnce() + Send>) {
+    if let Err(err) = thread::Builder::new().name(THREAD_NAME.to_owned()).spawn(work) {
+        tracing::warn!(%err, "no thread for a background task");
+    }
+}
+
+/// Reads a file of at most 8 MB.
+pub fn read_small_file(path: &Path) -> Result<FileContent, String> {
+    read_within(path, MAX_SMALL_FILE)
+}
+
+/// Reads a file of at most `limit` bytes.
+pub fn read_within(path: &Path, limit: u64) -> Result<FileContent, String> {
+    read_checked(path, limit, |_first| Ok(()))
+}
+
+/// Reads a file of at most `limit` bytes, if `check` accepts its first 64 bytes. This way a large file of the wrong
+/// type is never read completely.
+pub fn read_checked(
+    path: &Path,
+    limit: u64,
+    check: impl FnOnce(&[u8]) -> Result<(), String>,
+) -> Result<FileContent, String> {
+    let name = path.file_name().map_or_else(String::new, |it| it.to_string_lossy().into_owned());
+    let to_sentence = |err: io::Error| {
+        if err.kind() == io::ErrorKind::FileTooLarge {
+            tr!("files-too-large", name = &name, most = limit >> 20)
+        } else {
+            tr!("files-not-read", name = &name, why = err.to_string())
+        }
+    };
+    let mut bytes = Vec::new();
+    let mut file = input_files::open_file(path).map_err(to_sentence)?;
+    (&mut file).take(START_BYTES).read_to_end(&mut bytes).map_err(to_sentence)?;
+    check(&bytes)?;
+    input_files::read_rest(file, &mut bytes, limit).map_err(to_sentence)?;
+    Ok(FileContent { name, bytes })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[cfg(unix)]
+    #[test]
+    fn a_saved_file_is_readable_by_its_owner_only() {
+        use std::os::unix::fs::PermissionsExt as _;
+
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("muster-ticket.txt");
+        fs::write(&path, "an older one").unwrap();
+        write_file(&path, b"a ticket").unwrap();
+        assert_eq!(fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
+    }
+}

@@ -1,0 +1,407 @@
+//! Model of Frameworks: a card for each framework, and its questions as a tree.
+
+use std::sync::Arc;
+
+use muster_model::{
+    framework::{Framework, Node, OpenAnswerKind, RulePlace},
+    ids::{NodeId, OptionId, WorkspaceId},
+    workspace::Workspace,
+};
+use muster_sync::node::state::NodeState;
+use muster_view::text::{
+    i18n::{self, Locale, tr},
+    labels,
+};
+
+use super::packs::FrameworkPacks;
+
+/// Estimate of the minutes that one person needs to choose a level: at least and at most.
+const LEVEL_MINUTES: (usize, usize) = (1, 2);
+/// Estimate of the minutes that one person needs to check whether a requirement is met: at least and at most.
+const CHECK_MINUTES: (usize, usize) = (4, 6);
+
+/// Origin of a framework.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FrameworkOrigin {
+    /// Part of Muster.
+    Shipped,
+    /// Imported on this device.
+    Imported,
+    /// Received with a workspace.
+    Workspace,
+}
+
+/// A framework as a card.
+#[derive(Debug, Clone)]
+pub struct FrameworkCard {
+    /// The framework.
+    pub framework: Arc<Framework>,
+    pub title: String,
+    pub origin: FrameworkOrigin,
+    /// Version and publisher.
+    pub facts: String,
+    /// Purpose; may be empty.
+    pub purpose: String,
+    /// Number of questions, and the time they take.
+    pub size: String,
+    /// Names of its tiers.
+    pub tiers: String,
+    /// Licence and copyright.
+    pub licence: String,
+    /// Source; may be empty.
+    pub source: String,
+    /// Workspaces that use it; may be empty.
+    pub used_by: String,
+}
+
+/// A framework on this device, and the workspaces that use it.
+#[derive(Debug, Clone)]
+pub struct FrameworkUse {
+    /// The framework.
+    pub framework: Arc<Framework>,
+    /// Workspaces with an assessment that uses this framework.
+    pub workspaces: Vec<WorkspaceId>,
+    /// Whether it was imported on this device.
+    pub is_imported: bool,
+}
+
+impl PartialEq for FrameworkUse {
+    fn eq(&self, other: &Self) -> bool {
+        self.framework.hash() == other.framework.hash()
+            && self.workspaces == other.workspaces
+            && self.is_imported == other.is_imported
+    }
+}
+
+/// Returns the frameworks in `packs` and in all workspaces, each once.
+pub fn all_frameworks(packs: &FrameworkPacks, node_state: &NodeState) -> Vec<FrameworkUse> {
+    let workspaces = || node_state.workspaces.values().map(|it| &it.workspace);
+    let mut frameworks = packs.all();
+    for framework in workspaces().flat_map(|it| it.frameworks.values()) {
+        if !frameworks.iter().any(|it| it.hash() == framework.hash()) {
+            frameworks.push(Arc::clone(framework));
+        }
+    }
+    let describe_use = |framework: Arc<Framework>| {
+        let hash = framework.hash();
+        let uses_it = |it: &&Arc<Workspace>| {
+            it.assessments.values().any(|assessment| assessment.framework == hash)
+        };
+        FrameworkUse {
+            workspaces: workspaces().filter(uses_it).map(|it| it.id).collect(),
+            is_imported: packs.is_imported(&framework),
+            framework,
+        }
+    };
+    frameworks.into_iter().map(describe_use).collect()
+}
+
+impl FrameworkCard {
+    /// Computes the card of a framework.
+    pub fn new(framework_use: &FrameworkUse, node_state: &NodeState) -> Self {
+        let framework = &framework_use.framework;
+        let pack = framework.pack();
+        let is_shipped = muster_model::framework::shipped_framework(pack.id.as_str())
+            .is_some_and(|it| it.hash() == framework.hash());
+        let origin = match (is_shipped, framework_use.is_imported) {
+            (true, _) => FrameworkOrigin::Shipped,
+            (false, true) => FrameworkOrigin::Imported,
+            (false, false) => FrameworkOrigin::Workspace,
+        };
+        let workspaces =
+            framework_use.workspaces.iter().filter_map(|id| node_state.workspaces.get(id));
+        let names: Vec<&str> = workspaces.map(|it| workspace_title(&it.workspace.name)).collect();
+        let used_by = if names.is_empty() {
+            String::new()
+        } else {
+            tr!("frameworks-used", names = labels::join_names(&names))
+        };
+        let mut facts = vec![tr!("frameworks-version", version = &pack.version)];
+        facts.extend((!pack.publisher.is_empty()).then(|| pack.publisher.clone()));
+        let licence = [pack.licence.trim(), pack.copyright.trim()];
+        let licence: Vec<&str> = licence.into_iter().filter(|it| !it.is_empty()).collect();
+        Self {
+            title: framework.localized(&pack.title).to_owned(),
+            origin,
+            facts: facts.join(" · "),
+            purpose: framework.localized(&pack.purpose).to_owned(),
+            size: describe_size(framework),
+            tiers: describe_tiers(framework),
+            licence: if licence.is_empty() {
+                tr!("frameworks-licence-none").to_owned()
+            } else {
+                tr!("frameworks-licence", licence = licence.join(" · "))
+            },
+            source: match pack.source.trim() {
+                "" => String::new(),
+                source => tr!("frameworks-source", source = source),
+            },
+            used_by,
+            framework: Arc::clone(framework),
+        }
+    }
+
+    /// Returns whether the card contains `text`.
+    pub fn contains(&self, text: &str) -> bool {
+        let text = text.trim().to_lowercase();
+        let parts = [&self.title, &self.facts, &self.purpose, &self.tiers];
+        parts.iter().any(|it| it.to_lowercase().contains(&text))
+    }
+}
+
+/// Returns the name of a workspace as the window shows it. The name of the example workspace is translated.
+fn workspace_title(name: &str) -> &str {
+    if muster_demo::is_example(name) { tr!("frameworks-example") } else { name }
+}
+
+/// Returns the number of questions and dimensions, and the time that one person needs.
+pub fn describe_size(framework: &Framework) -> String {
+    let questions = framework.questions();
+    let (low, high) = answering_minutes(framework);
+    tr!(
+        "frameworks-size",
+        n = questions.len(),
+        dimensions = framework.dimensions().len(),
+        time = describe_duration(low, high)
+    )
+}
+
+/// Returns the minutes that one person needs for all questions: at least and at most.
+fn answering_minutes(framework: &Framework) -> (usize, usize) {
+    let (mut least, mut most) = (0, 0);
+    for question in framework.questions() {
+        let (low, high) = question_minutes(framework, question);
+        least += low;
+        most += high;
+    }
+    (least, most)
+}
+
+/// Returns the minutes for one question. A question with two levels that only say whether a requirement is met takes
+/// longer: the requirement has to be checked.
+fn question_minutes(framework: &Framework, question: &Node) -> (usize, usize) {
+    let scale = framework.scale_of(question);
+    let is_check = scale.is_some_and(|scale| {
+        let levels = labels::scale_levels(scale);
+        let says_if_met = |it: &&OptionId| scale.option(it).is_some_and(|it| it.met.is_some());
+        levels.len() == 2 && levels.iter().all(says_if_met)
+    });
+    if is_check { CHECK_MINUTES } else { LEVEL_MINUTES }
+}
+
+/// Returns a rounded duration from `low` to `high` minutes: `about 1.5 to 3 hours`.
+fn describe_duration(low: usize, high: usize) -> String {
+    match (rough_duration(low), rough_duration(high)) {
+        (RoughDuration::Minutes(low), RoughDuration::Minutes(high)) if low == high => {
+            tr!("frameworks-minutes", n = high)
+        }
+        (RoughDuration::Minutes(low), RoughDuration::Minutes(high)) => {
+            tr!("frameworks-minutes-range", low = low, high = high)
+        }
+        (RoughDuration::Minutes(low), RoughDuration::Hours(high)) if high == "1" => {
+            tr!("frameworks-minutes-to-hour", low = low, high = high)
+        }
+        (RoughDuration::Minutes(low), RoughDuration::Hours(high)) => {
+            tr!("frameworks-minutes-to-hours", low = low, high = high)
+        }
+        (RoughDuration::Hours(low), RoughDuration::Hours(high)) if low != high => {
+            tr!("frameworks-hours-range", low = low, high = high)
+        }
+        (RoughDuration::Hours(it), _) if it == "1" => tr!("frameworks-hour", n = it),
+        (RoughDuration::Hours(it), _) => tr!("frameworks-hours", n = it),
+    }
+}
+
+/// Rounds a duration: to five minutes below an hour, to half hours below four hours, else to hours.
+fn rough_duration(minutes: usize) -> RoughDuration {
+    match minutes {
+        0..=55 => RoughDuration::Minutes(minutes.div_ceil(5).max(1) * 5),
+        56..=75 => RoughDuration::Hours("1".to_owned()),
+        76..=240 => {
+            let halves = (minutes + 15) / 30;
+            let half = if halves % 2 == 1 { ".5" } else { "" };
+            RoughDuration::Hours(i18n::format_decimal(&format!("{}{half}", halves / 2)))
+        }
+        _ => RoughDuration::Hours(((minutes + 30) / 60).to_string()),
+    }
+}
+
+/// A rounded duration.
+enum RoughDuration {
+    Minutes(usize),
+    /// Hours as text, such as `1.5`.
+    Hours(String),
+}
+
+/// Returns the names of the tiers of the overall result.
+fn describe_tiers(framework: &Framework) -> String {
+    let root = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
+    let Some(ladder) = root else { return tr!("frameworks-tiers-none").to_owned() };
+    let names: Vec<&str> = ladder.rungs.iter().map(|it| framework.localized(&it.name)).collect();
+    tr!("frameworks-tiers", names = names.join(", "))
+}
+
+/// The questions of a framework as a tree.
+#[derive(Debug, Clone)]
+pub struct FrameworkPreview {
+    /// Language of the texts.
+    pub locale: Locale,
+    /// The framework.
+    pub framework: Arc<Framework>,
+    pub title: String,
+    pub dimensions: Vec<PreviewDimension>,
+}
+
+/// A dimension in the tree.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PreviewDimension {
+    pub id: NodeId,
+    pub title: String,
+    /// Number of questions.
+    pub count: usize,
+    /// Topics and questions below it.
+    pub lines: Vec<PreviewLine>,
+}
+
+/// A topic or question below a dimension.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PreviewLine {
+    pub id: NodeId,
+    /// Indentation level.
+    pub depth: usize,
+    /// Reference and text.
+    pub text: String,
+    /// Help; may be empty.
+    pub guidance: String,
+    /// Kind of answer; `None` for a topic.
+    pub answer_format: Option<AnswerFormat>,
+}
+
+/// Kind of answer that a question takes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AnswerFormat {
+    /// Levels with their descriptions.
+    Levels(Vec<(String, String)>),
+    /// A text, number or percentage, as a description.
+    Open(&'static str),
+}
+
+impl FrameworkPreview {
+    /// Computes the tree in the language of the window.
+    pub fn new(framework: &Arc<Framework>) -> Self {
+        let locale = i18n::current_locale();
+        let framework = framework.in_language(locale.code());
+        Self {
+            locale,
+            title: framework.localized(&framework.pack().title).to_owned(),
+            dimensions: framework
+                .dimensions()
+                .iter()
+                .map(|it| preview_dimension(&framework, it))
+                .collect(),
+            framework,
+        }
+    }
+}
+
+fn preview_dimension(framework: &Framework, dimension: &Node) -> PreviewDimension {
+    let mut lines = Vec::new();
+    // A dimension that is also a question is its own line.
+    let mut to_visit: Vec<(usize, &Node)> = if dimension.is_question() {
+        vec![(0, dimension)]
+    } else {
+        dimension.children.iter().rev().map(|it| (0, it)).collect()
+    };
+    while let Some((depth, node)) = to_visit.pop() {
+        lines.push(PreviewLine {
+            id: node.id.clone(),
+            depth,
+            text: labels::question_title(framework, node),
+            guidance: framework.localized(&node.guidance).to_owned(),
+            answer_format: node.is_question().then(|| answer_format(framework, node)),
+        });
+        to_visit.extend(node.children.iter().rev().map(|it| (depth + 1, it)));
+    }
+    let count = lines.iter().filter(|it| it.answer_format.is_some()).count();
+    let title = labels::question_title(framework, dimension);
+    PreviewDimension { id: dimension.id.clone(), title, count, lines }
+}
+
+fn answer_format(framework: &Framework, question: &Node) -> AnswerFormat {
+    if let Some(scale) = framework.scale_of(question) {
+        let levels = scale.options.iter().map(|it| {
+            let anchor = question.anchors.get(&it.id).map(|it| framework.localized(it));
+            let label = framework.localized(&it.label);
+            let label = if label.is_empty() { it.id.as_str() } else { label };
+            (label.to_owned(), anchor.unwrap_or_default().to_owned())
+        });
+        return AnswerFormat::Levels(levels.collect());
+    }
+    AnswerFormat::Open(match &question.answer {
+        Some(OpenAnswerKind::Percent) => tr!("frameworks-takes-share"),
+        Some(OpenAnswerKind::Number) => tr!("frameworks-takes-number"),
+        Some(OpenAnswerKind::Text) | None => tr!("frameworks-takes-words"),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use muster_model::framework::{shipped_framework, shipped_frameworks};
+
+    use super::*;
+
+    #[test]
+    fn durations_are_rounded() {
+        let descriptions = [(1, 2), (8, 16), (30, 60), (51, 102), (93, 186), (68, 102), (356, 712)]
+            .map(|(low, high)| describe_duration(low, high));
+        assert_eq!(
+            descriptions,
+            [
+                "about 5 minutes",
+                "about 10 to 20 minutes",
+                "about 30 minutes to 1 hour",
+                "about 55 minutes to 1.5 hours",
+                "about 1.5 to 3 hours",
+                "about 1 to 1.5 hours",
+                "about 6 to 12 hours",
+            ]
+        );
+    }
+
+    #[test]
+    fn the_estimated_duration_matches_the_one_in_the_purpose_of_each_framework() {
+        // Minutes for all questions, as the purpose of the framework states them.
+        let stated_minutes = [
+            ("cisa-secure-by-design", 56..=60),
+            ("cmmc-2-l1", 60..=120),
+            ("cncf-cloud-native", 90..=98),
+            ("five-dimensions", 51..=51),
+            ("iso-27001-2022", 150..=150),
+            ("it-security", 60..=60),
+            ("nist-csf-2.0", 180..=240),
+            ("owasp-samm-2", 90..=90),
+            ("security-engineering", 76..=90),
+            ("c2m2-2", 600..=600),
+        ];
+        for (id, stated) in stated_minutes {
+            let framework = shipped_framework(id).unwrap();
+            let (low, high) = answering_minutes(&framework);
+            // A purpose may say “an hour” for fifty minutes.
+            let overlaps = low <= *stated.end() && high + 10 >= *stated.start();
+            assert!(overlaps, "{id}: {low} to {high} minutes, but {stated:?} stated");
+        }
+    }
+
+    #[test]
+    fn every_shipped_question_is_in_the_preview_with_its_levels() {
+        for framework in shipped_frameworks() {
+            let preview = FrameworkPreview::new(&framework);
+            let count: usize = preview.dimensions.iter().map(|it| it.count).sum();
+            assert_eq!(count, framework.questions().len(), "{}", preview.title);
+            let lines = preview.dimensions.iter().flat_map(|it| &it.lines);
+            let without_levels =
+                lines.filter(|it| it.answer_format == Some(AnswerFormat::Levels(Vec::new())));
+            assert_eq!(without_levels.count(), 0, "{}", preview.title);
+        }
+    }
+}

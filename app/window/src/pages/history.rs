@@ -1,0 +1,351 @@
+//! History: compares two reviews, shows earlier results of a review, and lists the events of the workspace.
+
+mod past;
+
+use std::collections::BTreeSet;
+
+use egui::{ComboBox, Ui};
+use muster_model::{
+    compare::Movement,
+    ids::{ReviewId, WorkspaceId},
+    workspace::{HistoryLine, Workspace},
+};
+use muster_view::{
+    review::{
+        comparison::{self, ComparedReview, ComparisonPage, ComparisonRow, ReviewPair},
+        results::{ConditionResult, TierBadge},
+    },
+    text::{
+        i18n::{self, Locale, tr},
+        news,
+        screen::Screen,
+    },
+};
+
+use super::{PageContext, destroy_assessment, rights, timeline};
+use crate::{
+    command::Effect,
+    theme::{self, icon},
+    widgets::{
+        Button, card,
+        layout::{self, PageHead, section},
+        picker,
+        table::{self, RowOrder},
+        text, tier,
+    },
+};
+
+/// Reviews to compare, and the comparison.
+#[derive(Debug, Default)]
+pub struct HistoryDraft {
+    workspace: Option<WorkspaceId>,
+    before: Option<ReviewId>,
+    after: Option<ReviewId>,
+    /// The last comparison, with the reviews and the language that it was computed for.
+    page: Option<((ReviewPair, Locale), ComparisonPage)>,
+    /// Groups of questions, such as the improved ones, that are listed completely.
+    expanded: BTreeSet<Movement>,
+    /// Order of the rows in every table of the comparison.
+    order: RowOrder<ComparisonColumn>,
+    /// Whether all events are listed.
+    shows_all_events: bool,
+    /// The earlier result that is shown.
+    past: past::PastDraft,
+}
+
+/// A column that dimensions and questions can be sorted by.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum ComparisonColumn {
+    Before,
+    After,
+}
+
+/// Number of events listed at first.
+const MAX_EVENTS: usize = 12;
+/// Number of questions listed at first in each group.
+const MAX_LISTED: usize = 8;
+
+/// Draws History.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(workspace) = cx.workspace() else { return };
+    let current_review = cx.review().map(|it| it.id);
+    let hidden = cx.drafts.early_reading.hidden_reviews(workspace);
+    let mut choices = comparison::comparable_reviews(workspace);
+    choices.retain(|(id, _)| !hidden.contains(id));
+    choose_default_pair(&mut cx.drafts.history, workspace, current_review);
+    // A hidden result can't be compared, even if it was chosen before.
+    let HistoryDraft { before, after, .. } = &mut cx.drafts.history;
+    for chosen in [before, after] {
+        *chosen = chosen.filter(|it| !hidden.contains(it));
+    }
+    let head = PageHead { title: tr!("history-title"), subtitle: tr!("history-subtitle") };
+    let (mut opens_new_review, mut opens_sites) = (false, false);
+    layout::page(
+        ui,
+        theme::PAGE,
+        &head,
+        |ui| {
+            let button = Button::secondary(tr!("command-go-sites")).icon(icon::BUILDING_2);
+            opens_sites = button.ui(ui).clicked();
+        },
+        |ui| {
+            if let Some(review) = cx.review().filter(|it| !hidden.contains(&it.id)) {
+                past::ui(ui, cx, workspace, review);
+            }
+            if choices.len() < 2 {
+                let sentence = tr!("history-two-needed");
+                let (sentence, next) = rights::no_review(Some(workspace), sentence);
+                opens_new_review = layout::empty(ui, icon::HISTORY, &sentence, next);
+            } else {
+                let draft = &mut cx.drafts.history;
+                draw_review_choice(ui, draft, &choices);
+                ui.add_space(theme::S);
+                if draft.before == draft.after {
+                    text::muted(ui, tr!("history-two-different"));
+                } else if let Some(page) = cached_comparison(draft, workspace) {
+                    draw_comparison(ui, &page, draft);
+                }
+            }
+            draw_timeline(ui, cx, workspace);
+            destroy_assessment::ui(ui, cx, workspace);
+        },
+    );
+    if opens_new_review {
+        cx.push_effect(Effect::Go(Screen::NewReview));
+    }
+    if opens_sites {
+        cx.push_effect(Effect::Go(Screen::Sites));
+    }
+}
+
+/// Draws the latest events of the workspace, or all of them.
+fn draw_timeline(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
+    let shows_all = &mut cx.drafts.history.shows_all_events;
+    section(
+        ui,
+        tr!("history-timeline"),
+        |_| {},
+        |ui| {
+            let events = workspace.events.iter().filter(|it| news::is_listed(it));
+            let events: Vec<&HistoryLine> = events.collect();
+            let count = events.len();
+            let most = if *shows_all { count } else { MAX_EVENTS };
+            timeline::ui(ui, events.into_iter(), most);
+            let rest = count.saturating_sub(MAX_EVENTS);
+            let has_more = rest > 0 && !*shows_all;
+            if has_more && Button::ghost(&tr!("history-more", n = rest)).ui(ui).clicked() {
+                *shows_all = true;
+            }
+        },
+    );
+}
+
+/// Chooses the current review and the one before it, unless the user has chosen reviews of this workspace.
+fn choose_default_pair(
+    draft: &mut HistoryDraft,
+    workspace: &Workspace,
+    current_review: Option<ReviewId>,
+) {
+    if draft.workspace != Some(workspace.id) {
+        *draft = HistoryDraft { workspace: Some(workspace.id), ..HistoryDraft::default() };
+    }
+    if draft.before.is_none()
+        && draft.after.is_none()
+        && let Some((before, after)) = comparison::default_pair(workspace, current_review)
+    {
+        draft.before = Some(before);
+        draft.after = Some(after);
+    }
+}
+
+/// Returns the comparison of the chosen reviews. It is computed again only if one of its inputs changed.
+fn cached_comparison(draft: &mut HistoryDraft, workspace: &Workspace) -> Option<ComparisonPage> {
+    let compared_review =
+        |id: Option<ReviewId>| ComparedReview::new(workspace, workspace.reviews.get(&id?)?);
+    let pair =
+        ReviewPair { before: compared_review(draft.before)?, after: compared_review(draft.after)? };
+    let key = (pair, i18n::current_locale());
+    if let Some((cached_key, page)) = &draft.page
+        && *cached_key == key
+    {
+        return Some(page.clone());
+    }
+    let page = ComparisonPage::new(&key.0);
+    draft.page = Some((key, page.clone()));
+    Some(page)
+}
+
+/// Draws two drop-down lists with the reviews to compare.
+fn draw_review_choice(ui: &mut Ui, draft: &mut HistoryDraft, choices: &[(ReviewId, String)]) {
+    let half = ui.available_width() / 2.0;
+    table::cells(ui, &[half, half], |ui, nth| {
+        let (label, name, chosen) = match nth {
+            0 => (tr!("history-before"), tr!("history-before-name"), &mut draft.before),
+            _ => (tr!("history-after"), tr!("history-after-name"), &mut draft.after),
+        };
+        text::caption(ui, label);
+        let choice = choices.iter().find(|(id, _)| Some(*id) == *chosen);
+        let combo = ComboBox::from_id_salt(nth)
+            .width(ui.available_width())
+            .selected_text(choice.map_or(tr!("history-choose"), |(_, title)| title.as_str()))
+            .show_ui(ui, |ui| {
+                for (id, title) in choices {
+                    picker::value_entry(ui, chosen, Some(*id), title);
+                }
+            });
+        picker::finish_form_list(ui, combo.response, name);
+    });
+}
+
+fn draw_comparison(ui: &mut Ui, page: &ComparisonPage, draft: &mut HistoryDraft) {
+    card(ui, |ui| {
+        let half = ui.available_width() / 2.0;
+        table::cells(ui, &[half, half], |ui, nth| {
+            let (label, it) = if nth == 0 {
+                (tr!("history-tier-before"), &page.before)
+            } else {
+                (tr!("history-tier-after"), &page.after)
+            };
+            text::caption(ui, label);
+            draw_badge(ui, it.as_ref());
+        });
+        ui.add_space(theme::XS);
+        text::body(ui, &page.sentence);
+    });
+    ui.add_space(theme::S);
+    draw_tier_reasons(ui, page);
+    section(
+        ui,
+        tr!("history-dimensions"),
+        |_| {},
+        |ui| draw_table(ui, &page.dimensions, page.dimensions.len(), &mut draft.order),
+    );
+    for (movement, rows) in &page.groups {
+        let title =
+            tr!("history-group", way = comparison::movement_label(*movement), n = rows.len());
+        section(
+            ui,
+            &title,
+            |_| {},
+            |ui| {
+                let shows_all = draft.expanded.contains(movement);
+                let most = if shows_all { rows.len() } else { MAX_LISTED };
+                draw_table(ui, rows, most, &mut draft.order);
+                let rest = rows.len().saturating_sub(MAX_LISTED);
+                if rest > 0 && !shows_all {
+                    let label = tr!("history-more", n = rest);
+                    let name = tr!(
+                        "history-more-of",
+                        n = rest,
+                        way = comparison::movement_label(*movement)
+                    );
+                    if Button::ghost(&label).name(&name).ui(ui).clicked() {
+                        draft.expanded.insert(*movement);
+                    }
+                }
+            },
+        );
+    }
+    text::muted(ui, &page.unchanged);
+}
+
+fn draw_badge(ui: &mut Ui, badge: Option<&TierBadge>) {
+    match badge {
+        Some(it) => tier::badge(ui, &it.name, it.rank, it.tiers),
+        None => tier::unknown(ui, tr!("history-not-determined"), 1),
+    };
+}
+
+/// Draws the conditions that made the tier change, before and after.
+fn draw_tier_reasons(ui: &mut Ui, page: &ComparisonPage) {
+    if page.changed_conditions.is_empty() {
+        return;
+    }
+    section(
+        ui,
+        tr!("history-why"),
+        |_| {},
+        |ui| {
+            for condition in &page.changed_conditions {
+                let (before, after) = (condition.before.as_ref(), condition.after.as_ref());
+                card(ui, |ui| {
+                    text::caption(ui, &condition.tier);
+                    let either = after.or(before);
+                    text::strong(ui, either.map_or("", |it| it.text.as_str()));
+                    let was = describe_condition(before);
+                    text::body(ui, &tr!("history-was", what = was));
+                    let is = describe_condition(after);
+                    text::body(ui, &tr!("history-is", what = is));
+                });
+                ui.add_space(theme::XS);
+            }
+        },
+    );
+}
+
+/// Returns whether a condition held, with its value and limit.
+fn describe_condition(condition: Option<&ConditionResult>) -> String {
+    let Some(condition) = condition else { return tr!("history-no-condition").to_owned() };
+    let ConditionResult { value, limit, .. } = condition;
+    // A dash stands for a missing figure.
+    let is_known = |figure: &str| figure != "–";
+    let mut parts = vec![condition.holds.label().to_owned()];
+    parts.extend(is_known(value).then(|| tr!("history-value", n = value)));
+    parts.extend(is_known(limit).then(|| tr!("history-limit", n = limit)));
+    parts.join(", ")
+}
+
+/// Draws the first `most` rows in the chosen order.
+fn draw_table(
+    ui: &mut Ui,
+    rows: &[ComparisonRow],
+    most: usize,
+    order: &mut RowOrder<ComparisonColumn>,
+) {
+    let mut rows: Vec<&ComparisonRow> = rows.iter().collect();
+    match order.column() {
+        None => {}
+        Some(ComparisonColumn::Before) => order.sort_by_key(&mut rows, |it| it.before.clone()),
+        Some(ComparisonColumn::After) => order.sort_by_key(&mut rows, |it| it.after.clone()),
+    }
+    let (figure, movement) = (72.0, 148.0);
+    let title = (ui.available_width() - 2.0 * figure - movement).max(160.0);
+    let widths = [title, figure, figure, movement];
+    table::cells(ui, &widths, |ui, nth| match nth {
+        1 => table::heading(ui, order, ComparisonColumn::Before, tr!("history-before")),
+        2 => table::heading(ui, order, ComparisonColumn::After, tr!("history-after")),
+        _ => {}
+    });
+    for it in rows.into_iter().take(most) {
+        layout::rule(ui);
+        table::cells(ui, &widths, |ui, nth| match nth {
+            0 => {
+                text::body(ui, &it.title);
+            }
+            1 => {
+                text::muted(ui, &comparison::format_compared_figure(it.before.as_ref()));
+            }
+            2 => {
+                text::body(ui, &comparison::format_compared_figure(it.after.as_ref()));
+            }
+            _ => {
+                ui.horizontal(|ui| {
+                    text::icon(ui, movement_icon(it.movement));
+                    text::small_line(ui, comparison::movement_label(it.movement));
+                });
+            }
+        });
+    }
+}
+
+fn movement_icon(movement: Movement) -> icon::Icon {
+    match movement {
+        Movement::Improved => icon::TRENDING_UP,
+        Movement::Regressed => icon::TRENDING_DOWN,
+        Movement::Unchanged => icon::EQUAL,
+        Movement::New => icon::PLUS,
+        Movement::NotReconfirmed => icon::CIRCLE_HELP,
+        Movement::NoLongerApplies => icon::CIRCLE_SLASH,
+        Movement::Removed => icon::MINUS,
+    }
+}

@@ -1,0 +1,277 @@
+//! Dialog for joining by file, without a network. A device that wants to join writes a request file. A member opens it,
+//! and answers it with a bundle that lets the device in.
+
+use std::path::PathBuf;
+
+use egui::{Context, Ui};
+use muster_sync::{
+    node::command::{JoinByFile, JoinDecision, JoinFile, NodeCommand},
+    ticket::{self, Ticket},
+};
+use muster_view::text::{advice::Advice, i18n::tr};
+
+use super::{
+    PageContext,
+    files::{self, BackgroundTask, FileContent},
+    people::data::join_requests,
+};
+use crate::{
+    command::Effect,
+    state::requests::{RequestPurpose, RequestState},
+    theme::icon,
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, text,
+    },
+};
+
+/// Width of the dialogs.
+const WIDTH: f32 = 500.0;
+
+/// The dialog, while it is open.
+#[derive(Debug, Default)]
+pub struct JoinFileDraft {
+    stage: JoinFileStage,
+}
+
+/// Step of the dialog.
+#[derive(Debug, Default)]
+enum JoinFileStage {
+    #[default]
+    Closed,
+    /// A request file is being read from the disk.
+    Opening(BackgroundTask<FileContent>),
+    /// The node writes or answers a request.
+    Working(JoinSide),
+    /// The node is done: a file can be saved, the request has to be accepted first, or there is an error.
+    Finished(FinishedFile),
+}
+
+/// Side of a join request.
+#[derive(Debug, Clone)]
+enum JoinSide {
+    /// This device asks to join.
+    Joiner,
+    /// Another device asks to join. Holds the content of its request file.
+    Member(Vec<u8>),
+}
+
+/// Result of the node's work.
+#[derive(Debug)]
+struct FinishedFile {
+    side: JoinSide,
+    /// The file to save. It has no content while the request still has to be accepted.
+    result: Result<JoinFile, Advice>,
+    saving: Option<BackgroundTask<PathBuf>>,
+    /// Reason why the last attempt to save the file failed.
+    problem: Option<String>,
+}
+
+/// Button that was pressed.
+enum JoinFileAction {
+    /// Save this file.
+    Save(Vec<u8>),
+    /// Accept the request in this file.
+    Accept(Vec<u8>),
+    Close,
+}
+
+/// Writes a request to join with `ticket`.
+pub fn write_request(cx: &mut PageContext<'_>, ticket: Ticket, name: String, device: String) {
+    cx.push_effect(Effect::RememberNames { me: name.clone(), device: device.clone() });
+    let command = NodeCommand::JoinByFile(JoinByFile::Request { ticket, name, device });
+    cx.drafts.join_file.stage = call_node(cx, command, JoinSide::Joiner);
+}
+
+/// Asks for a request file and answers it.
+pub fn choose_request(ctx: &Context, cx: &mut PageContext<'_>) {
+    let opening = files::open_file(ctx, tr!("join-file-open-title"));
+    cx.drafts.join_file.stage = JoinFileStage::Opening(opening);
+}
+
+/// Answers the request file at `path`.
+pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
+    cx.drafts.join_file.stage = JoinFileStage::Opening(files::read_dropped(ctx, path));
+}
+
+fn call_node(cx: &mut PageContext<'_>, command: NodeCommand, side: JoinSide) -> JoinFileStage {
+    cx.push_effect(Effect::ClearResult(RequestPurpose::JoinFile));
+    cx.push_effect(Effect::CallNode(command, RequestPurpose::JoinFile));
+    JoinFileStage::Working(side)
+}
+
+/// Answers the request in a file with the content `bytes`.
+fn answer_request(
+    cx: &mut PageContext<'_>,
+    bytes: Vec<u8>,
+    decision: JoinDecision,
+) -> JoinFileStage {
+    let answer = JoinByFile::Answer { bytes: bytes.clone(), decision };
+    call_node(cx, NodeCommand::JoinByFile(answer), JoinSide::Member(bytes))
+}
+
+/// Draws the dialog, whatever page is shown.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let next = match std::mem::take(&mut cx.drafts.join_file.stage) {
+        JoinFileStage::Closed => return,
+        JoinFileStage::Opening(it) => match it.result() {
+            None => JoinFileStage::Opening(it),
+            Some(None) => JoinFileStage::Closed,
+            Some(Some(Ok(file))) => answer_request(cx, file.bytes, JoinDecision::AsTicketAllows),
+            Some(Some(Err(sentence))) => {
+                finish(JoinSide::Member(Vec::new()), Err(Advice::new(sentence, "")))
+            }
+        },
+        JoinFileStage::Working(side) => draw_progress(ui, cx, side),
+        JoinFileStage::Finished(finished) => draw_finished(ui, cx, finished),
+    };
+    cx.drafts.join_file.stage = next;
+}
+
+fn finish(side: JoinSide, result: Result<JoinFile, Advice>) -> JoinFileStage {
+    JoinFileStage::Finished(FinishedFile { side, result, saving: None, problem: None })
+}
+
+fn draw_progress(ui: &mut Ui, cx: &mut PageContext<'_>, side: JoinSide) -> JoinFileStage {
+    let result = match &cx.state.requests.join_file {
+        RequestState::Idle | RequestState::Waiting => {
+            dialog::show(ui, tr!("join-file"), WIDTH, |ui| {
+                feedback::waiting(ui, tr!("join-file-working"));
+                None::<()>
+            });
+            return JoinFileStage::Working(side);
+        }
+        RequestState::Ready(it) => Ok(it.clone()),
+        RequestState::Failed(it) => Err(it.clone()),
+    };
+    cx.push_effect(Effect::ClearResult(RequestPurpose::JoinFile));
+    finish(side, result)
+}
+
+fn draw_finished(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    mut finished: FinishedFile,
+) -> JoinFileStage {
+    if let Some(saved) = finished.saving.as_ref().and_then(BackgroundTask::result) {
+        finished.saving = None;
+        match saved {
+            None => {}
+            Some(Err(sentence)) => finished.problem = Some(sentence),
+            Some(Ok(path)) => {
+                let headline = tr!("bundles-saved", file = path.display().to_string());
+                cx.push_effect(Effect::ShowSavedFile(
+                    path,
+                    headline,
+                    finished.side.next_step().to_owned(),
+                ));
+                return JoinFileStage::Closed;
+            }
+        }
+    }
+    let result = dialog::show(ui, tr!("join-file"), WIDTH, |ui| {
+        let why_not = match &finished.result {
+            Ok(file) => draw_file(ui, cx, &finished.side, file),
+            Err(advice) => {
+                dialog::head(ui, tr!("join-file"), "");
+                feedback::error_card(ui, &advice.headline, &advice.remedy, None);
+                None
+            }
+        };
+        if let Some(sentence) = &finished.problem {
+            feedback::error_card(ui, sentence, tr!("bundles-another-place"), None);
+        }
+        dialog::buttons(ui, |ui| draw_buttons(ui, &finished, why_not))
+    });
+    match result {
+        DialogResult::Open => JoinFileStage::Finished(finished),
+        DialogResult::With(JoinFileAction::Save(bytes)) => {
+            finished.problem = None;
+            finished.saving = Some(files::save_bytes(ui.ctx(), finished.side.file_name(), bytes));
+            JoinFileStage::Finished(finished)
+        }
+        DialogResult::With(JoinFileAction::Accept(request)) => {
+            answer_request(cx, request, JoinDecision::Admit)
+        }
+        DialogResult::With(JoinFileAction::Close) | DialogResult::Dismissed => {
+            JoinFileStage::Closed
+        }
+    }
+}
+
+impl JoinSide {
+    /// Returns the usual name of the file that this side writes.
+    fn file_name(&self) -> &'static str {
+        // Not translated: names of files.
+        match self {
+            Self::Joiner => "muster.request",
+            Self::Member(_) => "muster.bundle",
+        }
+    }
+
+    fn next_step(&self) -> &'static str {
+        match self {
+            Self::Joiner => tr!("join-file-request-about"),
+            Self::Member(_) => tr!("join-file-answer-about"),
+        }
+    }
+}
+
+/// Draws the name of the person who asks to join, and the verification words that both sides compare. Returns the
+/// reason why the user can't accept the request, if there is one.
+fn draw_file(
+    ui: &mut Ui,
+    cx: &PageContext<'_>,
+    side: &JoinSide,
+    file: &JoinFile,
+) -> Option<&'static str> {
+    let synced = cx.node_state.workspaces.get(&file.workspace);
+    let requests = synced.map(|it| join_requests(&it.workspace)).unwrap_or_default();
+    let waiting = requests.into_iter().find(|it| it.device == file.device);
+    let name = file.name.as_str();
+    let compare = match (side, &file.bytes) {
+        (JoinSide::Joiner, _) => {
+            dialog::head(ui, tr!("join-file-request"), side.next_step());
+            tr!("join-compare-now")
+        }
+        (JoinSide::Member(_), Some(_)) => {
+            dialog::head(ui, &tr!("join-file-answer", name = name), side.next_step());
+            tr!("join-file-check")
+        }
+        (JoinSide::Member(_), None) => {
+            let request = waiting.as_ref().map_or("", |it| it.description.as_str());
+            dialog::head(ui, &tr!("join-file-waits", name = name), request);
+            tr!("people-requests-about")
+        }
+    };
+    text::code(ui, &ticket::verification_words(file.workspace, &file.device));
+    text::small(ui, compare);
+    waiting.and_then(|it| it.why_not)
+}
+
+fn draw_buttons(
+    ui: &mut Ui,
+    finished: &FinishedFile,
+    why_not: Option<&'static str>,
+) -> Option<JoinFileAction> {
+    let mut pressed = None;
+    match (&finished.side, &finished.result) {
+        (_, Ok(JoinFile { bytes: Some(bytes), .. })) => {
+            let busy = finished.saving.is_some().then_some(tr!("bundles-being-saved"));
+            let button = Button::primary(tr!("bundles-save")).icon(icon::SAVE).why_not(busy);
+            if button.ui(ui).clicked() {
+                pressed = Some(JoinFileAction::Save(bytes.clone()));
+            }
+        }
+        (JoinSide::Member(request), Ok(_)) => {
+            let button = Button::primary(tr!("people-accept")).icon(icon::CHECK).why_not(why_not);
+            if button.ui(ui).clicked() {
+                pressed = Some(JoinFileAction::Accept(request.clone()));
+            }
+        }
+        (JoinSide::Joiner, Ok(_)) | (_, Err(_)) => {}
+    }
+    let close = Button::secondary(tr!("bundles-close")).ui(ui).clicked();
+    pressed.or(close.then_some(JoinFileAction::Close))
+}

@@ -1,0 +1,145 @@
+//! Notes about the submitted answers of a review, and about own changes that no longer count.
+//!
+//! After the reveal, every device checks whether all submitted answers were revealed unchanged. A failed check
+//! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
+
+use muster_model::{
+    control::op::Role,
+    ids::{MemberId, NodeId, ReviewId},
+    workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
+};
+use muster_view::text::{explain::describe_alarm, i18n::tr, labels, late, remarks};
+
+/// Largest number of questions named in one sentence.
+const MAX_NAMED: usize = 5;
+
+/// Result of checking the submitted answers of a review.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct AnswerCheck {
+    /// Signs of tampering by the member who revealed the answers: headline and remedy.
+    pub alarms: Vec<(String, String)>,
+    /// Harmless problems, a sentence each.
+    pub notes: Vec<String>,
+    /// Result of the check of the user's own answers, if there is no problem.
+    pub own_note: Option<String>,
+    /// Members whose late answers the user can accept, with their names.
+    pub acceptable: Vec<(MemberId, String)>,
+}
+
+/// Changes of the user that no longer count.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LostChanges {
+    pub headline: String,
+    /// Reason, and the questions concerned.
+    pub sentence: String,
+    /// Question to answer again, if the user may.
+    pub answer_again: Option<(ReviewId, NodeId)>,
+}
+
+impl AnswerCheck {
+    /// Collects the notes about every lane of `review`.
+    pub fn new(workspace: &Workspace, review: &Review) -> Self {
+        let mut check = Self::default();
+        let mut lanes: Vec<&LaneView> = review.lanes.values().collect();
+        lanes.sort_by_key(|it| (Some(it.member) != workspace.me, it.member));
+        for lane in lanes {
+            let is_own = Some(lane.member) == workspace.me;
+            let name = labels::member_label(workspace, lane.member).name;
+            match lane.alarm {
+                Some(alarm) if alarm.is_tampering() => {
+                    let headline = if is_own {
+                        tr!("overview-alarm-mine", alarm = describe_alarm(alarm))
+                    } else {
+                        tr!("overview-alarm-other", name = &name, alarm = describe_alarm(alarm))
+                    };
+                    let remedy = tr!("overview-alarm-remedy");
+                    check.alarms.push((headline, remedy.to_owned()));
+                }
+                Some(alarm) if is_own => {
+                    check.notes.push(tr!("overview-note-mine", note = describe_alarm(alarm)));
+                }
+                Some(alarm) => check.notes.push(format!("{name}: {}", describe_alarm(alarm))),
+                None if is_own => check.own_note = own_note(review, lane),
+                None => {}
+            }
+            check.notes.extend(late_note(lane, (!is_own).then_some(&name)));
+            if workspace.late_remedy(review, lane.member) == Some(LateRemedy::Accept) {
+                check.acceptable.push((lane.member, name));
+            } else {
+                check.notes.extend(late::describe_remedy(workspace, review, lane.member));
+            }
+        }
+        check.notes.extend(remarks::review_remarks(workspace, review));
+        let late = late::late_decisions(workspace, review).into_iter();
+        check.notes.extend(late.map(|it| tr!("overview-late-decision", what = it)));
+        check
+    }
+}
+
+/// Returns the result of the check of the user's own answers, after answering has ended.
+fn own_note(review: &Review, lane: &LaneView) -> Option<String> {
+    if review.state == ReviewState::Open {
+        return None;
+    }
+    match &lane.submitted {
+        Some(_) if review.late_submissions.contains(&lane.member) => None,
+        Some(_) => Some(tr!("overview-mine-checked").to_owned()),
+        None if !lane.counted.is_empty() => {
+            let is_unrevealed = review.state == ReviewState::Closed && review.revealed.is_none();
+            let sentence = if is_unrevealed {
+                tr!("overview-mine-closed")
+            } else {
+                tr!("overview-mine-taken")
+            };
+            Some(sentence.to_owned())
+        }
+        None if !lane.answers.is_empty() => Some(tr!("overview-mine-no-part").to_owned()),
+        None => None,
+    }
+}
+
+/// Returns a note about answers that were changed too late to count. `other` is the author if it isn't the user.
+fn late_note(lane: &LaneView, other: Option<&String>) -> Option<String> {
+    match (lane.late.len(), other) {
+        (0, _) => None,
+        (n, None) => Some(tr!("overview-late-mine", n = n)),
+        (n, Some(name)) => Some(tr!("overview-late", n = n, name = name)),
+    }
+}
+
+/// Returns the user's changes that no longer count, each with a question to answer again if that is still possible.
+pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
+    let can_answer = workspace.my_role() >= Some(Role::Respondent);
+    let describe = |expired: &muster_model::workspace::ExpiredChanges| {
+        let review = expired.review.and_then(|id| workspace.reviews.get(&id));
+        let framework = review.and_then(|it| workspace.framework_of(it));
+        let name = |id: &NodeId| {
+            let node = framework.and_then(|it| it.node(id));
+            node.map_or_else(
+                || id.to_string(),
+                |it| {
+                    if it.reference.is_empty() { it.id.to_string() } else { it.reference.clone() }
+                },
+            )
+        };
+        let names: Vec<String> = expired.questions.iter().take(MAX_NAMED).map(name).collect();
+        let others = expired.questions.len().saturating_sub(names.len());
+        let names = names.join(", ");
+        let reason = tr!("overview-lost-means");
+        let sentence = match (names.as_str(), others) {
+            ("", _) => reason.to_owned(),
+            (names, 0) => format!("{reason} {}", tr!("overview-lost-about", names = names)),
+            (names, others) => {
+                format!("{reason} {}", tr!("overview-lost-about-more", names = names, n = others))
+            }
+        };
+        let answerable = review.filter(|it| can_answer && it.state != ReviewState::Closed);
+        LostChanges {
+            headline: tr!("overview-lost", n = expired.changes, title = &expired.title),
+            sentence,
+            answer_again: answerable
+                .and_then(|it| Some((it.id, expired.questions.first()?.clone()))),
+        }
+    };
+    workspace.expired.iter().map(describe).collect()
+}

@@ -1,0 +1,460 @@
+//! People & sync: members with their sync status and teams, join requests, the network mode, and the exchanges with
+//! other devices, by network or by file.
+//!
+//! The *verification words* of a device are a few words that two people compare, to check that they mean the same
+//! device.
+
+pub mod data;
+pub mod guest;
+pub mod member_actions;
+mod person;
+pub mod teams;
+
+use egui::{Align, Layout, ScrollArea, Ui};
+use muster_model::edit::Edit;
+use muster_sync::node::command::{NetworkMode, NodeCommand};
+use muster_view::text::{
+    i18n::tr,
+    labels,
+    marked_devices::{self, DeviceToApprove},
+    network_mode::{self, ModeChoice},
+    screen::Screen,
+};
+
+use super::{PageContext, ask, bundles, join_file};
+use crate::{
+    command::{Effect, WindowCommand},
+    state::requests::RequestPurpose,
+    theme::{
+        self,
+        icon::{self, Icon},
+    },
+    widgets::{
+        Button, card, dialog, feedback, field, form,
+        layout::{self, PageHead, section},
+        text,
+    },
+};
+use data::{JoinRequestRow, PeoplePage, PersonRow};
+
+pub use data::PeopleDraft;
+
+/// Number of people above which the list has a filter.
+const MAX_WITHOUT_FILTER: usize = 6;
+
+/// Draws People & sync.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    let page = PeoplePage::new(synced, cx.now);
+    let head = PageHead { title: tr!("people-title"), subtitle: tr!("people-subtitle") };
+    let (mut syncs, mut invites) = (false, false);
+    let syncing = cx.state.requests.sync.is_waiting().then_some(tr!("people-under-way"));
+    let why_not_sync = WindowCommand::SyncNow.why_not(cx.state, cx.node_state).or(syncing);
+    let actions = |ui: &mut Ui| {
+        let button = Button::secondary(tr!("people-sync-now")).icon(icon::REFRESH_CW).key("F5");
+        syncs = button.why_not(why_not_sync).ui(ui).clicked();
+        invites = Button::secondary(tr!("people-invite")).icon(icon::USER_PLUS).ui(ui).clicked();
+    };
+    layout::page(ui, 860.0, &head, actions, |ui| {
+        draw_requests(ui, cx, &page.requests);
+        draw_approvals(ui, cx, &marked_devices::devices_to_approve(&synced.workspace));
+        draw_people(ui, cx, &page);
+        draw_invalid_invitations(ui, cx, &page);
+        teams::ui(ui, cx);
+        draw_network(ui, cx, &page);
+        draw_file_exchange(ui, cx);
+        draw_addresses(ui, cx, &page);
+        draw_log(ui, cx, &page);
+        draw_notes(ui, &page);
+    });
+    member_actions::ui(ui, cx);
+    guest::ui(ui, cx);
+    if syncs {
+        cx.push_effect(Effect::Run(WindowCommand::SyncNow));
+    }
+    if invites {
+        cx.push_effect(Effect::Run(WindowCommand::Go(Screen::Invite)));
+    }
+}
+
+/// Draws the verification words of every device in the details panel, to compare them later.
+pub fn draw_details(ui: &mut Ui, cx: &PageContext<'_>) {
+    let Some(synced) = cx.synced_workspace() else { return };
+    let page = PeoplePage::new(synced, cx.now);
+    text::heading(ui, tr!("people-words-title"));
+    text::small(ui, tr!("people-words-about"));
+    ui.add_space(theme::S);
+    ScrollArea::vertical().show(ui, |ui| {
+        for person in &page.people {
+            for device in &person.devices {
+                text::strong(ui, &format!("{}, {}", person.label.name, device.name));
+                text::body(ui, &device.words);
+                text::small(ui, &device.status);
+                ui.add_space(theme::S);
+            }
+        }
+    });
+}
+
+/// Draws the join requests, each with words to compare and buttons to accept or refuse it.
+pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_>, requests: &[JoinRequestRow]) {
+    if requests.is_empty() {
+        return;
+    }
+    let read_only = cx.read_only();
+    section(
+        ui,
+        tr!("people-requests"),
+        |_| {},
+        |ui| {
+            text::small(ui, tr!("people-requests-about"));
+            for request in requests {
+                card(ui, |ui| draw_request(ui, cx, request, read_only.or(request.why_not)));
+                ui.add_space(theme::XS);
+            }
+        },
+    );
+}
+
+fn draw_request(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    request: &JoinRequestRow,
+    why_not: Option<&str>,
+) {
+    ui.horizontal(|ui| {
+        text::icon(ui, icon::USER_PLUS);
+        text::strong(ui, &request.name);
+        text::muted(ui, &request.description);
+    });
+    text::code(ui, &request.words);
+    ui.horizontal(|ui| {
+        let accept = tr!("people-accept-whom", name = &request.name);
+        let button = Button::secondary(tr!("people-accept")).icon(icon::CHECK).name(&accept);
+        if button.why_not(why_not).ui(ui).clicked() {
+            cx.edit(Edit::Accept(request.device));
+        }
+        let refuse = tr!("people-refuse-whom", name = &request.name);
+        let button = Button::danger(tr!("people-refuse")).icon(icon::X).name(&refuse);
+        if button.why_not(why_not).ui(ui).clicked() {
+            cx.edit(Edit::Refuse(request.device));
+        }
+        if let Some(reason) = why_not {
+            text::small(ui, reason);
+        }
+    });
+}
+
+/// Draws the devices that the user can approve, each with words to compare.
+fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToApprove]) {
+    if devices.is_empty() {
+        return;
+    }
+    let read_only = cx.read_only();
+    let mut draw_device = |ui: &mut Ui, device: &DeviceToApprove| {
+        text::strong(ui, &device.description);
+        text::code(ui, &device.words);
+        text::small(ui, &device.advice);
+        let name = tr!("people-approve-name", device = &device.name);
+        let button = Button::secondary(tr!("people-approve")).icon(icon::CHECK).name(&name);
+        if button.why_not(read_only).ui(ui).clicked() {
+            cx.edit(Edit::ApproveDevice(device.id));
+        }
+    };
+    section(
+        ui,
+        tr!("people-approvals"),
+        |_| {},
+        |ui| {
+            for device in devices {
+                card(ui, |ui| draw_device(ui, device));
+                ui.add_space(theme::XS);
+            }
+        },
+    );
+}
+
+fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    let read_only = cx.read_only();
+    let why_not_guest = read_only.or_else(|| cx.workspace().and_then(guest::why_not));
+    let why_not_ask = read_only.or_else(|| {
+        let review = cx.review().map(AsRef::as_ref);
+        cx.workspace().and_then(|it| ask::data::why_not(it, review))
+    });
+    let (mut action, mut adds_guest, mut asks) = (None, false, false);
+    let actions = |ui: &mut Ui| {
+        let button =
+            Button::ghost(tr!("people-guest")).icon(icon::USER_PLUS).why_not(why_not_guest);
+        adds_guest = button.hint(tr!("people-guest-hint")).ui(ui).clicked();
+        let button = Button::ghost(tr!("ask-title")).icon(icon::MAIL).why_not(why_not_ask);
+        asks = button.hint(tr!("ask-hint")).ui(ui).clicked();
+    };
+    section(ui, tr!("people-people"), actions, |ui| {
+        if page.people.len() > MAX_WITHOUT_FILTER {
+            cx.drafts.filter.ui(ui, 240.0);
+        }
+        let words = cx.drafts.filter.words();
+        let matches = |it: &&PersonRow| words.are_in([&it.title, &it.subtitle]);
+        let shown: Vec<&PersonRow> = page.people.iter().filter(matches).collect();
+        if shown.is_empty() {
+            text::muted(ui, tr!("shell-no-match"));
+            return;
+        }
+        card(ui, |ui| {
+            for (index, person) in shown.into_iter().enumerate() {
+                if index > 0 {
+                    layout::rule(ui);
+                }
+                person::ui(ui, cx, person);
+            }
+        });
+        if let Some(offered) = &page.recovery_code {
+            let button = Button::ghost(offered.label).icon(icon::KEY_ROUND).why_not(read_only);
+            action = button.ui(ui).clicked().then_some(offered.action);
+        }
+    });
+    if let Some(action) = action {
+        cx.drafts.people.member_actions.open(action);
+    }
+    if adds_guest {
+        cx.drafts.people.guest.open();
+    }
+    if asks {
+        ask::begin(cx);
+    }
+}
+
+/// Draws revoked invitations that can be renewed.
+fn draw_invalid_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    if page.invalid_invitations.is_empty() {
+        return;
+    }
+    section(
+        ui,
+        tr!("people-stranded"),
+        |_| {},
+        |ui| {
+            for invitation in &page.invalid_invitations {
+                ui.horizontal(|ui| {
+                    text::icon(ui, icon::CIRCLE_SLASH);
+                    ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
+                        let renew = &invitation.renew;
+                        let name = format!("{}: {}", renew.label, invitation.audience);
+                        person::draw_action_button(ui, cx, renew, icon::ROTATE_CCW, &name);
+                        ui.with_layout(Layout::top_down(Align::Min), |ui| {
+                            ui.spacing_mut().item_spacing.y = 0.0;
+                            text::body(ui, &invitation.audience);
+                            text::small_line(ui, &invitation.reason);
+                        });
+                    });
+                });
+                if let Some(reason) = invitation.renew.why_not {
+                    text::small(ui, reason);
+                }
+            }
+        },
+    );
+}
+
+fn mode_icon(mode: NetworkMode) -> Icon {
+    match mode {
+        NetworkMode::Off => icon::WIFI_OFF,
+        NetworkMode::Lan => icon::WIFI,
+        NetworkMode::Relay => icon::NETWORK,
+        NetworkMode::Public => icon::GLOBE,
+        NetworkMode::Loopback => icon::LAPTOP,
+    }
+}
+
+fn draw_network(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    section(
+        ui,
+        tr!("people-network"),
+        |_| {},
+        |ui| {
+            for ModeChoice { mode, word, means } in network_mode::mode_choices(page.mode) {
+                let name = format!("{word}: {means}");
+                let pressed = layout::row_button(ui, &name, page.mode == mode, |ui| {
+                    text::icon(ui, mode_icon(mode));
+                    text::strong(ui, word);
+                    text::small_line(ui, means);
+                });
+                if pressed.clicked() && page.mode != mode {
+                    cx.push_effect(Effect::SetMode(mode));
+                }
+            }
+            if let Some(relay) = &page.relay {
+                ui.horizontal(|ui| {
+                    text::small_line(ui, relay);
+                    if Button::ghost(tr!("people-change-relay")).ui(ui).clicked() {
+                        cx.push_effect(Effect::OpenRelayDialog);
+                    }
+                });
+            }
+            ui.add_space(theme::XS);
+            if let Some(problem) = &page.problem {
+                let sentence = labels::capitalize(problem);
+                feedback::warning_card(ui, &sentence, tr!("people-saved-here"));
+            }
+            ui.horizontal(|ui| {
+                text::icon(ui, if page.has_unsent { icon::CLOCK } else { icon::CIRCLE_CHECK });
+                text::body(ui, &page.own_changes);
+            });
+        },
+    );
+}
+
+/// Draws the buttons for exchanging changes by file, for devices without a network.
+fn draw_file_exchange(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    section(
+        ui,
+        tr!("people-by-file"),
+        |_| {},
+        |ui| {
+            text::muted(ui, tr!("people-by-file-about"));
+            ui.add_space(theme::XS);
+            ui.horizontal_wrapped(|ui| {
+                let button = Button::secondary(tr!("people-write-bundle")).icon(icon::UPLOAD);
+                if button.hint(tr!("people-write-bundle-hint")).ui(ui).clicked() {
+                    bundles::begin_export(cx);
+                }
+                let read_only = cx.read_only();
+                let button = Button::secondary(tr!("people-take-in")).icon(icon::DOWNLOAD);
+                let button = button.hint(tr!("people-take-in-hint")).why_not(read_only);
+                if button.ui(ui).clicked() {
+                    bundles::choose_bundle(ui.ctx(), cx);
+                }
+                let button = Button::secondary(tr!("join-file-open")).icon(icon::USER_PLUS);
+                if button.hint(tr!("people-take-in-hint")).why_not(read_only).ui(ui).clicked() {
+                    join_file::choose_request(ui.ctx(), cx);
+                }
+                let button = Button::ghost(tr!("people-write-need")).icon(icon::FILE_TEXT);
+                let hint = tr!("people-write-need-hint");
+                if button.hint(hint).ui(ui).clicked() {
+                    bundles::write_need(cx);
+                }
+            });
+        },
+    );
+}
+
+fn draw_addresses(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    section(
+        ui,
+        tr!("people-addresses"),
+        |_| {},
+        |ui| {
+            match (&page.address, page.unreachable) {
+                (None, None) => {
+                    feedback::waiting(ui, tr!("people-address-none"));
+                }
+                (None, Some(reason)) => {
+                    text::muted(ui, reason);
+                }
+                (Some(address), unreachable) => {
+                    text::caption(ui, tr!("people-address-here"));
+                    ui.horizontal(|ui| {
+                        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
+                            let button = Button::secondary(tr!("people-copy")).icon(icon::COPY);
+                            if button.name(tr!("people-copy-address")).ui(ui).clicked() {
+                                cx.push_effect(Effect::Copy(
+                                    address.clone(),
+                                    tr!("people-address"),
+                                ));
+                            }
+                            ui.with_layout(Layout::left_to_right(Align::Center), |ui| {
+                                text::code(ui, address);
+                            });
+                        });
+                    });
+                    if let Some(reason) = unreachable {
+                        text::small(ui, reason);
+                    }
+                }
+            }
+            ui.add_space(theme::S);
+            draw_address_field(ui, cx, page.mode);
+        },
+    );
+}
+
+/// Draws the field for connecting to a device by its address.
+fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_>, mode: NetworkMode) {
+    let draft = &mut cx.drafts.people;
+    let hint = tr!("people-address-hint");
+    let response = field::field(ui, tr!("people-address-other"), hint, &mut draft.address);
+    if !draft.address.trim().is_empty() {
+        dialog::mark_unsaved_text(ui);
+    }
+    let is_entered = form::is_entered(ui, &response);
+    let address = draft.parse_address();
+    if let Some(Err(advice)) = &address {
+        feedback::error_card(ui, &advice.headline, &advice.remedy, None);
+    }
+    let network_off = (mode == NetworkMode::Off).then_some(tr!("people-network-off"));
+    let why_not = network_off.or(match &address {
+        None => Some(tr!("people-address-first")),
+        Some(Err(_)) => Some(tr!("people-address-wrong")),
+        Some(Ok(_)) => None,
+    });
+    ui.add_space(theme::XS);
+    let button = Button::secondary(tr!("people-connect")).icon(icon::PLUG).why_not(why_not);
+    let pressed = button.ui(ui).clicked() || (is_entered && why_not.is_none());
+    if pressed && let (Some(Ok(address)), Some(workspace)) = (address, cx.state.workspace) {
+        cx.drafts.people.address.clear();
+        cx.push_effect(Effect::CallNode(
+            NodeCommand::Dial { workspace, address },
+            RequestPurpose::Network,
+        ));
+    }
+}
+
+/// Draws warnings about the workspace.
+fn draw_notes(ui: &mut Ui, page: &PeoplePage) {
+    if page.notes.is_empty() {
+        return;
+    }
+    section(
+        ui,
+        tr!("people-notes"),
+        |_| {},
+        |ui| {
+            for note in &page.notes {
+                ui.horizontal_wrapped(|ui| {
+                    text::icon(ui, icon::INFO);
+                    text::body(ui, &labels::capitalize(note));
+                });
+            }
+        },
+    );
+}
+
+/// Number of exchanges that the log lists at first.
+const MAX_LOG_LINES: usize = 8;
+
+/// Draws the log of exchanges with other devices.
+fn draw_log(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    let shows_all = cx.drafts.people.shows_whole_log;
+    section(
+        ui,
+        tr!("people-log"),
+        |_| {},
+        |ui| {
+            if page.exchanges.is_empty() {
+                text::muted(ui, tr!("people-log-none"));
+            }
+            let max = if shows_all { page.exchanges.len() } else { MAX_LOG_LINES };
+            for exchange in page.exchanges.iter().take(max) {
+                ui.horizontal_wrapped(|ui| {
+                    text::body(ui, &exchange.description);
+                    text::small(ui, &exchange.time);
+                });
+            }
+            let more = tr!("people-log-all", n = page.exchanges.len());
+            let label = if shows_all { tr!("people-log-latest") } else { &more };
+            if page.exchanges.len() > MAX_LOG_LINES && Button::ghost(label).ui(ui).clicked() {
+                cx.drafts.people.shows_whole_log = !shows_all;
+            }
+        },
+    );
+}

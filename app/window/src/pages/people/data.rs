@@ -1,0 +1,578 @@
+//! Model of People & sync: the sync status of each person, as reported by their devices.
+//!
+//! **Invariant:** a member is shown with “has everything” only if one of their devices has reported it. An exchange
+//! without errors isn't enough.
+
+use std::collections::BTreeSet;
+
+use muster_model::{
+    control::op::{AuthoredOperation, DeviceCard, Role},
+    ids::{DeviceId, MemberId},
+    time::Timestamp,
+    workspace::{Invite, Member, Workspace},
+};
+use muster_sync::{
+    node::{
+        command::{DeviceAddress, NetworkMode},
+        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
+        state::{PeerDevice, SyncState, SyncedWorkspace},
+    },
+    ticket,
+};
+use muster_system::local_time;
+use muster_view::text::{
+    advice::{self, Advice},
+    explain,
+    i18n::tr,
+    labels::{self, PersonLabel},
+    marked_devices, recording, remarks,
+};
+
+use super::member_actions::data::{MemberAction, needs_code};
+use crate::{pages::rights, state::sync_status};
+
+/// Input on People & sync.
+#[derive(Debug, Default)]
+pub struct PeopleDraft {
+    /// Address of another device, as typed.
+    pub address: String,
+    /// Member whose devices and actions are shown.
+    pub open: Option<MemberId>,
+    /// Whether the log lists all exchanges.
+    pub shows_whole_log: bool,
+    /// The dialog that confirms an action on a member.
+    pub member_actions: super::member_actions::MemberActionDraft,
+    /// Names of teams, as typed.
+    pub teams: super::teams::TeamsDraft,
+    /// Dialog that adds a guest.
+    pub guest: super::guest::GuestDraft,
+}
+
+/// The page.
+#[derive(Debug, Clone, PartialEq)]
+pub struct PeoplePage {
+    /// All members, in the order in which they joined.
+    pub people: Vec<PersonRow>,
+    /// Join requests.
+    pub requests: Vec<JoinRequestRow>,
+    /// Revoked invitations that can be renewed.
+    pub invalid_invitations: Vec<InvalidInvitation>,
+    /// Action with the recovery code: owners can replace it, others can become owners with it.
+    pub recovery_code: Option<OfferedAction>,
+    /// Warnings, the latest first.
+    pub notes: Vec<String>,
+    /// Sentence about changes that exist only on this device.
+    pub own_changes: String,
+    /// Whether there are such changes, and members to send them to.
+    pub has_unsent: bool,
+    /// Network mode.
+    pub mode: NetworkMode,
+    /// Sentence about the user's own relay, while it is in use.
+    pub relay: Option<String>,
+    /// Address of this device.
+    pub address: Option<String>,
+    /// Reason why other devices can't connect to this one, if so.
+    pub unreachable: Option<&'static str>,
+    /// Network error.
+    pub problem: Option<String>,
+    /// Exchanges of the last 30 days, the latest first.
+    pub exchanges: Vec<ExchangeLine>,
+}
+
+/// A member, as the list shows them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PersonRow {
+    /// Name and colour of the member.
+    pub label: PersonLabel,
+    /// Name, with “(you)” for the user.
+    pub title: String,
+    /// Whether the member is the user.
+    pub is_me: bool,
+    /// Role and presence; for a former member, when and by whom they were removed.
+    pub subtitle: String,
+    /// Whether they have received the changes of this device.
+    pub received: ReceivedState,
+    /// Their devices.
+    pub devices: Vec<DeviceRow>,
+    /// Actions on this member.
+    pub actions: Vec<OfferedAction>,
+}
+
+/// A button for an action, which may be disabled.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OfferedAction {
+    /// The action.
+    pub action: MemberAction,
+    /// Label of the button.
+    pub label: &'static str,
+    /// Reason why the user can't do it, if so.
+    pub why_not: Option<&'static str>,
+}
+
+/// An invitation that is no longer valid and can be renewed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InvalidInvitation {
+    /// Description of the invited person.
+    pub audience: String,
+    /// Reason why the invitation is invalid.
+    pub reason: String,
+    /// The button that renews the invitation.
+    pub renew: OfferedAction,
+}
+
+/// A device of a member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeviceRow {
+    pub id: DeviceId,
+    /// Name given by its owner.
+    pub name: String,
+    /// Sync status with this device.
+    pub status: String,
+    /// Verification words, with which two members can check that they mean the same device.
+    pub words: String,
+    /// The button that revokes the device.
+    pub revoke: OfferedAction,
+}
+
+/// Presence of a member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Presence {
+    /// The user of this device.
+    Here,
+    /// Connected now, through this transport.
+    Online(Option<Transport>),
+    /// Not connected now. Holds the time since the last connection, as text.
+    Seen(String),
+    /// A guest. Holds the phrase that names the members who record their answers.
+    RecordedBy(String),
+    /// Never connected to this device.
+    Never,
+}
+
+/// Whether a member has received the changes of this device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ReceivedState {
+    /// The member is the user of this device.
+    OwnDevice,
+    /// A device of theirs has reported to have everything.
+    Everything,
+    /// They lack this number of changes.
+    Lacks(usize),
+    /// None of their devices has reported yet.
+    Unknown,
+    /// They are a guest without a device.
+    Guest,
+    /// They are no longer a member.
+    Removed,
+}
+
+/// A join request.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct JoinRequestRow {
+    /// Device that asks to join.
+    pub device: DeviceId,
+    /// Name of the person.
+    pub name: String,
+    /// Requested role, and the way the request arrived.
+    pub description: String,
+    /// Verification words to compare with the person.
+    pub words: String,
+    /// Reason why the user can't decide, if so.
+    pub why_not: Option<&'static str>,
+}
+
+/// An exchange, as the log shows it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExchangeLine {
+    /// Time since the exchange, in words.
+    pub time: String,
+    /// Other device, number of changes, and result.
+    pub description: String,
+}
+
+/// Largest number of warnings that are shown.
+const MAX_NOTES: usize = 20;
+
+impl PeoplePage {
+    /// Collects the content of the page.
+    pub fn new(synced: &SyncedWorkspace, now: Timestamp) -> Self {
+        let (workspace, sync) = (synced.workspace.as_ref(), &synced.sync);
+        let people = labels::all_members(workspace).into_iter();
+        Self {
+            people: people.filter_map(|it| PersonRow::new(workspace, sync, it, now)).collect(),
+            requests: join_requests(workspace),
+            invalid_invitations: invalid_invitations(workspace, now),
+            recovery_code: workspace.me.map(|_| {
+                let replaces = workspace.my_role() == Some(Role::Owner) && !needs_code(workspace);
+                OfferedAction::new(
+                    workspace,
+                    if replaces { MemberAction::ReplaceCode } else { MemberAction::BecomeOwner },
+                )
+            }),
+            notes: explain::describe_notes(workspace).into_iter().rev().take(MAX_NOTES).collect(),
+            own_changes: describe_own_changes(workspace, sync),
+            has_unsent: sync.only_here > 0 && workspace.members.len() > 1,
+            mode: sync.mode,
+            relay: sync.relay.as_ref().filter(|_| sync.mode == NetworkMode::Relay).map(|it| {
+                let url = it.url.to_string();
+                if it.token.is_some() {
+                    tr!("people-relay-token", url = url)
+                } else {
+                    tr!("people-relay", url = url)
+                }
+            }),
+            address: sync.address.as_ref().map(DeviceAddress::to_string),
+            unreachable: why_unreachable(sync),
+            problem: sync.network_problem.clone(),
+            exchanges: sync
+                .exchanges
+                .iter()
+                .map(|it| ExchangeLine::new(workspace, it, now))
+                .collect(),
+        }
+    }
+}
+
+impl PersonRow {
+    fn new(
+        workspace: &Workspace,
+        sync: &SyncState,
+        label: PersonLabel,
+        now: Timestamp,
+    ) -> Option<Self> {
+        let member = workspace.members.get(&label.id)?;
+        let is_me = Some(label.id) == workspace.me;
+        let devices = member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect();
+        let presence =
+            if is_me { Presence::Here } else { person_presence(workspace, sync, member, now) };
+        let (subtitle, received) = match member.removed {
+            None => {
+                let received = match (is_me, member.guest) {
+                    (true, _) => ReceivedState::OwnDevice,
+                    (false, true) => ReceivedState::Guest,
+                    (false, false) => received_state(sync, member),
+                };
+                (format!("{} · {}", labels::role(member.role), presence.describe()), received)
+            }
+            Some(removed) => (describe_leaving(workspace, member, removed), ReceivedState::Removed),
+        };
+        let member_actions: &[MemberAction] = match (is_me, member.removed.is_some()) {
+            (true, _) => &[MemberAction::ChangeRole(label.id), MemberAction::Remove(label.id)],
+            (false, true) => &[MemberAction::InviteBack(label.id)],
+            (false, false) => &[
+                MemberAction::ChangeRole(label.id),
+                MemberAction::InviteBack(label.id),
+                MemberAction::Remove(label.id),
+            ],
+        };
+        let can_exclude = !is_me && !workspace.reviews_to_exclude_from(label.id).is_empty();
+        let exclusion = can_exclude.then_some(MemberAction::RemoveWithAnswers(label.id));
+        let member_actions = member_actions.iter().copied().chain(exclusion);
+        Some(Self {
+            title: if is_me { tr!("people-me", name = &label.name) } else { label.name.clone() },
+            is_me,
+            subtitle,
+            received,
+            devices,
+            actions: member_actions.map(|it| OfferedAction::new(workspace, it)).collect(),
+            label,
+        })
+    }
+
+    /// Returns the reasons why actions are disabled, each once.
+    pub fn reasons(&self) -> BTreeSet<&'static str> {
+        let devices = self.devices.iter().map(|it| &it.revoke);
+        self.actions.iter().chain(devices).filter_map(|it| it.why_not).collect()
+    }
+}
+
+impl OfferedAction {
+    fn new(workspace: &Workspace, action: MemberAction) -> Self {
+        Self { action, label: action.label(workspace), why_not: action.why_not(workspace) }
+    }
+}
+
+/// Describes when and by whom a former member was removed.
+fn describe_leaving(workspace: &Workspace, member: &Member, removed: AuthoredOperation) -> String {
+    let (role, day) =
+        (labels::role(member.role), labels::format_day(local_time::local_day(removed.at)));
+    if removed.by == member.id {
+        return tr!("people-left", role = role, day = day);
+    }
+    let by = labels::member_label(workspace, removed.by).name;
+    tr!("people-removed", role = role, by = by, day = day)
+}
+
+/// Returns the revoked invitations that have uses left and haven't expired, such as those of a removed member.
+fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvitation> {
+    let renewable =
+        workspace.invites.values().filter(|it| it.revoked && it.uses_left > 0 && now < it.expires);
+    let describe = |invite: &Invite| {
+        let role = labels::role_within(invite.role);
+        let audience = match (invite.member, invite.note.as_str()) {
+            (Some(member), _) => {
+                tr!("people-stranded-device", name = labels::member_label(workspace, member).name)
+            }
+            (None, "") => tr!("people-stranded-somebody", role = role),
+            (None, note) => tr!("people-stranded-noted", note = note, role = role),
+        };
+        let by = labels::member_label(workspace, invite.by).name;
+        let is_author_gone =
+            workspace.members.get(&invite.by).is_none_or(|it| it.removed.is_some());
+        let reason = if is_author_gone {
+            tr!("people-stranded-gone", by = by)
+        } else {
+            tr!("people-stranded-back", by = by)
+        };
+        InvalidInvitation {
+            audience,
+            reason,
+            renew: OfferedAction::new(workspace, MemberAction::RenewInvitation(invite.id)),
+        }
+    };
+    renewable.map(describe).collect()
+}
+
+impl Presence {
+    /// Describes the presence in a few words.
+    pub fn describe(&self) -> String {
+        match self {
+            Self::Here => tr!("people-here").to_owned(),
+            Self::Online(transport) => describe_online(*transport),
+            Self::Seen(ago) => tr!("people-seen", ago = ago),
+            Self::RecordedBy(text) => text.clone(),
+            Self::Never => tr!("people-never").to_owned(),
+        }
+    }
+}
+
+impl ReceivedState {
+    /// Describes the state in a few words.
+    pub fn describe(self) -> String {
+        match self {
+            Self::OwnDevice => tr!("people-has-itself").to_owned(),
+            Self::Everything => tr!("people-has-everything").to_owned(),
+            Self::Lacks(n) => tr!("people-has-lacks", n = n),
+            Self::Unknown => tr!("people-has-unknown").to_owned(),
+            Self::Guest => tr!("people-has-guest").to_owned(),
+            Self::Removed => tr!("people-has-gone").to_owned(),
+        }
+    }
+}
+
+/// Returns the known sync state of each device of `member`.
+fn peers<'a>(sync: &'a SyncState, member: &'a Member) -> impl Iterator<Item = &'a PeerDevice> {
+    member.devices.iter().filter_map(|it| sync.peers.get(&it.device))
+}
+
+fn person_presence(
+    workspace: &Workspace,
+    sync: &SyncState,
+    member: &Member,
+    now: Timestamp,
+) -> Presence {
+    if member.guest {
+        return Presence::RecordedBy(recording::describe_recorders(workspace, member));
+    }
+    if let Some(online) = peers(sync, member).find(|it| it.online) {
+        return Presence::Online(online.transport);
+    }
+    match peers(sync, member).filter_map(|it| it.last_seen).max() {
+        Some(at) => Presence::Seen(sync_status::format_ago(at, now)),
+        None => Presence::Never,
+    }
+}
+
+fn received_state(sync: &SyncState, member: &Member) -> ReceivedState {
+    if peers(sync, member).any(|it| it.has_everything) {
+        return ReceivedState::Everything;
+    }
+    let known = peers(sync, member).filter(|it| it.online || it.last_seen.is_some());
+    // They also lack changes that exist only on this device.
+    match known.map(|it| it.lacks).min().unwrap_or(0).max(sync.only_here) {
+        0 => ReceivedState::Unknown,
+        lacks => ReceivedState::Lacks(lacks),
+    }
+}
+
+/// Returns the label of a transport.
+fn transport_label(transport: Transport) -> &'static str {
+    match transport {
+        Transport::ThisMachine => tr!("people-way-this-machine"),
+        Transport::SameNetwork => tr!("people-way-same-network"),
+        Transport::Direct => tr!("people-way-direct"),
+        Transport::Relay => tr!("people-way-relay"),
+        Transport::Bundle => tr!("people-way-bundle"),
+    }
+}
+
+fn describe_online(transport: Option<Transport>) -> String {
+    match transport {
+        Some(transport) => tr!("people-online-way", way = transport_label(transport)),
+        None => tr!("people-online").to_owned(),
+    }
+}
+
+fn device_row(
+    workspace: &Workspace,
+    sync: &SyncState,
+    card: &DeviceCard,
+    now: Timestamp,
+) -> DeviceRow {
+    let peer = sync.peers.get(&card.device);
+    let presence = match peer {
+        _ if card.device == workspace.device => tr!("people-device-here").to_owned(),
+        Some(PeerDevice { online: true, transport, .. }) => describe_online(*transport),
+        Some(PeerDevice { last_seen: Some(at), .. }) => {
+            tr!("people-seen", ago = sync_status::format_ago(*at, now))
+        }
+        Some(_) | None => tr!("people-never").to_owned(),
+    };
+    let presence = match workspace.marks.get(&card.device).filter(|it| it.other_holder().is_some())
+    {
+        Some(mark) => format!(
+            "{presence} · {}",
+            marked_devices::describe_admission(mark, &|it| remarks::plain_name(workspace, it))
+        ),
+        None => presence,
+    };
+    let has_everything = peer.is_some_and(|it| it.has_everything);
+    DeviceRow {
+        id: card.device,
+        name: card.name.clone(),
+        status: if has_everything {
+            tr!("people-device-has-everything", there = presence)
+        } else {
+            presence
+        },
+        words: ticket::verification_words(workspace.id, &card.device),
+        revoke: OfferedAction::new(workspace, MemberAction::RevokeDevice(card.device)),
+    }
+}
+
+fn describe_own_changes(workspace: &Workspace, sync: &SyncState) -> String {
+    if workspace.is_only_on_this_device() {
+        return tr!("people-mine-alone").to_owned();
+    }
+    match sync.only_here {
+        0 => tr!("people-mine-everywhere").to_owned(),
+        n => {
+            let changes = tr!("people-mine-only-here", n = n);
+            let when = if sync.mode == NetworkMode::Off {
+                tr!("people-mine-later")
+            } else {
+                tr!("people-mine-by-itself")
+            };
+            format!("{changes} {when}")
+        }
+    }
+}
+
+/// Returns the reason why other devices can't connect to this one, if there is one.
+pub fn why_unreachable(sync: &SyncState) -> Option<&'static str> {
+    match sync.mode {
+        NetworkMode::Off => Some(tr!("people-unreachable-off")),
+        NetworkMode::Loopback => Some(tr!("people-unreachable-loopback")),
+        // Devices that reach a relay can be reached through it.
+        NetworkMode::Relay | NetworkMode::Public
+            if sync.address.as_ref().is_some_and(|it| it.relay.is_some()) =>
+        {
+            None
+        }
+        NetworkMode::Lan | NetworkMode::Relay | NetworkMode::Public => {
+            let sockets = sync.address.as_ref().map(|it| it.sockets.as_slice())?;
+            let is_local_only = sockets.iter().all(|it| it.ip().is_loopback());
+            is_local_only.then_some(tr!("people-unreachable-none"))
+        }
+    }
+}
+
+/// Returns the join requests that wait for a decision.
+pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
+    let all = workspace.requests.values().map(|it| {
+        let invite = workspace.invites.get(&it.invite);
+        let description = match invite.map(|it| (it.role, it.member, it.by)) {
+            None => tr!("people-wish-unknown").to_owned(),
+            Some((_, Some(member), _)) => {
+                tr!("people-wish-device", name = labels::member_label(workspace, member).name)
+            }
+            Some((role, None, by)) => {
+                let by = labels::member_label(workspace, by).name;
+                tr!("people-wish-role", role = role_with_article(role), by = by)
+            }
+        };
+        JoinRequestRow {
+            device: it.card.device,
+            name: workspace.requester_name(it).to_owned(),
+            description,
+            words: ticket::verification_words(workspace.id, &it.card.device),
+            why_not: why_not_decide(workspace, invite),
+        }
+    });
+    all.collect()
+}
+
+/// Returns the reason why the user can't decide about a request with `invite`, if so.
+fn why_not_decide(workspace: &Workspace, invite: Option<&Invite>) -> Option<&'static str> {
+    let Some(own_role) = workspace.my_role() else { return rights::why_outside(workspace) };
+    let Some(invite) = invite else { return Some(tr!("people-invitation-on-its-way")) };
+    let can_decide = match (own_role, invite.member) {
+        (Role::Owner, _) => true,
+        (_, Some(member)) if Some(member) == workspace.me => true,
+        (Role::Facilitator, Some(member)) => workspace.is_guest(member),
+        (Role::Facilitator, None) => invite.role <= Role::Respondent,
+        (Role::Observer | Role::Respondent, _) => false,
+    };
+    (!can_decide).then_some(tr!("people-owner-decides"))
+}
+
+/// Returns a role with its article: `a respondent`.
+pub fn role_with_article(role: Role) -> &'static str {
+    match role {
+        Role::Observer => tr!("people-role-observer"),
+        Role::Respondent => tr!("people-role-respondent"),
+        Role::Facilitator => tr!("people-role-facilitator"),
+        Role::Owner => tr!("people-role-owner"),
+    }
+}
+
+impl ExchangeLine {
+    fn new(workspace: &Workspace, exchange: &ExchangeRecord, now: Timestamp) -> Self {
+        let with = match exchange.device {
+            Some(device) => {
+                format!(
+                    "{}, {}",
+                    labels::device_name(workspace, Some(device)),
+                    transport_label(exchange.transport)
+                )
+            }
+            None => tr!("people-exchange-bundle").to_owned(),
+        };
+        let outcome = match &exchange.outcome {
+            ExchangeOutcome::Equal if exchange.device.is_none() => None,
+            ExchangeOutcome::Equal => Some(tr!("people-exchange-equal").to_owned()),
+            ExchangeOutcome::Incomplete => Some(tr!("people-exchange-partly").to_owned()),
+            ExchangeOutcome::RefusedByPeer(cut) => {
+                Some(advice::on_disconnect(tr!("people-exchange-other"), cut).headline)
+            }
+            ExchangeOutcome::RefusedHere(cut) => Some(tr!(
+                "people-exchange-hung-up",
+                why = advice::headlines::disconnect_headline(cut)
+            )),
+        };
+        let mut description =
+            tr!("people-exchange", with = with, n = exchange.received, sent = exchange.sent);
+        if let Some(outcome) = outcome {
+            description = format!("{description} · {outcome}");
+        }
+        Self { time: sync_status::format_ago(exchange.ended, now), description }
+    }
+}
+
+impl PeopleDraft {
+    /// Parses the typed address; `None` if nothing was typed.
+    pub fn parse_address(&self) -> Option<Result<DeviceAddress, Advice>> {
+        let text = self.address.trim();
+        (!text.is_empty()).then(|| text.parse().map_err(|err| advice::on_address(&err)))
+    }
+}

@@ -1,0 +1,380 @@
+//! The form of an action with its comments and history. After an action is closed, a second dialog asks whether the
+//! answer that it was about has changed.
+//!
+//! Rights come in three steps. Facilitators and owners edit the whole plan, the owner of an action can set its status,
+//! and every member can comment unless the workspace is read-only. Each `why_not_*` holds the reason why the user can't
+//! do something, or `None` if they can.
+
+use egui::{ComboBox, ScrollArea, Ui};
+use muster_model::{
+    ids::NodeId,
+    plan::{self, Action, ActionEntry, ActionOrigin, Grade},
+};
+use muster_sync::node::randomness::new_action_id;
+use muster_view::text::{advice::headlines::plan_headline, i18n::tr, labels, screen::Screen};
+
+use super::{
+    PlanRequests, comments,
+    data::{self, PlanContext, PlanRights},
+    form::{self, ActionForm, FormContext, FormStatus},
+};
+use crate::{
+    command::Effect,
+    pages::{PageContext, day_field},
+    theme::{self, icon},
+    widgets::{
+        Button,
+        dialog::{self, DialogResult},
+        feedback, field, layout, picker, prose, text,
+    },
+};
+
+/// Button of the form that was pressed.
+enum ActionFormButton {
+    Save,
+    Cancel,
+    Remove,
+    /// Keeps this one of several conflicting values.
+    KeepValue(ActionEntry),
+    AddComment(String),
+}
+
+/// Draws the dialogs that are open.
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    context: &PlanContext<'_>,
+    rights: PlanRights<'_>,
+    requests: &mut PlanRequests,
+) {
+    draw_form_dialog(ui, cx, context, rights, requests);
+    draw_answer_change_dialog(ui, cx, context);
+}
+
+fn draw_form_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    context: &PlanContext<'_>,
+    rights: PlanRights<'_>,
+    requests: &mut PlanRequests,
+) {
+    let Some(mut form) = cx.drafts.plan.forms.remove(&context.workspace.id) else { return };
+    let action = form.id.and_then(|it| context.action(it));
+    let PlanRights { read_only, why_not: why_not_edit_plan } = rights;
+    let can_edit = why_not_edit_plan.is_none();
+    let why_not_set_status = rights.why_not_status(context, action);
+    let invalid_field = form.why_not(context.framework, context.today);
+    let why_not_save =
+        why_not_set_status.map(str::to_owned).or(invalid_field).or(comment_problem(&form));
+    let title = if form.id.is_some() { tr!("plan-action") } else { tr!("plan-action-new") };
+    let result = dialog::show(ui, title, 600.0, |ui| {
+        dialog::head(ui, title, &describe_origin(context, &form));
+        draw_reason(ui, why_not_edit_plan, why_not_set_status);
+        let (mut kept_value, mut new_comment) = (None, None);
+        let height = (ui.ctx().content_rect().height() - 260.0).max(140.0);
+        ScrollArea::vertical()
+            .max_height(height)
+            .min_scrolled_height(height)
+            .auto_shrink([false, true])
+            .show(ui, |ui| {
+                ui.set_width(ui.available_width() - theme::M);
+                ui.add_enabled_ui(can_edit, |ui| draw_fields(ui, context, &mut form));
+                ui.add_enabled_ui(why_not_set_status.is_none(), |ui| {
+                    draw_status(ui, why_not_edit_plan, &mut form);
+                });
+                if let Some(action) = action {
+                    kept_value = draw_conflicts(ui, context, action, why_not_edit_plan);
+                    new_comment = comments::ui(ui, context, action, &mut form.comment, read_only);
+                    draw_history(ui, context, action);
+                }
+            });
+        if form.is_changed() {
+            dialog::mark_stored_text(ui);
+        }
+        let pressed = draw_buttons(ui, why_not_save.as_deref(), action.filter(|_| can_edit));
+        pressed
+            .or(kept_value.map(ActionFormButton::KeepValue))
+            .or(new_comment.map(ActionFormButton::AddComment))
+    });
+    match result {
+        DialogResult::Open => cx.drafts.plan.restore(context.workspace.id, form),
+        DialogResult::Dismissed | DialogResult::With(ActionFormButton::Cancel) => {}
+        DialogResult::With(ActionFormButton::KeepValue(entry)) => {
+            requests.entries.extend(form.id.map(|it| (it, entry)));
+            if form.is_changed() {
+                cx.drafts.plan.restore(context.workspace.id, form);
+            }
+        }
+        DialogResult::With(ActionFormButton::AddComment(comment)) => {
+            requests.comment = form.id.map(|it| (it, comment));
+            cx.drafts.plan.restore(context.workspace.id, form);
+        }
+        DialogResult::With(ActionFormButton::Remove) => {
+            requests.entries.extend(form.removal_entry());
+        }
+        DialogResult::With(ActionFormButton::Save) => {
+            request_save(cx, &form, context, requests);
+            // The owner of an action may set its status without the right to plan.
+            requests.entries.retain(|(_, it)| can_edit || matches!(it, ActionEntry::Status(_)));
+        }
+    }
+}
+
+/// Returns the reason why the typed comment can't be saved, if there is one.
+fn comment_problem(form: &ActionForm) -> Option<String> {
+    if form.comment.trim().is_empty() {
+        return None;
+    }
+    plan::check_comment(&form.comment).err().map(|it| plan_headline(&it))
+}
+
+/// Requests to save the changed fields of an action, and its new comment.
+fn request_save(
+    cx: &mut PageContext<'_>,
+    form: &ActionForm,
+    context: &PlanContext<'_>,
+    requests: &mut PlanRequests,
+) {
+    let id = match form.id.map_or_else(new_action_id, Ok) {
+        Ok(id) => id,
+        Err(err) => return cx.show_error(&err.into()),
+    };
+    let comment = form.comment.trim();
+    if !comment.is_empty() {
+        requests.comment = form.id.map(|it| (it, comment.to_owned()));
+    }
+    let entries = form.changed_entries(
+        context.action(id),
+        FormContext { id, review: context.review.id, now: cx.now },
+    );
+    let closes =
+        |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if it.closed_on().is_some());
+    if entries.iter().any(|it| closes(&it.1)) {
+        requests.closed = form.id;
+    }
+    requests.entries.extend(entries);
+}
+
+fn describe_origin(context: &PlanContext<'_>, form: &ActionForm) -> String {
+    match &form.origin {
+        Some(ActionOrigin::Finding(_)) | None => String::new(),
+        Some(ActionOrigin::ExerciseFinding(_)) => tr!("words-origin-exercise-finding").to_owned(),
+        Some(origin) => labels::describe_origin(context.framework, origin),
+    }
+}
+
+/// Draws the buttons of the form. `removable` is the saved action, if the user can remove it.
+fn draw_buttons(
+    ui: &mut Ui,
+    why_not_save: Option<&str>,
+    removable: Option<&Action>,
+) -> Option<ActionFormButton> {
+    dialog::buttons(ui, |ui| {
+        let save =
+            Button::primary(tr!("plan-save")).icon(icon::CHECK).key(tr!("help-key-ctrl-enter"));
+        if save.why_not(why_not_save).ui(ui).clicked() {
+            return Some(ActionFormButton::Save);
+        }
+        if Button::secondary(tr!("plan-leave")).ui(ui).clicked() {
+            return Some(ActionFormButton::Cancel);
+        }
+        let hint = tr!("plan-take-back-hint");
+        if removable.is_some() && Button::ghost(tr!("plan-take-back")).hint(hint).ui(ui).clicked() {
+            return Some(ActionFormButton::Remove);
+        }
+        None
+    })
+}
+
+fn draw_fields(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
+    ui.spacing_mut().item_spacing.y = theme::S;
+    field::field(ui, tr!("plan-what"), tr!("plan-what-hint"), &mut form.title);
+    field::area(ui, tr!("plan-more"), tr!("plan-more-hint"), 2, &mut form.description);
+    if prose::has_formatting(ui, &form.description) {
+        text::caption(ui, tr!("plan-more-reads"));
+        layout::quoted(ui, |ui| prose::prose(ui, &form.description));
+        ui.add_space(theme::XS);
+    }
+    draw_node_choice(ui, context, form);
+    draw_owner(ui, context, form);
+    day_field::draw_field(ui, tr!("plan-due"), &mut form.due, context.today);
+    if ui.available_width() > 500.0 {
+        ui.columns(2, |columns| {
+            let [left, right] = columns else { return };
+            draw_grade(left, tr!("plan-impact"), &mut form.impact);
+            draw_grade(right, tr!("plan-effort"), &mut form.effort);
+        });
+    } else {
+        draw_grade(ui, tr!("plan-impact"), &mut form.impact);
+        draw_grade(ui, tr!("plan-effort"), &mut form.effort);
+    }
+    if form.origin.as_ref().is_none_or(|it| it.finding_text().is_some()) {
+        field::field(ui, tr!("plan-finding"), tr!("plan-finding-hint"), &mut form.finding);
+    }
+}
+
+/// Draws the reason why the user can't change the action, or can change only its status.
+fn draw_reason(ui: &mut Ui, why_not_edit_plan: Option<&str>, why_not_set_status: Option<&str>) {
+    if let Some(reason) = why_not_edit_plan {
+        let is_mine = why_not_set_status.is_none();
+        let title = if is_mine { tr!("plan-status-only") } else { tr!("plan-look-only") };
+        feedback::note_card(ui, title, reason);
+        ui.add_space(theme::S);
+    }
+}
+
+/// Draws the choice of the status. Only those who can change the whole plan can drop an action.
+fn draw_status(ui: &mut Ui, why_not_edit_plan: Option<&str>, form: &mut ActionForm) {
+    text::caption(ui, tr!("plan-status"));
+    let mut statuses = FormStatus::ALL.to_vec();
+    let is_current = |it: &FormStatus| form.status == *it;
+    statuses
+        .retain(|it| why_not_edit_plan.is_none() || *it != FormStatus::Dropped || is_current(it));
+    let names: Vec<&str> = statuses.iter().map(|it| it.label()).collect();
+    let chosen = statuses.iter().position(|it| *it == form.status);
+    let pressed = picker::segmented(ui, tr!("plan-status"), &names, chosen);
+    if let Some(status) = pressed.and_then(|it| statuses.get(it)) {
+        form.status = *status;
+    }
+}
+
+/// Draws the choice of the question or dimension that the action is about.
+fn draw_node_choice(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
+    let name = |node: &NodeId| labels::node_title(context.framework, node);
+    let current = form.node.as_ref().map_or_else(|| tr!("plan-about-nothing").to_owned(), name);
+    text::caption(ui, tr!("plan-about"));
+    let combo = ComboBox::from_id_salt("about")
+        .width(ui.available_width() - theme::M)
+        .truncate()
+        .height(280.0)
+        .selected_text(current)
+        .show_ui(ui, |ui| {
+            if picker::list_entry(ui, form.node.is_none(), tr!("plan-about-nothing")).clicked() {
+                form.node = None;
+            }
+            for (id, name) in form::node_choices(context.framework) {
+                if picker::list_entry(ui, form.node.as_ref() == Some(&id), &name).clicked() {
+                    form.node = Some(id);
+                }
+            }
+        });
+    picker::finish_form_list(ui, combo.response, tr!("plan-about"));
+}
+
+fn draw_owner(ui: &mut Ui, context: &PlanContext<'_>, form: &mut ActionForm) {
+    let people = labels::all_members(context.workspace);
+    let name = form.owner.map(|it| labels::member_label(context.workspace, it).name);
+    let current = name.unwrap_or_else(|| tr!("plan-owner-nobody").to_owned());
+    text::caption(ui, tr!("plan-owner"));
+    let combo = ComboBox::from_id_salt("owner")
+        .width(240.0)
+        .truncate()
+        .height(240.0)
+        .selected_text(current)
+        .show_ui(ui, |ui| {
+            if picker::list_entry(ui, form.owner.is_none(), tr!("plan-owner-nobody")).clicked() {
+                form.owner = None;
+            }
+            for person in &people {
+                if picker::list_entry(ui, form.owner == Some(person.id), &person.name).clicked() {
+                    form.owner = Some(person.id);
+                }
+            }
+        });
+    picker::finish_form_list(ui, combo.response, tr!("plan-owner"));
+    if form.owner.is_none() {
+        field::field(ui, tr!("plan-owner-else"), tr!("plan-owner-else-hint"), &mut form.named);
+    }
+}
+
+/// Draws the choice of a grade, or none.
+fn draw_grade(ui: &mut Ui, name: &str, grade: &mut Option<Grade>) {
+    text::caption(ui, name);
+    let names = [
+        tr!("plan-grade-none"),
+        tr!("plan-grade-low"),
+        tr!("plan-grade-medium"),
+        tr!("plan-grade-high"),
+    ];
+    let chosen = grade.map_or(0, |it| Grade::ALL.iter().position(|at| *at == it).unwrap_or(0) + 1);
+    if let Some(pressed) = picker::segmented(ui, name, &names, Some(chosen)) {
+        *grade = pressed.checked_sub(1).and_then(|it| Grade::ALL.get(it)).copied();
+    }
+}
+
+/// Draws the history of an action.
+fn draw_history(ui: &mut Ui, context: &PlanContext<'_>, action: &Action) {
+    ui.add_space(theme::S);
+    text::heading(ui, tr!("plan-history"));
+    for line in data::list_history(context, action) {
+        text::small(ui, &line);
+    }
+}
+
+/// Draws the conflicting values of an action, and a note if it has fields that only a newer version of Muster can read.
+/// Returns the value that the user keeps, if they choose one.
+fn draw_conflicts(
+    ui: &mut Ui,
+    context: &PlanContext<'_>,
+    action: &Action,
+    why_not_edit_plan: Option<&str>,
+) -> Option<ActionEntry> {
+    ui.add_space(theme::S);
+    let mut kept_value = None;
+    for (field, values) in &action.conflicts {
+        let field = labels::action_field(*field);
+        let sentence = tr!("plan-conflict-text");
+        feedback::warning_card(ui, &tr!("plan-conflict-title", field = field), sentence);
+        ui.horizontal_wrapped(|ui| {
+            for value in values {
+                let label = tr!("plan-keep", value = data::describe_value(context, value));
+                if Button::secondary(&label).why_not(why_not_edit_plan).ui(ui).clicked() {
+                    kept_value = Some(value.entry.clone());
+                }
+            }
+        });
+        ui.add_space(theme::XS);
+    }
+    if action.has_newer_content {
+        let sentence = tr!("plan-newer-about");
+        feedback::note_card(ui, tr!("plan-newer"), sentence);
+        ui.add_space(theme::XS);
+    }
+    kept_value
+}
+
+/// After an action is closed, asks whether the answer that it concerns changes.
+fn draw_answer_change_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: &PlanContext<'_>) {
+    let Some((node, title)) = cx.drafts.plan.closed.clone() else { return };
+    let node_name = labels::node_title(context.framework, &node);
+    let result = dialog::show(ui, tr!("plan-change"), 480.0, |ui| {
+        let sentence = tr!("plan-change-about", title = &title, place = node_name);
+        dialog::head(ui, tr!("plan-change"), &sentence);
+        text::body(ui, tr!("plan-change-hint"));
+        dialog::buttons(ui, |ui| {
+            if Button::primary(tr!("plan-go-to-question")).icon(icon::LIST_CHECKS).ui(ui).clicked()
+            {
+                return Some(true);
+            }
+            Button::secondary(tr!("plan-no-change")).ui(ui).clicked().then_some(false)
+        })
+    });
+    match result {
+        DialogResult::Open => return,
+        DialogResult::Dismissed | DialogResult::With(false) => {}
+        DialogResult::With(true) => {
+            cx.push_effect(Effect::ShowQuestion(first_question(context, &node)));
+            cx.push_effect(Effect::Go(Screen::Answer));
+        }
+    }
+    cx.drafts.plan.closed = None;
+}
+
+/// Returns `node` if it is a question, otherwise the first question below it.
+fn first_question(context: &PlanContext<'_>, node: &NodeId) -> Option<NodeId> {
+    let mut node = context.framework.node(node)?;
+    while !node.is_question() {
+        node = node.children.first()?;
+    }
+    Some(node.id.clone())
+}

@@ -1,0 +1,239 @@
+//! Model of Report: the chosen options with their names, and the input of a report.
+
+use std::{collections::BTreeSet, path::PathBuf, sync::Arc};
+
+use muster_model::{
+    framework::Framework,
+    signing::{SignOff, SignOffProgress},
+    workspace::{Review, Workspace},
+};
+use muster_report::{
+    EmptySections, FinishedReport, PeopleNaming, ReportCounts, ReportExtent, ReportFormat,
+    ReportOptions, ReportSection, logo::Logo, template::ReportTemplate, template_folder,
+};
+use muster_sync::node::state::SyncedWorkspace;
+use muster_view::text::i18n::{self, Locale, tr};
+
+/// Options chosen by the user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReportForm {
+    /// Format of the file.
+    pub format: ReportFormat,
+    /// Whether people appear with their names, with their roles, or anonymously.
+    pub naming: PeopleNaming,
+    /// The full report, or a summary of one page.
+    pub extent: ReportExtent,
+    /// Sections of a full report.
+    pub sections: BTreeSet<ReportSection>,
+    /// The user's own logo, with the name of its file.
+    pub logo: Option<(String, Logo)>,
+    /// Presentation that supplies the masters and layouts of the slides, with the name of its file.
+    pub slide_template: Option<(String, Arc<ReportTemplate>)>,
+    /// Language of the report; `None` for the language of the window.
+    pub language: Option<Locale>,
+}
+
+impl Default for ReportForm {
+    fn default() -> Self {
+        let ReportOptions { naming, extent, sections, .. } = ReportOptions::default();
+        let format = ReportFormat::for_printing();
+        Self { format, naming, extent, sections, logo: None, slide_template: None, language: None }
+    }
+}
+
+impl ReportForm {
+    /// Returns the options for creating the report, without sections that the format doesn't have.
+    pub fn to_report_options(&self) -> ReportOptions {
+        let default = ReportOptions::default();
+        let (extent, sections) = if self.format.has_sections() {
+            let sections = self.sections.iter().copied();
+            (self.extent, sections.filter(|it| self.format.has_section(*it)).collect())
+        } else {
+            (default.extent, default.sections)
+        };
+        ReportOptions {
+            naming: self.naming,
+            extent,
+            sections,
+            empty_sections: EmptySections::LeftOut,
+            logo: self.logo.as_ref().map(|it| it.1.clone()),
+            template: self.slide_template().cloned(),
+            language: self.report_language(),
+        }
+    }
+
+    /// Returns the chosen template, if the format uses it.
+    fn slide_template(&self) -> Option<&Arc<ReportTemplate>> {
+        let chosen = self.slide_template.as_ref().map(|it| &it.1);
+        chosen.filter(|it| it.applies_to(self.format))
+    }
+
+    /// Returns the language of the report.
+    pub fn report_language(&self) -> Locale {
+        self.language.unwrap_or_else(i18n::current_locale)
+    }
+
+    /// Returns the reason why no report can be written, if there is one.
+    pub fn why_not(&self) -> Option<&'static str> {
+        let options = self.to_report_options();
+        let is_empty = !ReportSection::ALL.into_iter().any(|it| options.includes(it));
+        is_empty.then_some(tr!("report-choose-section"))
+    }
+
+    /// Returns the default name of the file.
+    pub fn file_name(&self, review: &Review) -> String {
+        let simplify = |it: char| if it.is_alphanumeric() { it.to_ascii_lowercase() } else { '-' };
+        let title: String = review.title.chars().take(40).map(simplify).collect();
+        let title = title.trim_matches('-');
+        // Not translated: prefixes of file names.
+        let kind = match self.extent {
+            ReportExtent::Full => "report",
+            ReportExtent::Summary => "summary",
+        };
+        format!("{kind}-{title}.{}", self.format.extension())
+    }
+}
+
+/// Describes the content of a finished report. It was counted by reading the file again.
+pub fn describe_counts(counts: &ReportCounts) -> String {
+    let parts = [
+        counts.parts.map(|n| tr!("report-count-parts", n = n)),
+        counts.questions.map(|n| tr!("report-count-questions", n = n)),
+        counts.answers.map(|n| tr!("report-count-answers", n = n)),
+        counts.pages.map(|n| tr!("report-count-pages", n = n)),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+}
+
+/// Returns the short name of a format.
+pub fn format_name(format: ReportFormat) -> &'static str {
+    // Not translated: names of formats.
+    match format {
+        ReportFormat::Pdf => "PDF",
+        ReportFormat::Html => "HTML",
+        ReportFormat::Docx => "Word",
+        ReportFormat::Pptx => "PowerPoint",
+        ReportFormat::Xlsx => "Excel",
+        ReportFormat::Csv => "CSV",
+        ReportFormat::Json => "JSON",
+        ReportFormat::Markdown => "Markdown",
+    }
+}
+
+/// Describes the purpose of a format.
+pub fn format_purpose(format: ReportFormat) -> &'static str {
+    match format {
+        ReportFormat::Pdf => tr!("report-means-pdf"),
+        ReportFormat::Html => {
+            tr!("report-means-html")
+        }
+        ReportFormat::Docx => tr!("report-means-docx"),
+        ReportFormat::Pptx => tr!("report-means-pptx"),
+        ReportFormat::Xlsx => {
+            tr!("report-means-xlsx")
+        }
+        ReportFormat::Csv => tr!("report-means-csv"),
+        ReportFormat::Json => tr!("report-means-json"),
+        ReportFormat::Markdown => tr!("report-means-markdown"),
+    }
+}
+
+/// Describes the content of a format whose sections can't be chosen.
+pub fn fixed_content(format: ReportFormat) -> &'static str {
+    if format == ReportFormat::Pptx { tr!("report-parts-slides") } else { tr!("report-parts-all") }
+}
+
+/// Returns the name of a choice for naming people.
+pub fn naming_label(naming: PeopleNaming) -> &'static str {
+    match naming {
+        PeopleNaming::Names => tr!("report-naming-names"),
+        PeopleNaming::Roles => tr!("report-naming-roles"),
+        PeopleNaming::Anonymous => tr!("report-naming-none"),
+    }
+}
+
+/// Explains a choice for naming people.
+pub fn naming_explanation(naming: PeopleNaming) -> &'static str {
+    match naming {
+        PeopleNaming::Names => tr!("report-naming-names-means"),
+        PeopleNaming::Roles => {
+            tr!("report-naming-roles-means")
+        }
+        PeopleNaming::Anonymous => {
+            tr!("report-naming-none-means")
+        }
+    }
+}
+
+/// Returns headline and sentence of a note about the state of the review, if it isn't signed.
+pub fn review_note(workspace: &Workspace, review: &Review) -> Option<(&'static str, &'static str)> {
+    if review.is_secret() {
+        return Some((tr!("report-note-blind"), tr!("report-note-blind-means")));
+    }
+    let progress =
+        workspace.sign_offs.get(&review.id).map_or(SignOffProgress::None, SignOff::progress);
+    match progress {
+        SignOffProgress::Signed => None,
+        SignOffProgress::Changed => {
+            Some((tr!("report-note-changed"), tr!("report-note-changed-means")))
+        }
+        SignOffProgress::None | SignOffProgress::Waiting { .. } => {
+            Some((tr!("report-note-unsigned"), tr!("report-note-unsigned-means")))
+        }
+    }
+}
+
+/// Input of a report. Cloning it is cheap, so that it can be moved to another thread.
+#[derive(Debug, Clone)]
+pub struct ReportInput {
+    /// The workspace.
+    pub workspace: Arc<SyncedWorkspace>,
+    /// The review.
+    pub review: Arc<Review>,
+    /// Its framework.
+    pub framework: Arc<Framework>,
+    /// Data directory; it may contain the user's own template.
+    pub data_dir: Option<PathBuf>,
+}
+
+impl PartialEq for ReportInput {
+    /// Compares only the review: other changes of the workspace hardly affect a report.
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.review, &other.review)
+    }
+}
+
+impl ReportInput {
+    fn source(&self) -> muster_report::ReportSource<'_> {
+        muster_report::ReportSource {
+            workspace: &self.workspace.workspace,
+            review: &self.review,
+            framework: &self.framework,
+        }
+    }
+
+    /// Describes the content of each section that isn't empty.
+    pub fn outline(&self, options: &ReportOptions) -> Vec<(ReportSection, String)> {
+        muster_report::document(self.source(), options).outline()
+    }
+
+    /// Creates the report. Returns the content of the file, and facts about the report without that content. The error
+    /// is a sentence.
+    pub fn create_report(
+        &self,
+        options: &ReportOptions,
+        format: ReportFormat,
+    ) -> Result<(Vec<u8>, FinishedReport), String> {
+        let mut options = options.clone();
+        if options.template.is_none() {
+            let found = self.data_dir.as_deref().map(template_folder::read_default).transpose();
+            options.template = found.map_err(|err| err.to_string())?.flatten().map(Arc::new);
+        }
+        let mut report =
+            muster_report::make_report(self.source(), &options, format).map_err(|err| {
+                let advice = err.advice();
+                format!("{}. {}", advice.headline, advice.remedy)
+            })?;
+        Ok((std::mem::take(&mut report.bytes), report))
+    }
+}

@@ -1,0 +1,160 @@
+//! Section of Results with the score, tier and answers of each dimension, as a table beside a radar chart.
+
+use egui::{Align, Layout, Ui};
+use muster_view::{
+    charts,
+    review::results::{DimensionResult, ReviewResult},
+    text::i18n::tr,
+};
+
+use super::{MIN_TWO_COLUMN_WIDTH, ladders::draw_possible_tiers};
+use crate::{
+    theme,
+    widgets::{
+        chart,
+        layout::{self, section},
+        table::{self, RowOrder},
+        text, tier,
+    },
+};
+
+/// A column that the dimensions can be sorted by.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum DimensionColumn {
+    Title,
+    Score,
+    Tier,
+    Answered,
+    People,
+}
+
+/// Draws the section.
+pub(super) fn ui(ui: &mut Ui, result: &ReviewResult, order: &mut RowOrder<DimensionColumn>) {
+    section(
+        ui,
+        tr!("results-dimensions"),
+        |_| {},
+        |ui| {
+            let radar = if ui.available_width() > MIN_TWO_COLUMN_WIDTH {
+                charts::radar::draw_radar(tr!("results-dimensions"), &result.axes(), 240.0)
+            } else {
+                None
+            };
+            let radar_width = radar.as_ref().map_or(0.0, |it| it.width + theme::L);
+            let available = ui.available_width() - radar_width;
+            ui.horizontal_top(|ui| {
+                ui.spacing_mut().item_spacing.x = 0.0;
+                ui.vertical(|ui| {
+                    ui.set_width(available);
+                    draw_table(ui, &result.dimensions, available, order);
+                });
+                if let Some(scene) = &radar {
+                    ui.add_space(theme::L);
+                    chart::show(ui, scene);
+                }
+            });
+        },
+    );
+}
+
+/// Returns the widths of the columns: title, bar, score, tier, answers, people.
+fn column_widths(available: f32) -> [f32; 6] {
+    let (score, tier, answered, people) = match available {
+        ..520.0 => (60.0, 116.0, 72.0, 52.0),
+        ..600.0 => (80.0, 124.0, 78.0, 52.0),
+        _ => (84.0, 132.0, 84.0, 56.0),
+    };
+    let rest = (available - score - tier - answered - people).max(160.0);
+    let title = (rest * 0.45).max(if rest < 200.0 { 84.0 } else { 116.0 });
+    [title, rest - title, score, tier, answered, people]
+}
+
+/// Sorts the dimensions by the chosen column.
+fn sort_dimensions(dimensions: &mut [&DimensionResult], order: RowOrder<DimensionColumn>) {
+    match order.column() {
+        None => {}
+        Some(DimensionColumn::Title) => {
+            order.sort_by_key(dimensions, |it| Some(it.title.to_lowercase()));
+        }
+        Some(DimensionColumn::Score) => order.sort_by_key(dimensions, |it| it.exact_score.clone()),
+        Some(DimensionColumn::Tier) => {
+            order.sort_by_key(dimensions, |it| it.tier.as_ref().map(|tier| tier.rank));
+        }
+        Some(DimensionColumn::Answered) => order.sort_by_key(dimensions, |it| Some(it.answered.0)),
+        Some(DimensionColumn::People) => order.sort_by_key(dimensions, |it| Some(it.people)),
+    }
+}
+
+/// Draws the table of dimensions.
+fn draw_table(
+    ui: &mut Ui,
+    dimensions: &[DimensionResult],
+    available: f32,
+    order: &mut RowOrder<DimensionColumn>,
+) {
+    let mut rows: Vec<&DimensionResult> = dimensions.iter().collect();
+    sort_dimensions(&mut rows, *order);
+    let widths = column_widths(available);
+    table::cells(ui, &widths, |ui, column| match column {
+        0 => table::heading(ui, order, DimensionColumn::Title, tr!("results-dimension")),
+        1 => draw_scale_ends(ui, dimensions.first()),
+        2 => table::heading(ui, order, DimensionColumn::Score, tr!("results-score")),
+        3 => table::heading(ui, order, DimensionColumn::Tier, tr!("results-tier")),
+        4 => table::heading(ui, order, DimensionColumn::Answered, tr!("results-answered")),
+        _ => table::heading(ui, order, DimensionColumn::People, tr!("results-people")),
+    });
+    for dimension in rows {
+        layout::rule(ui);
+        table::cells(ui, &widths, |ui, column| draw_dimension(ui, dimension, column));
+    }
+}
+
+/// Draws one cell of a dimension.
+fn draw_dimension(ui: &mut Ui, dimension: &DimensionResult, column: usize) {
+    match column {
+        0 => {
+            text::strong(ui, &dimension.title);
+        }
+        1 => {
+            let bar = charts::bars::draw_track(&dimension.bar(), ui.available_width());
+            let description = if dimension.range.is_empty() {
+                dimension.score.clone()
+            } else {
+                tr!("results-score-range", score = &dimension.score, range = &dimension.range)
+            };
+            chart::show(ui, &bar).on_hover_text(description);
+        }
+        2 => {
+            text::body(ui, &dimension.score);
+        }
+        3 => match &dimension.tier {
+            Some(badge) => {
+                ui.vertical(|ui| {
+                    ui.spacing_mut().item_spacing.y = 0.0;
+                    tier::badge(ui, &badge.name, badge.rank, badge.tiers);
+                    draw_possible_tiers(ui, &dimension.possible_tiers);
+                });
+            }
+            None if dimension.possible_tiers.is_empty() => {
+                text::muted(ui, "–");
+            }
+            None => draw_possible_tiers(ui, &dimension.possible_tiers),
+        },
+        4 => {
+            let (answered, total) = dimension.answered;
+            text::muted(ui, &tr!("results-of", n = answered, of = total));
+        }
+        _ => {
+            text::muted(ui, &dimension.people.to_string());
+        }
+    }
+}
+
+/// Draws the ends of the scale above the bars. They are the same for all dimensions.
+fn draw_scale_ends(ui: &mut Ui, dimension: Option<&DimensionResult>) {
+    let Some((low, high)) = dimension.and_then(|it| it.score_limits.as_ref()) else { return };
+    ui.horizontal(|ui| {
+        text::caption(ui, low);
+        ui.with_layout(Layout::right_to_left(Align::Center), |ui| text::caption(ui, high));
+    });
+}

@@ -1,0 +1,265 @@
+//! Finds the fewest changed answers that would lead to the next tier, on a background thread, and lists them.
+
+use std::sync::Arc;
+
+use egui::Ui;
+use muster_model::{
+    framework::Framework,
+    ids::{FrameworkHash, NodeId, OptionId},
+    plan::ActionOrigin,
+    scoring::{self, Lift, NoLift, ScoringInputs},
+    workspace::Review,
+};
+use muster_view::text::{
+    explain,
+    i18n::{self, Locale, tr},
+    labels::{self, capitalize},
+    screen::Screen,
+};
+
+use crate::{
+    command::{Effect, WindowCommand},
+    pages::{
+        PageContext,
+        files::{self, BackgroundTask},
+        plan,
+    },
+    theme::{self, icon},
+    widgets::{
+        Button, feedback,
+        layout::{self, section},
+        text,
+    },
+};
+
+/// Number of changes that are listed at first.
+const MAX_LISTED: usize = 6;
+
+/// The latest result, and the computation that is running.
+#[derive(Debug, Default)]
+pub struct LiftDraft {
+    /// The lift, or a sentence that says why there is none.
+    latest: Option<(LiftKey, Result<LiftText, String>)>,
+    running: Option<(LiftKey, BackgroundTask<Result<Lift, NoLift>>)>,
+    shows_all: bool,
+}
+
+impl LiftDraft {
+    pub(super) fn is_running(&self) -> bool {
+        self.running.is_some()
+    }
+}
+
+/// Inputs of the computation. It is repeated only if these change.
+#[derive(Debug, Clone)]
+struct LiftKey {
+    locale: Locale,
+    framework: FrameworkHash,
+    inputs: Arc<ScoringInputs>,
+}
+
+impl LiftKey {
+    /// Returns whether both keys are equal. If so, they share their inputs from then on, which makes the next
+    /// comparison fast.
+    fn is_same(&mut self, other: &Self) -> bool {
+        if self.framework != other.framework || self.locale != other.locale {
+            return false;
+        }
+        if Arc::ptr_eq(&self.inputs, &other.inputs) {
+            return true;
+        }
+        let is_same = self.inputs == other.inputs;
+        if is_same {
+            self.inputs = Arc::clone(&other.inputs);
+        }
+        is_same
+    }
+}
+
+/// A lift, as the page shows it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LiftText {
+    /// Next tier, and number of answers to change.
+    pub headline: String,
+    /// Sentence that says whether fewer changes could be enough.
+    pub certainty: &'static str,
+    /// Answers to change.
+    pub steps: Vec<LiftStepText>,
+}
+
+/// An answer to change.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LiftStepText {
+    /// Id of the question.
+    pub id: NodeId,
+    /// Its dimension.
+    pub dimension: String,
+    /// The question.
+    pub question: String,
+    /// Current level, and the level that is needed.
+    pub change: String,
+}
+
+impl LiftText {
+    /// Describes `lift`.
+    pub fn new(framework: &Framework, lift: &Lift) -> Self {
+        Self {
+            headline: tr!("results-lift-headline", rung = &lift.rung.name, n = lift.steps.len()),
+            certainty: if lift.is_smallest {
+                tr!("results-lift-smallest")
+            } else {
+                tr!("results-lift-needed")
+            },
+            steps: lift.steps.iter().map(|it| describe_step(framework, it)).collect(),
+        }
+    }
+}
+
+fn describe_step(framework: &Framework, step: &scoring::LiftStep) -> LiftStepText {
+    let id = &step.change.question;
+    let node = framework.node(id);
+    let level = |option: &OptionId| {
+        let value = muster_model::answer::AnswerValue::Option(option.clone());
+        node.map_or_else(
+            || option.to_string(),
+            |it| labels::describe_statement(framework, it, &value),
+        )
+    };
+    let from = match &step.between {
+        Some(value) => labels::format_figure(&framework.as_level_number(id, value)),
+        None => step.from.as_ref().map_or_else(|| tr!("results-lift-no-answer").to_owned(), level),
+    };
+    let to = level(&step.change.to);
+    let dimension = labels::dimension_of(framework, id);
+    LiftStepText {
+        id: id.clone(),
+        dimension: dimension.map_or("", |it| framework.localized(&it.1.text)).to_owned(),
+        question: node.map_or_else(|| id.to_string(), |it| labels::question_title(framework, it)),
+        change: if step.needs_only_proof() {
+            tr!("results-lift-keep", level = from)
+        } else if step.change.proven {
+            tr!("results-lift-change-proven", from = from, to = to)
+        } else {
+            tr!("results-lift-change", from = from, to = to)
+        },
+    }
+}
+
+/// Stores the result of a finished computation, and starts another one if answers or framework have changed.
+fn update(ui: &Ui, draft: &mut LiftDraft, framework: &Arc<Framework>, inputs: &Arc<ScoringInputs>) {
+    let result = draft.running.as_ref().and_then(|it| it.1.result());
+    // A lift contains names from the framework, so it is discarded if the language has changed meanwhile.
+    if let Some(result) = result
+        && let Some((key, _)) = draft.running.take()
+        && key.locale == i18n::current_locale()
+    {
+        let lift = match result {
+            Some(Ok(Ok(lift))) if key.framework == framework.hash() => {
+                Ok(LiftText::new(framework, &lift))
+            }
+            // The model found no lift, for this reason.
+            Some(Ok(Err(reason))) => Err(capitalize(&explain::describe_no_lift(&reason))),
+            Some(Err(reason)) => Err(reason),
+            // Another framework is shown by now, or the computation was interrupted.
+            Some(Ok(Ok(_))) | None => Err(tr!("results-lift-not-found").to_owned()),
+        };
+        draft.latest = Some((key, lift));
+    }
+    let key = LiftKey {
+        locale: i18n::current_locale(),
+        framework: framework.hash(),
+        inputs: Arc::clone(inputs),
+    };
+    let is_known = draft.latest.as_mut().is_some_and(|it| it.0.is_same(&key));
+    if is_known || draft.running.is_some() {
+        return;
+    }
+    let (framework, inputs) = (Arc::clone(framework), Arc::clone(inputs));
+    let compute = move || Some(Ok(scoring::find_lift(&framework, &inputs)));
+    draft.running = Some((key, files::run_in_background(ui.ctx().clone(), compute)));
+}
+
+/// Draws the section with the answers to change.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, review: &Review, framework: &Arc<Framework>) {
+    let Some(inputs) = &review.inputs else { return };
+    let draft = &mut cx.drafts.results.lift;
+    update(ui, draft, framework, inputs);
+    let is_running = draft.running.is_some();
+    // While a new lift is computed, the previous one stays, unless it has another framework or language.
+    let latest = draft.latest.as_ref().filter(|(key, _)| {
+        key.framework == framework.hash() && key.locale == i18n::current_locale()
+    });
+    let lift = latest.map(|it| it.1.clone());
+    section(
+        ui,
+        tr!("results-lift"),
+        |_| {},
+        |ui| {
+            match &lift {
+                None => {}
+                Some(Err(reason)) => {
+                    text::body(ui, &format!("{reason}."));
+                }
+                Some(Ok(lift)) => draw_lift(ui, cx, lift),
+            }
+            if is_running {
+                feedback::waiting(ui, tr!("results-lift-looking"));
+            }
+        },
+    );
+}
+
+fn draw_lift(ui: &mut Ui, cx: &mut PageContext<'_>, lift: &LiftText) {
+    text::strong(ui, &lift.headline);
+    let sentence = format!("{} {}", lift.certainty, tr!("results-lift-effort"));
+    text::muted(ui, &sentence);
+    ui.add_space(theme::XS);
+    let shows_all = cx.drafts.results.lift.shows_all;
+    let max = if shows_all { lift.steps.len() } else { MAX_LISTED };
+    let why_not = plan::why_not_add(cx);
+    for step in lift.steps.iter().take(max) {
+        draw_step(ui, cx, step, why_not.as_deref());
+    }
+    let hidden = lift.steps.len().saturating_sub(MAX_LISTED);
+    if hidden > 0 {
+        let (label, name) = if shows_all {
+            (tr!("results-fewer").to_owned(), tr!("results-lift-fewer").to_owned())
+        } else {
+            (tr!("results-more", n = hidden), tr!("results-lift-more", n = hidden))
+        };
+        if Button::ghost(&label).name(&name).ui(ui).clicked() {
+            cx.drafts.results.lift.shows_all = !shows_all;
+        }
+    }
+}
+
+/// Draws one answer to change. It leads to Answer, and a button below it adds an action.
+fn draw_step(ui: &mut Ui, cx: &mut PageContext<'_>, step: &LiftStepText, why_not: Option<&str>) {
+    ui.scope(|ui| {
+        ui.spacing_mut().item_spacing.y = 0.0;
+        let name = format!("{}: {}", step.question, step.change);
+        let pressed = layout::row_button(ui, &name, false, |ui| {
+            text::icon(ui, icon::TRENDING_UP);
+            ui.vertical(|ui| {
+                ui.spacing_mut().item_spacing.y = 0.0;
+                text::caption(ui, &step.dimension);
+                text::body(ui, &step.question);
+                text::small(ui, &step.change);
+            });
+        });
+        if pressed.clicked() {
+            cx.push_effect(Effect::ShowQuestion(Some(step.id.clone())));
+            cx.push_effect(Effect::Run(WindowCommand::Go(Screen::Answer)));
+        }
+        ui.horizontal_wrapped(|ui| {
+            // The button is aligned with the text beside the icon.
+            ui.add_space(theme::L + theme::XS);
+            let name = tr!("targets-make-action-of", question = &step.question);
+            let button = Button::ghost(tr!("targets-make-action")).icon(icon::PLUS).name(&name);
+            if button.why_not(why_not).ui(ui).clicked() {
+                plan::begin_action(cx, ActionOrigin::Gap(step.id.clone()));
+            }
+        });
+    });
+    ui.add_space(theme::XS);
+}

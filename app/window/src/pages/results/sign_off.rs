@@ -1,0 +1,269 @@
+//! The sign-off on Results: signatures with the changes since then, requests to sign, and the dialog for signing.
+
+pub mod data;
+
+use egui::Ui;
+use muster_model::{
+    edit::Edit,
+    framework::Framework,
+    ids::{MemberId, ReviewId},
+    signing::SignOffProgress,
+    workspace::Workspace,
+    xray::XrayFinding,
+};
+use muster_view::text::{i18n::tr, xray};
+
+use super::ShownReview;
+use crate::{
+    command::Effect,
+    pages::PageContext,
+    theme::{self, icon},
+    widgets::{
+        Button, card, dialog, feedback, field,
+        layout::{self, section},
+        people, prose, text,
+    },
+};
+use data::{SignOffMark, SignOffPanel, SignatoryRow};
+
+/// Input for the sign-off.
+#[derive(Debug, Default)]
+pub struct SignOffDraft {
+    /// Review that the user is about to sign, while the dialog is open.
+    signing: Option<ReviewId>,
+    /// Note with the signature.
+    note: String,
+    /// Whether the members who can be asked to sign are listed.
+    is_choosing: bool,
+}
+
+/// Largest number of changes or findings that are listed.
+const MAX_LISTED: usize = 8;
+
+/// Button that was pressed.
+enum SignOffButton {
+    /// Opens the dialog for signing.
+    Sign,
+    /// Lists the members who can be asked to sign, or hides them.
+    ToggleChoice,
+    /// Asks a member to sign.
+    AskMember(MemberId),
+    /// Withdraws the request to a member.
+    WithdrawRequest(MemberId),
+}
+
+/// Draws the section, and the dialog while it is open.
+pub(super) fn ui(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    findings: &[XrayFinding],
+) {
+    let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
+    let (mut pressed_in_head, mut pressed) = (None, None);
+    let read_only = cx.read_only();
+    let is_choosing = cx.drafts.results.sign_off.is_choosing;
+    let actions = |ui: &mut Ui| {
+        let why_not = read_only.or(panel.why_not);
+        let button =
+            Button::primary(tr!("results-sign")).icon(icon::PENCIL).name(tr!("results-sign-name"));
+        if button.why_not(why_not).ui(ui).clicked() {
+            pressed_in_head = Some(SignOffButton::Sign);
+        }
+        if panel.can_ask && read_only.is_none() {
+            let button =
+                Button::secondary(tr!("results-ask")).icon(icon::USER_PLUS).selected(is_choosing);
+            if button.name(tr!("results-ask-name")).ui(ui).clicked() {
+                pressed_in_head = Some(SignOffButton::ToggleChoice);
+            }
+        }
+    };
+    section(ui, tr!("results-sign-off"), actions, |ui| {
+        card(ui, |ui| {
+            draw_headline(ui, &panel);
+            if is_choosing && panel.can_ask {
+                draw_member_choice(ui, &panel, &mut pressed);
+            }
+            for row in &panel.rows {
+                ui.add_space(theme::XS);
+                layout::rule(ui);
+                draw_member(ui, row, read_only, &mut pressed);
+            }
+        })
+    });
+    handle_button(cx, shown.review.id, pressed_in_head.or(pressed).as_ref());
+    draw_signing_dialog(ui, cx, &panel, shown, findings);
+}
+
+fn draw_headline(ui: &mut Ui, panel: &SignOffPanel) {
+    let colors = theme::colors(ui);
+    let (icon, pair) = match panel.progress {
+        SignOffProgress::None | SignOffProgress::Waiting { .. } => {
+            (icon::CIRCLE_DASHED, colors.info)
+        }
+        SignOffProgress::Signed => (icon::BADGE_CHECK, colors.good),
+        SignOffProgress::Changed => (icon::TRIANGLE_ALERT, colors.warn),
+    };
+    ui.horizontal_wrapped(|ui| {
+        text::icon_in(ui, icon, 18.0, pair.ink);
+        text::strong(ui, &panel.headline);
+    });
+    if panel.rows.is_empty() {
+        text::muted(ui, tr!("results-sign-off-means"));
+    }
+}
+
+/// Draws a button for each member who can be asked to sign.
+fn draw_member_choice(ui: &mut Ui, panel: &SignOffPanel, pressed: &mut Option<SignOffButton>) {
+    ui.add_space(theme::XS);
+    if panel.not_asked.is_empty() {
+        text::muted(ui, tr!("results-ask-all"));
+        return;
+    }
+    text::caption(ui, tr!("results-ask-who"));
+    ui.horizontal_wrapped(|ui| {
+        for (member, name) in &panel.not_asked {
+            let label = tr!("results-ask-whom", name = name);
+            if Button::secondary(name).icon(icon::PLUS).name(&label).ui(ui).clicked() {
+                *pressed = Some(SignOffButton::AskMember(*member));
+            }
+        }
+    });
+}
+
+/// Draws the signature of a member, or the request to sign.
+fn draw_member(
+    ui: &mut Ui,
+    row: &SignatoryRow,
+    read_only: Option<&str>,
+    pressed: &mut Option<SignOffButton>,
+) {
+    let colors = theme::colors(ui);
+    let (icon, ink, state) = match row.mark {
+        SignOffMark::Waiting => (icon::CIRCLE_DASHED, colors.muted, tr!("results-mark-asked")),
+        SignOffMark::Valid => (icon::CIRCLE_CHECK, colors.good.ink, tr!("results-mark-signed")),
+        SignOffMark::Uncertain => {
+            (icon::TRIANGLE_ALERT, colors.warn.ink, tr!("results-mark-changed"))
+        }
+        SignOffMark::Invalid => (icon::CIRCLE_X, colors.bad.ink, tr!("results-mark-broken")),
+    };
+    let badge = people::PersonBadge { name: &row.person.name, seniority: row.person.seniority };
+    people::row(ui, badge, &row.text, |ui| {
+        text::icon_in(ui, icon, 16.0, ink).on_hover_text(state);
+        if row.can_withdraw && read_only.is_none() {
+            let label = tr!("results-unask", name = &row.person.name);
+            if Button::icon_only(icon::X, &label).ui(ui).clicked() {
+                *pressed = Some(SignOffButton::WithdrawRequest(row.person.id));
+            }
+        }
+    });
+    // Not translated: a widget id.
+    ui.indent(("signature", row.person.id), |ui| {
+        if !row.fingerprint.is_empty() {
+            text::small(ui, &row.fingerprint);
+        }
+        if prose::has_formatting(ui, &row.note) {
+            prose::prose(ui, &row.note);
+        } else if !row.note.is_empty() {
+            text::body(ui, &tr!("results-note-quoted", note = &row.note));
+        }
+        for change in row.changes.iter().take(MAX_LISTED) {
+            text::small(ui, change);
+        }
+        let hidden = row.changes.len().saturating_sub(MAX_LISTED);
+        if hidden > 0 {
+            text::small(ui, &tr!("results-and-more", n = hidden));
+        }
+    });
+}
+
+fn handle_button(cx: &mut PageContext<'_>, review: ReviewId, pressed: Option<&SignOffButton>) {
+    let earlier_note = cx.workspace().and_then(|it| {
+        let signature = it.sign_offs.get(&review)?.signature_of(it.me?)?;
+        Some(signature.note.clone())
+    });
+    let draft = &mut cx.drafts.results.sign_off;
+    match pressed {
+        None => {}
+        Some(SignOffButton::Sign) => {
+            draft.signing = Some(review);
+            // A new signature replaces the earlier one and its note, so the dialog begins with that note.
+            draft.note = earlier_note.unwrap_or_default();
+        }
+        Some(SignOffButton::ToggleChoice) => draft.is_choosing = !draft.is_choosing,
+        Some(SignOffButton::AskMember(member)) => {
+            let (add, remove) = (vec![*member], Vec::new());
+            cx.edit(Edit::AskToSign { review, add, remove });
+        }
+        Some(SignOffButton::WithdrawRequest(member)) => {
+            let (add, remove) = (Vec::new(), vec![*member]);
+            cx.edit(Edit::AskToSign { review, add, remove });
+        }
+    }
+}
+
+/// Draws open findings in a dialog that confirms an irreversible action. `sentence` explains the consequence.
+pub fn draw_open_findings(
+    ui: &mut Ui,
+    workspace: &Workspace,
+    framework: &Framework,
+    findings: &[XrayFinding],
+    sentence: &str,
+) {
+    feedback::warning_card(ui, &xray::count_findings(findings), sentence);
+    for finding in findings.iter().take(MAX_LISTED) {
+        let places = xray::finding_places(workspace, framework, finding);
+        text::small(ui, &format!("{}: {places}", xray::check_title(finding.check)));
+    }
+    let hidden = findings.len().saturating_sub(MAX_LISTED);
+    if hidden > 0 {
+        text::small(ui, &tr!("results-dialog-more", n = hidden));
+    }
+}
+
+fn draw_signing_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    panel: &SignOffPanel,
+    shown: ShownReview<'_>,
+    findings: &[XrayFinding],
+) {
+    let review = shown.review.id;
+    if cx.drafts.results.sign_off.signing != Some(review) {
+        return;
+    }
+    let note = &mut cx.drafts.results.sign_off.note;
+    let result = dialog::show(ui, tr!("results-dialog"), 540.0, |ui| {
+        let sentence = tr!("results-dialog-about");
+        dialog::head(ui, tr!("results-dialog-head"), sentence);
+        text::strong(ui, &panel.subject);
+        text::big_code(ui, &panel.fingerprint);
+        text::small(ui, tr!("results-dialog-same"));
+        ui.add_space(theme::XS);
+        if findings.is_empty() {
+            text::muted(ui, tr!("results-dialog-xray-none"));
+        } else {
+            let sentence = tr!("results-dialog-all-the-same");
+            draw_open_findings(ui, shown.workspace, shown.framework, findings, sentence);
+        }
+        ui.add_space(theme::XS);
+        field::field(ui, tr!("results-dialog-note"), tr!("results-dialog-note-hint"), note);
+        dialog::buttons(ui, |ui| {
+            let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
+            if sign.why_not(panel.why_not).ui(ui).clicked() {
+                return Some(true);
+            }
+            Button::secondary(tr!("results-dialog-no")).ui(ui).clicked().then_some(false)
+        })
+    });
+    match result {
+        dialog::DialogResult::Open => return,
+        dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
+        dialog::DialogResult::With(true) => {
+            let note = cx.drafts.results.sign_off.note.trim().to_owned();
+            let fingerprint = panel.fingerprint.clone();
+            cx.effects.push(Effect::Edit(Edit::SignOff { review, fingerprint, note }));
+        }
+    }
+    cx.drafts.results.sign_off.signing = None;
+}

@@ -1,0 +1,146 @@
+//! Model of the sign-off on Results: signatures, requests, and whether the user can sign.
+
+use muster_model::{
+    control::op::Role,
+    framework::Framework,
+    ids::MemberId,
+    signing::{SignOff, SignOffProgress},
+    workspace::{Review, Workspace},
+};
+use muster_system::local_time;
+use muster_view::text::{
+    i18n::tr,
+    labels,
+    sign_off::{self, SignOffRow, SignOffRowState},
+};
+
+/// Content of the section.
+#[derive(Debug, Clone, PartialEq)]
+pub struct SignOffPanel {
+    /// Sentence about the progress.
+    pub headline: String,
+    /// Progress, which decides icon and colour.
+    pub progress: SignOffProgress,
+    /// Members who have signed or are asked to.
+    pub rows: Vec<SignatoryRow>,
+    /// Reason why the user can't sign now, if so.
+    pub why_not: Option<&'static str>,
+    /// Whether the user may ask others to sign.
+    pub can_ask: bool,
+    /// Members who aren't asked yet: id and name.
+    pub not_asked: Vec<(MemberId, String)>,
+    /// Sentence about the result to sign.
+    pub subject: String,
+    /// Fingerprint of the result to sign.
+    pub fingerprint: String,
+}
+
+/// A member who has signed or is asked to sign.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SignatoryRow {
+    /// Name and colour of the member.
+    pub person: labels::PersonLabel,
+    /// State, which decides icon and colour.
+    pub mark: SignOffMark,
+    /// Sentence about the state.
+    pub text: String,
+    /// Fingerprint of the signed result; empty without a signature.
+    pub fingerprint: String,
+    /// Note with the signature; may be empty.
+    pub note: String,
+    /// Changes since the signature, a line each.
+    pub changes: Vec<String>,
+    /// Whether the user can withdraw the request to sign.
+    pub can_withdraw: bool,
+}
+
+/// State of a signature, as an icon shows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SignOffMark {
+    /// Not signed yet.
+    Waiting,
+    /// Signed, and the result hasn't changed since.
+    Valid,
+    /// Signed, and the result has changed since; or the signature can't be verified on this device.
+    Uncertain,
+    /// The signature is invalid.
+    Invalid,
+}
+
+impl SignOffPanel {
+    /// Collects the content of the section.
+    pub fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
+        let can_ask = workspace.my_role() >= Some(Role::Facilitator);
+        let sign_off = workspace.sign_offs.get(&review.id);
+        let name = |it: MemberId| labels::member_label(workspace, it).name;
+        let rows = sign_off::sign_off_rows(workspace, framework, review, &name);
+        let is_asked = |it: &MemberId| sign_off.is_some_and(|all| all.asked.contains_key(it));
+        let to_row = |it: SignOffRow| SignatoryRow {
+            person: labels::member_label(workspace, it.member),
+            mark: sign_off_mark(it.state),
+            text: labels::capitalize(&it.text),
+            fingerprint: it.fingerprint,
+            note: it.note,
+            changes: it.changes,
+            can_withdraw: can_ask && it.state == SignOffRowState::Asked,
+        };
+        let can_be_asked =
+            |it: &&muster_model::workspace::Member| it.removed.is_none() && !is_asked(&it.id);
+        let mut not_asked: Vec<_> = workspace.members.values().filter(can_be_asked).collect();
+        not_asked.sort_by_key(|it| (it.seniority, it.id));
+        let tier = review.result.as_ref().and_then(|it| it.tier.as_ref());
+        let tier = tier.map_or(tr!("results-no-tier"), |it| it.name.as_str());
+        let coverage = review.result.as_ref().map(|it| it.coverage).unwrap_or_default();
+        Self {
+            headline: sign_off::describe_progress(sign_off),
+            progress: sign_off.map_or(SignOffProgress::None, SignOff::progress),
+            rows: rows.into_iter().map(to_row).collect(),
+            why_not: why_not(workspace, review, sign_off),
+            can_ask,
+            not_asked: not_asked.into_iter().map(|it| (it.id, it.name.clone())).collect(),
+            subject: tr!(
+                "results-subject",
+                review = &review.title,
+                day = labels::format_day(local_time::judged_on(review)),
+                tier = tier,
+                n = coverage.answered,
+                of = coverage.applicable,
+            ),
+            fingerprint: review.fingerprint.clone(),
+        }
+    }
+}
+
+fn sign_off_mark(state: SignOffRowState) -> SignOffMark {
+    match state {
+        SignOffRowState::Asked => SignOffMark::Waiting,
+        SignOffRowState::Signed => SignOffMark::Valid,
+        SignOffRowState::Changed | SignOffRowState::Unchecked => SignOffMark::Uncertain,
+        SignOffRowState::Broken => SignOffMark::Invalid,
+    }
+}
+
+/// Returns the reason why the user can't sign now, if so.
+fn why_not(
+    workspace: &Workspace,
+    review: &Review,
+    sign_off: Option<&SignOff>,
+) -> Option<&'static str> {
+    let me = workspace.me?;
+    let is_asked = sign_off.is_some_and(|it| it.asked.contains_key(&me));
+    let own_signature = sign_off.and_then(|it| it.signature_of(me));
+    if review.is_secret() {
+        Some(tr!("results-sign-not-revealed"))
+    } else if review.sealed {
+        Some(tr!("results-sign-sealed"))
+    } else if review.result.is_none() {
+        Some(tr!("results-sign-no-result"))
+    } else if !is_asked && workspace.my_role() < Some(Role::Facilitator) {
+        Some(tr!("results-sign-not-asked"))
+    } else if own_signature.is_some_and(|it| it.is_valid() && it.fingerprint == review.fingerprint)
+    {
+        Some(tr!("results-sign-signed"))
+    } else {
+        None
+    }
+}

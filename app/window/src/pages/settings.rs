@@ -1,0 +1,273 @@
+//! Settings: appearance, names, networks and folders, with a search.
+
+pub mod data;
+mod licences;
+
+use egui::Ui;
+use muster_view::text::{
+    i18n::{LanguageSetting, tr},
+    screen::Screen,
+};
+
+use super::PageContext;
+use crate::{
+    command::{Effect, WindowCommand},
+    state::settings::SettingChange,
+    theme::{self, Appearance, Contrast, Motion, icon},
+    widgets::{
+        Button, card, dialog, field,
+        layout::{self, PageHead, section},
+        picker, table, text,
+    },
+};
+use data::{SettingKind, SettingLine, SettingsPage};
+
+/// Input on Settings.
+#[derive(Debug, Default)]
+pub struct SettingsDraft {
+    search: String,
+    /// Names of person and device, as typed; `None` until one of the fields is drawn.
+    names: Option<(String, String)>,
+    /// Whether the dialog that confirms a reset is open.
+    is_resetting: bool,
+    /// Lines of the third-party licences, while their dialog is open.
+    licences: Option<Vec<String>>,
+}
+
+/// Width from which a setting is beside its description. In a narrower window it is below.
+const MIN_TWO_COLUMNS: f32 = 560.0;
+
+/// Draws Settings.
+pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    let page = SettingsPage::new(cx.state, cx.node_state, &cx.drafts.settings.search);
+    let head = PageHead { title: tr!("settings-title"), subtitle: tr!("settings-about") };
+    layout::page(
+        ui,
+        theme::PAGE,
+        &head,
+        |_| {},
+        |ui| {
+            let width = ui.available_width();
+            let (name, hint) = (tr!("settings-search"), tr!("settings-search-hint"));
+            field::bare(ui, name, hint, width, &mut cx.drafts.settings.search);
+            ui.add_space(theme::M);
+            for group in &page.sections {
+                section(ui, group.title, |_| {}, |ui| draw_section(ui, cx, &group.lines));
+            }
+            let sentence = tr!("settings-none");
+            if page.sections.is_empty()
+                && layout::empty(ui, icon::SEARCH, sentence, Some(tr!("settings-show-all")))
+            {
+                cx.drafts.settings.search.clear();
+            }
+        },
+    );
+    draw_reset_dialog(ui, cx);
+    licences::draw_dialog(ui, cx);
+}
+
+fn draw_section(ui: &mut Ui, cx: &mut PageContext<'_>, lines: &[SettingLine]) {
+    card(ui, |ui| {
+        for (index, line) in lines.iter().enumerate() {
+            if index > 0 {
+                layout::rule(ui);
+            }
+            draw_line(ui, cx, line);
+        }
+    });
+}
+
+fn draw_line(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let available = ui.available_width();
+    if available < MIN_TWO_COLUMNS {
+        draw_description(ui, line);
+        return draw_control(ui, cx, line);
+    }
+    table::cells(ui, &[available * 0.52, available * 0.48], |ui, column| {
+        if column == 0 {
+            return draw_description(ui, line);
+        }
+        ui.add_space(theme::XS);
+        draw_control(ui, cx, line);
+    });
+}
+
+fn draw_description(ui: &mut Ui, line: &SettingLine) {
+    ui.spacing_mut().item_spacing.y = 2.0;
+    text::strong(ui, &line.title);
+    text::small(ui, &line.sentence);
+}
+
+fn draw_control(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    match line.kind {
+        SettingKind::Appearance => draw_appearance(ui, cx, line),
+        SettingKind::Contrast => draw_contrast(ui, cx, line),
+        SettingKind::Motion => draw_motion(ui, cx, line),
+        SettingKind::Language => draw_language(ui, cx, line),
+        SettingKind::TextSize => draw_text_size(ui, cx),
+        SettingKind::Hints => {
+            let none_closed = cx.state.settings.hints_closed.is_empty();
+            let why_not = none_closed.then_some(tr!("settings-hints-all-shown"));
+            if Button::secondary(tr!("settings-hints-again")).why_not(why_not).ui(ui).clicked() {
+                cx.push_effect(Effect::ChangeSetting(SettingChange::ShowHints));
+            }
+        }
+        SettingKind::Me | SettingKind::Device => draw_name(ui, cx, line),
+        SettingKind::Network(workspace) => {
+            let name = tr!("settings-network-of", workspace = &line.title);
+            if Button::secondary(tr!("settings-change"))
+                .icon(icon::NETWORK)
+                .name(&name)
+                .ui(ui)
+                .clicked()
+            {
+                cx.push_effect(Effect::Open(workspace));
+                cx.push_effect(Effect::Go(Screen::People));
+            }
+        }
+        SettingKind::DataFolder | SettingKind::SettingsFile => draw_path(ui, cx, line),
+        SettingKind::Reset => {
+            if Button::danger(tr!("settings-reset-button")).icon(icon::ROTATE_CCW).ui(ui).clicked()
+            {
+                cx.drafts.settings.is_resetting = true;
+            }
+        }
+        SettingKind::Licences => {
+            if Button::secondary(tr!("settings-licences-show")).icon(icon::SCALE).ui(ui).clicked() {
+                licences::open_dialog(cx);
+            }
+        }
+        SettingKind::Backup | SettingKind::Renderer | SettingKind::Version => {}
+    }
+}
+
+fn draw_appearance(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let all = [Appearance::System, Appearance::Light, Appearance::Dark];
+    let current = cx.state.settings.appearance;
+    let labels = [tr!("settings-as-system"), tr!("settings-light"), tr!("settings-dark")];
+    let choice = SettingOptions { name: &line.title, labels: &labels, values: &all, current };
+    draw_options(ui, cx, choice, SettingChange::Appearance);
+}
+
+fn draw_contrast(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let all = [Contrast::Normal, Contrast::High];
+    let current = cx.state.settings.contrast;
+    let labels = [tr!("settings-contrast-normal"), tr!("settings-contrast-high")];
+    let choice = SettingOptions { name: &line.title, labels: &labels, values: &all, current };
+    draw_options(ui, cx, choice, SettingChange::Contrast);
+}
+
+fn draw_motion(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let all = [Motion::Full, Motion::Reduced];
+    let current = cx.state.settings.motion;
+    let labels = [tr!("settings-motion-full"), tr!("settings-motion-reduced")];
+    let choice = SettingOptions { name: &line.title, labels: &labels, values: &all, current };
+    draw_options(ui, cx, choice, SettingChange::Motion);
+}
+
+fn draw_language(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let all = [LanguageSetting::System, LanguageSetting::English, LanguageSetting::German];
+    let current = cx.state.settings.language;
+    // Languages have their own names, so that users find theirs even if they can't read this page.
+    let (english, german) = (tr!("settings-language-english"), tr!("settings-language-german"));
+    let labels = [tr!("settings-language-system"), english, german];
+    let choice = SettingOptions { name: &line.title, labels: &labels, values: &all, current };
+    draw_options(ui, cx, choice, SettingChange::Language);
+}
+
+/// Values of a setting with their labels, and the current value.
+#[derive(Clone, Copy)]
+struct SettingOptions<'a, T> {
+    name: &'a str,
+    labels: &'a [&'a str],
+    values: &'a [T],
+    current: T,
+}
+
+/// Draws the values of a setting to choose from.
+fn draw_options<T: Copy + PartialEq>(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    options: SettingOptions<'_, T>,
+    change: impl FnOnce(T) -> SettingChange,
+) {
+    let SettingOptions { name, labels, values, current } = options;
+    let index = values.iter().position(|it| *it == current);
+    let pressed = picker::segmented(ui, name, labels, index).filter(|it| Some(*it) != index);
+    if let Some(value) = pressed.and_then(|it| values.get(it)) {
+        cx.push_effect(Effect::ChangeSetting(change(*value)));
+    }
+}
+
+fn draw_text_size(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    ui.horizontal(|ui| {
+        for command in [WindowCommand::Smaller, WindowCommand::Larger] {
+            let label = command.label();
+            let keys = label.shortcut();
+            let why_not = command.why_not(cx.state, cx.node_state);
+            let button = Button::icon_only(label.icon, label.title).key(&keys).why_not(why_not);
+            if button.ui(ui).clicked() {
+                cx.push_effect(Effect::Run(command));
+            }
+            if command == WindowCommand::Smaller {
+                text::body(ui, &format!("{} %", cx.state.settings.text_percent));
+            }
+        }
+        let why_not = WindowCommand::NormalSize.why_not(cx.state, cx.node_state);
+        let normal = Button::ghost(tr!("settings-normal")).name(tr!("settings-normal-name"));
+        let normal = normal.why_not(why_not);
+        if normal.ui(ui).clicked() {
+            cx.push_effect(Effect::Run(WindowCommand::NormalSize));
+        }
+    });
+}
+
+/// Saves typed names. Called when the field loses the focus, another page is shown, or the window closes.
+pub fn save_and_leave(cx: &mut PageContext<'_>) {
+    let Some((me, device)) = cx.drafts.settings.names.take() else { return };
+    let (me, device) = (me.trim().to_owned(), device.trim().to_owned());
+    if (&me, &device) != (&cx.state.settings.me, &cx.state.settings.device) {
+        cx.push_effect(Effect::ChangeSetting(SettingChange::Names { me, device }));
+    }
+}
+
+fn draw_name(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    let settings = &cx.state.settings;
+    let saved = || (settings.me.clone(), settings.device.clone());
+    let (me, device) = cx.drafts.settings.names.get_or_insert_with(saved);
+    let is_me = line.kind == SettingKind::Me;
+    let (value, hint) =
+        if is_me { (me, tr!("settings-me-hint")) } else { (device, tr!("settings-device-hint")) };
+    let width = ui.available_width();
+    let field = field::bare(ui, &line.title, hint, width, value);
+    if field.lost_focus() {
+        save_and_leave(cx);
+    }
+}
+
+fn draw_path(ui: &mut Ui, cx: &mut PageContext<'_>, line: &SettingLine) {
+    text::code(ui, &line.code);
+    let name = tr!("settings-copy-name", what = &line.title);
+    if Button::ghost(tr!("settings-copy")).icon(icon::COPY).name(&name).ui(ui).clicked() {
+        cx.push_effect(Effect::Copy(line.code.clone(), tr!("settings-copied")));
+    }
+}
+
+fn draw_reset_dialog(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    if !cx.drafts.settings.is_resetting {
+        return;
+    }
+    let result = dialog::show(ui, tr!("settings-reset-button"), 460.0, |ui| {
+        dialog::head(ui, tr!("settings-reset-title"), tr!("settings-reset-means"));
+        let reset = Button::danger(tr!("settings-reset-yes"));
+        dialog::choice(ui, Button::secondary(tr!("settings-cancel")), reset)
+    });
+    match result {
+        dialog::DialogResult::Open => return,
+        dialog::DialogResult::With(true) => {
+            cx.push_effect(Effect::ChangeSetting(SettingChange::Reset));
+        }
+        dialog::DialogResult::With(false) | dialog::DialogResult::Dismissed => {}
+    }
+    cx.drafts.settings.is_resetting = false;
+}

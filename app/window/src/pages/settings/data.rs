@@ -1,0 +1,221 @@
+//! Model of Settings: the settings in sections, filtered by a search.
+
+use std::path::Path;
+
+use muster_model::{ids::WorkspaceId, workspace::Workspace};
+use muster_sync::node::state::{NodeState, SyncedWorkspace};
+use muster_view::text::{i18n::tr, labels, network_mode};
+
+use crate::state::WindowState;
+
+/// Kind of a setting. It decides the control that is drawn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SettingKind {
+    /// Light or dark.
+    Appearance,
+    /// Normal or high contrast.
+    Contrast,
+    Language,
+    /// Size of text.
+    TextSize,
+    /// Full or reduced motion.
+    Motion,
+    /// The hints of the pages.
+    Hints,
+    /// Name of the user, suggested for the next workspace.
+    Me,
+    /// Name of this device, suggested for the next workspace.
+    Device,
+    /// Network mode of a workspace.
+    Network(WorkspaceId),
+    /// Folder of the workspaces.
+    DataFolder,
+    /// Path of the settings file.
+    SettingsFile,
+    /// Advice on backups.
+    Backup,
+    /// Renderer of the window.
+    Renderer,
+    /// Version of the program.
+    Version,
+    /// Licences of the program and of third-party code.
+    Licences,
+    /// Button that restores the defaults.
+    Reset,
+}
+
+/// One setting.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SettingLine {
+    pub kind: SettingKind,
+    pub title: String,
+    pub sentence: String,
+    /// Text to copy; empty if there is none.
+    pub code: String,
+}
+
+/// Settings that belong together.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SettingSection {
+    pub title: &'static str,
+    /// The settings.
+    pub lines: Vec<SettingLine>,
+}
+
+/// The page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SettingsPage {
+    /// The sections with settings that match the search.
+    pub sections: Vec<SettingSection>,
+}
+
+impl SettingsPage {
+    /// Collects the settings that match `search`; all if it is empty.
+    pub fn new(state: &WindowState, node_state: &NodeState, search: &str) -> Self {
+        let sections = [
+            SettingSection { title: tr!("settings-looks"), lines: appearance_lines() },
+            SettingSection { title: tr!("settings-names"), lines: name_lines() },
+            SettingSection {
+                title: tr!("settings-network"),
+                lines: node_state.workspaces.values().map(|it| network_line(it)).collect(),
+            },
+            SettingSection {
+                title: tr!("settings-files"),
+                lines: file_lines(state.data_dir.as_deref()),
+            },
+            SettingSection { title: tr!("settings-program"), lines: program_lines() },
+        ];
+        let words: Vec<String> = search.split_whitespace().map(str::to_lowercase).collect();
+        let sections = sections.into_iter().filter_map(|it| it.filtered(&words)).collect();
+        Self { sections }
+    }
+}
+
+impl SettingSection {
+    /// Keeps the settings whose texts contain all `words`; `None` if no setting is left.
+    fn filtered(mut self, words: &[String]) -> Option<Self> {
+        let title = self.title.to_lowercase();
+        self.lines.retain(|line| {
+            let text = format!("{title} {} {}", line.title, line.sentence).to_lowercase();
+            words.iter().all(|it| text.contains(it))
+        });
+        (!self.lines.is_empty()).then_some(self)
+    }
+}
+
+fn setting_line(kind: SettingKind, title: &str, sentence: &str) -> SettingLine {
+    let (title, sentence) = (title.to_owned(), sentence.to_owned());
+    SettingLine { kind, title, sentence, code: String::new() }
+}
+
+fn appearance_lines() -> Vec<SettingLine> {
+    vec![
+        setting_line(
+            SettingKind::Appearance,
+            tr!("settings-appearance"),
+            tr!("settings-appearance-about"),
+        ),
+        setting_line(
+            SettingKind::Contrast,
+            tr!("settings-contrast"),
+            tr!("settings-contrast-about"),
+        ),
+        setting_line(
+            SettingKind::Language,
+            tr!("settings-language"),
+            tr!("settings-language-about"),
+        ),
+        setting_line(
+            SettingKind::TextSize,
+            tr!("settings-text-size"),
+            tr!("settings-text-size-about"),
+        ),
+        setting_line(SettingKind::Motion, tr!("settings-motion"), tr!("settings-motion-about")),
+        setting_line(SettingKind::Hints, tr!("settings-hints"), tr!("settings-hints-about")),
+    ]
+}
+
+fn name_lines() -> Vec<SettingLine> {
+    let explanation = tr!("settings-names-about");
+    vec![
+        setting_line(SettingKind::Me, tr!("settings-me"), explanation),
+        setting_line(SettingKind::Device, tr!("settings-device"), explanation),
+    ]
+}
+
+fn network_line(synced: &SyncedWorkspace) -> SettingLine {
+    let workspace = &synced.workspace;
+    let choice = network_mode::mode_choice(synced.sync.mode);
+    let (mode, means, here) = (choice.word, choice.means, describe_device(workspace));
+    let sentence = tr!("settings-network-about", mode = mode, means = means, here = here);
+    SettingLine {
+        kind: SettingKind::Network(workspace.id),
+        title: workspace.name.clone(),
+        sentence,
+        code: String::new(),
+    }
+}
+
+/// Names the user with their role, and this device, as `workspace` knows them.
+fn describe_device(workspace: &Workspace) -> String {
+    let Some((me, role)) = workspace.own_member().zip(workspace.my_role()) else {
+        return tr!("settings-network-out").to_owned();
+    };
+    let device = me.devices.iter().find(|it| it.device == workspace.device);
+    let device = device.map_or(tr!("settings-device-unnamed"), |it| it.name.as_str());
+    let role = labels::role_within(role);
+    tr!("settings-network-here", me = &me.name, role = role, device = device)
+}
+
+fn file_lines(data_dir: Option<&Path>) -> Vec<SettingLine> {
+    let Some(data_dir) = data_dir else { return Vec::new() };
+    let path = |it: &Path| it.display().to_string();
+    let folder = setting_line(
+        SettingKind::DataFolder,
+        tr!("settings-data-folder"),
+        tr!("settings-data-folder-about"),
+    );
+    let file =
+        setting_line(SettingKind::SettingsFile, tr!("settings-file"), tr!("settings-file-about"));
+    vec![
+        SettingLine { code: path(data_dir), ..folder },
+        SettingLine { code: path(&data_dir.join(crate::SETTINGS_FILE)), ..file },
+        setting_line(SettingKind::Backup, tr!("settings-backup"), tr!("settings-backup-about")),
+    ]
+}
+
+fn program_lines() -> Vec<SettingLine> {
+    let version = tr!("settings-version-about", version = env!("CARGO_PKG_VERSION"));
+    vec![
+        setting_line(SettingKind::Renderer, tr!("settings-drawing"), tr!("settings-drawing-about")),
+        setting_line(SettingKind::Version, tr!("settings-version"), &version),
+        setting_line(
+            SettingKind::Licences,
+            tr!("settings-licences"),
+            tr!("settings-licences-about"),
+        ),
+        setting_line(SettingKind::Reset, tr!("settings-reset"), tr!("settings-reset-about")),
+    ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the titles of the settings that `search` finds.
+    fn titles_found(search: &str) -> Vec<String> {
+        let state = WindowState { data_dir: Some("/somewhere".into()), ..WindowState::default() };
+        let page = SettingsPage::new(&state, &NodeState::default(), search);
+        page.sections.into_iter().flat_map(|it| it.lines).map(|it| it.title).collect()
+    }
+
+    #[test]
+    fn settings_are_found_by_words_of_title_and_explanation() {
+        assert_eq!(titles_found("dark"), ["Appearance"]);
+        assert_eq!(titles_found("TEXT size"), ["Text size"]);
+        assert_eq!(titles_found("opengl"), ["Graphics"]);
+        assert_eq!(titles_found("bundle disk"), ["Backup"]);
+        assert_eq!(titles_found("nothing like it"), [""; 0]);
+        assert!(titles_found("").len() > 10);
+    }
+}

@@ -1,0 +1,211 @@
+//! State of the window: the page shown, pending requests, messages, undo history and settings.
+//!
+//! **Invariant:** the content of a workspace is in the node's state, not here. Losing this state loses no work.
+
+pub mod relay;
+pub mod requests;
+pub mod settings;
+pub mod sync_status;
+pub mod toasts;
+pub mod undo;
+
+use std::{path::PathBuf, sync::Arc};
+
+use muster_model::{
+    framework::Framework,
+    ids::{NodeId, ReviewId, WorkspaceId},
+    workspace::{Review, Workspace},
+};
+use muster_sync::node::{
+    self,
+    state::{NodeState, SyncedWorkspace},
+};
+use muster_view::text::{
+    i18n::{Locale, SystemLocale},
+    screen::Screen,
+};
+
+use crate::state::{
+    requests::RequestResults, settings::WindowSettings, toasts::ToastList, undo::UndoHistory,
+};
+
+/// Overlay above the page.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum Overlay {
+    #[default]
+    None,
+    /// The command palette.
+    Palette,
+    /// Help about the page and its keys.
+    Help,
+    /// Messages of this session.
+    Messages,
+    /// The dialog for the user's own relay.
+    OwnRelay,
+    /// The dialog that explains what public relays learn.
+    PublicRelays,
+}
+
+/// Whether the workspace has conflicting values, computed once for each snapshot.
+#[derive(Debug, Default)]
+pub struct ConflictLookup {
+    workspace: Option<Arc<SyncedWorkspace>>,
+    has_any: bool,
+}
+
+/// State of the window.
+#[derive(Debug, Default)]
+pub struct WindowState {
+    /// Page shown.
+    pub screen: Screen,
+    /// Whether the user has gone to Welcome although there are workspaces, to create or join another one.
+    pub stays_on_welcome: bool,
+    /// Workspace shown, if any.
+    pub workspace: Option<WorkspaceId>,
+    /// Review that the user has chosen; `None` shows the current one.
+    pub review: Option<ReviewId>,
+    /// Question shown on pages that show one at a time.
+    pub question: Option<NodeId>,
+    /// Whether pages for a projector, such as Agree and Room, fill the screen in large letters.
+    pub full_screen: bool,
+    /// Whether the details panel is open.
+    pub details: bool,
+    /// Overlay above the page.
+    pub overlay: Overlay,
+    /// Requests to the node and their results.
+    pub requests: RequestResults,
+    pub toasts: ToastList,
+    /// Changes that can be undone.
+    pub undo: UndoHistory,
+    /// Whether the workspace shown has conflicting values.
+    pub conflicts: ConflictLookup,
+    /// Settings that are kept between sessions.
+    pub settings: WindowSettings,
+    /// Language settings of the operating system.
+    pub system_locale: SystemLocale,
+    /// Reason why the window is read-only, if it is. For example, another window holds this data directory.
+    pub read_only: Option<String>,
+    /// Folder for imported frameworks; without it, none can be imported.
+    pub data_dir: Option<PathBuf>,
+}
+
+impl WindowState {
+    /// Returns the language of the window.
+    pub fn locale(&self) -> Locale {
+        self.system_locale.locale(self.settings.language)
+    }
+
+    /// Returns whether the page fills the screen now.
+    pub fn is_full_screen(&self) -> bool {
+        let can_fill_screen =
+            matches!(self.screen, Screen::Agree | Screen::Room | Screen::Exercise);
+        self.full_screen && can_fill_screen && self.workspace.is_some()
+    }
+
+    /// Returns the folder for files of the workspace shown. They are deleted together with the workspace.
+    pub fn workspace_folder(&self) -> Option<PathBuf> {
+        Some(node::workspace_folder(self.data_dir.as_ref()?, self.workspace?))
+    }
+
+    /// Returns the folders with imported frameworks: one for all workspaces, one for the workspace shown.
+    pub fn library_folders(&self) -> Vec<PathBuf> {
+        self.data_dir.clone().into_iter().chain(self.workspace_folder()).collect()
+    }
+
+    /// Returns the current workspace with its sync status.
+    pub fn synced_workspace<'a>(
+        &self,
+        node_state: &'a NodeState,
+    ) -> Option<&'a Arc<SyncedWorkspace>> {
+        node_state.workspaces.get(&self.workspace?)
+    }
+
+    /// Returns the workspace shown.
+    pub fn workspace<'a>(&self, node_state: &'a NodeState) -> Option<&'a Workspace> {
+        self.synced_workspace(node_state).map(|it| it.workspace.as_ref())
+    }
+
+    /// Returns whether the workspace shown has conflicting values.
+    pub fn has_conflicts(&self) -> bool {
+        self.conflicts.has_any
+    }
+
+    /// Looks for conflicting values if the workspace shown has changed.
+    fn update_conflicts(&mut self, node_state: &NodeState) {
+        let current = self.synced_workspace(node_state);
+        let is_same = match (current, &self.conflicts.workspace) {
+            (Some(current), Some(previous)) => Arc::ptr_eq(current, previous),
+            (None, None) => true,
+            (Some(_), None) | (None, Some(_)) => false,
+        };
+        if !is_same {
+            let has_any = current.is_some_and(|it| {
+                !it.workspace.conflicts().is_empty()
+                    || !it.workspace.conflicting_fields().is_empty()
+            });
+            self.conflicts = ConflictLookup { workspace: current.cloned(), has_any };
+        }
+    }
+
+    /// Returns the review shown: the chosen one, else the current one.
+    pub fn review<'a>(&self, node_state: &'a NodeState) -> Option<&'a Arc<Review>> {
+        let workspace = self.workspace(node_state)?;
+        let chosen = self.review.and_then(|it| workspace.reviews.get(&it));
+        chosen.or_else(|| workspace.current_review())
+    }
+
+    /// Returns the framework of the review shown.
+    pub fn framework<'a>(&self, node_state: &'a NodeState) -> Option<&'a Arc<Framework>> {
+        self.workspace(node_state)?.framework_of(self.review(node_state)?)
+    }
+
+    /// Leaves a page that can't be shown any more, such as one of a workspace that was removed. Shows Home then, or
+    /// Welcome if this device has no workspace.
+    pub fn leave_missing_page(&mut self, node_state: &NodeState) {
+        if self.workspace.is_some_and(|it| !node_state.workspaces.contains_key(&it)) {
+            self.workspace = None;
+            self.review = None;
+        }
+        self.update_conflicts(node_state);
+        let lacks_workspace = self.screen.needs_workspace() && self.workspace.is_none();
+        let has_workspaces = !node_state.workspaces.is_empty() || node_state.loading_count > 0;
+        if lacks_workspace
+            || (self.screen == Screen::Welcome && has_workspaces && !self.stays_on_welcome)
+        {
+            self.screen = Screen::Home;
+        }
+        let is_empty = !has_workspaces && node_state.unopened.is_empty();
+        if self.screen == Screen::Home && is_empty {
+            self.screen = Screen::Welcome;
+        }
+    }
+
+    /// Goes to `screen`.
+    pub fn go(&mut self, screen: Screen) {
+        self.screen = screen;
+        self.overlay = Overlay::None;
+        self.stays_on_welcome = screen == Screen::Welcome;
+    }
+
+    /// Opens the workspace if this device has exactly one, after all are loaded. Locked workspaces count.
+    pub fn open_single_workspace(&mut self, node_state: &NodeState) {
+        let has_locked = node_state.unopened.iter().any(|it| it.locked.is_some());
+        if node_state.loading_count > 0 || has_locked {
+            return;
+        }
+        let mut all = node_state.workspaces.keys();
+        if let (Some(only), None) = (all.next(), all.next()) {
+            self.open(*only);
+        }
+    }
+
+    /// Opens a workspace on its overview.
+    pub fn open(&mut self, workspace: WorkspaceId) {
+        if self.workspace != Some(workspace) {
+            self.review = None;
+            self.question = None;
+        }
+        self.workspace = Some(workspace);
+        self.go(Screen::Overview);
+    }
+}

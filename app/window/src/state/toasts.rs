@@ -1,0 +1,236 @@
+//! Messages that appear above the page for a few seconds. A panel lists all messages of this session.
+
+use std::{collections::VecDeque, path::PathBuf};
+
+use muster_model::ids::WorkspaceId;
+use muster_view::text::advice::Advice;
+
+/// Kind of a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ToastKind {
+    /// A success that isn't visible otherwise.
+    Done,
+    /// A warning.
+    Warning,
+    /// An error. It stays until it is closed.
+    Error,
+}
+
+/// Actions that a message offers.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub enum ToastOffer {
+    #[default]
+    Nothing,
+    /// Opening the file that was saved at this path, or showing it in its folder.
+    File(PathBuf),
+    /// Undoing the change that the message is about.
+    Undo,
+}
+
+/// One message.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ToastMessage {
+    /// Number of the message in this session.
+    pub id: u64,
+    pub kind: ToastKind,
+    pub headline: String,
+    /// Next step for the user; may be empty.
+    pub remedy: String,
+    /// Buttons below it.
+    pub offer: ToastOffer,
+    /// Time at which the message is hidden, in seconds of the window's clock; `None` if only the user closes it.
+    pub until: Option<f64>,
+    /// The workspace concerned. The message is hidden while another one is shown.
+    workspace: Option<WorkspaceId>,
+    is_read: bool,
+}
+
+/// All messages of this session.
+#[derive(Debug, Default)]
+pub struct ToastList {
+    messages: VecDeque<ToastMessage>,
+    visible_ids: Vec<u64>,
+    next_id: u64,
+    /// The workspace shown.
+    workspace: Option<WorkspaceId>,
+    /// The message about the last change. The next change closes it.
+    replaceable: Option<u64>,
+}
+
+/// Most messages shown at once.
+pub const MAX_VISIBLE: usize = 3;
+/// Most messages listed in the panel.
+const MAX_MESSAGES: usize = 200;
+/// Seconds for which a message is shown.
+const SHOWN_SECONDS: f64 = 8.0;
+/// Least time until the next frame that hides a message, so that rounding causes no series of frames.
+const MIN_WAIT_SECONDS: f64 = 0.05;
+/// Seconds for a message that is long or offers to open a file.
+const SHOWN_SECONDS_LONG: f64 = 30.0;
+/// Length of a remedy, in bytes, above which the message counts as long.
+const MAX_SHORT_REMEDY: usize = 200;
+
+impl ToastMessage {
+    fn is_listed_in(&self, shown: Option<WorkspaceId>) -> bool {
+        self.workspace.is_none() || shown.is_none() || self.workspace == shown
+    }
+}
+
+impl ToastList {
+    /// Sets the workspace shown. New messages belong to it, and those of other workspaces are hidden.
+    pub fn set_workspace(&mut self, workspace: Option<WorkspaceId>) {
+        self.workspace = workspace;
+    }
+
+    /// Shows a message about `workspace`, which needn't be the workspace shown.
+    pub fn show_in(&mut self, workspace: WorkspaceId, kind: ToastKind, text: &Advice, now: f64) {
+        let shown = self.workspace.replace(workspace);
+        self.show(kind, &text.headline, &text.remedy, now);
+        self.workspace = shown;
+    }
+
+    /// Shows a message; `now` is the window's clock in seconds.
+    pub fn show(&mut self, kind: ToastKind, headline: &str, remedy: &str, now: f64) {
+        let is_shown =
+            self.visible().iter().any(|it| it.headline == headline && it.remedy == remedy);
+        if !is_shown {
+            self.add(kind, Advice::new(headline, remedy), ToastOffer::Nothing, now);
+        }
+    }
+
+    /// Shows a message about a file that was saved at `path`.
+    pub fn show_saved_file(&mut self, path: PathBuf, headline: &str, remedy: &str, now: f64) {
+        self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::File(path), now);
+    }
+
+    /// Shows a message about the last change, and offers to undo it. The next change closes the message.
+    pub fn show_undoable(&mut self, headline: &str, remedy: &str, now: f64) {
+        self.close_replaceable();
+        self.add(ToastKind::Done, Advice::new(headline, remedy), ToastOffer::Undo, now);
+        self.replaceable = self.visible_ids.last().copied();
+    }
+
+    fn add(&mut self, kind: ToastKind, text: Advice, offer: ToastOffer, now: f64) {
+        let id = self.next_id;
+        self.next_id += 1;
+        let seconds = match offer {
+            ToastOffer::File(_) => SHOWN_SECONDS_LONG,
+            ToastOffer::Nothing if text.remedy.len() > MAX_SHORT_REMEDY => SHOWN_SECONDS_LONG,
+            ToastOffer::Nothing | ToastOffer::Undo => SHOWN_SECONDS,
+        };
+        let until = (kind != ToastKind::Error).then_some(now + seconds);
+        let Advice { headline, remedy } = text;
+        let (workspace, is_read) = (self.workspace, false);
+        let message = ToastMessage { id, kind, headline, remedy, offer, until, workspace, is_read };
+        self.messages.push_back(message);
+        if self.messages.len() > MAX_MESSAGES {
+            self.messages.pop_front();
+        }
+        self.visible_ids.push(id);
+        if let Some(oldest) = self.visible().iter().rev().nth(MAX_VISIBLE).map(|it| it.id) {
+            self.close(oldest);
+        }
+    }
+
+    /// Shows a message about the last undone or repeated change. It replaces the message about the change before.
+    pub fn show_replacing(&mut self, headline: &str, remedy: &str, now: f64) {
+        self.close_replaceable();
+        self.show(ToastKind::Done, headline, remedy, now);
+        self.replaceable = self.visible_ids.last().copied();
+    }
+
+    /// Closes the message about the last change: it no longer applies.
+    pub fn close_replaceable(&mut self) {
+        if let Some(id) = self.replaceable.take() {
+            self.close(id);
+        }
+    }
+
+    /// Returns the messages that are shown now, oldest first.
+    pub fn visible(&self) -> Vec<&ToastMessage> {
+        let listed = self.messages.iter().filter(|it| it.is_listed_in(self.workspace));
+        listed.filter(|it| self.visible_ids.contains(&it.id)).collect()
+    }
+
+    /// Returns all messages except those of other workspaces, newest first.
+    pub fn all(&self) -> impl Iterator<Item = &ToastMessage> {
+        self.messages.iter().rev().filter(|it| it.is_listed_in(self.workspace))
+    }
+
+    /// Returns the number of messages since the panel was opened last.
+    pub fn unread(&self) -> usize {
+        self.all().filter(|it| !it.is_read).count()
+    }
+
+    /// Marks all messages as read.
+    pub fn mark_read(&mut self) {
+        for message in &mut self.messages {
+            message.is_read |= message.is_listed_in(self.workspace);
+        }
+    }
+
+    /// Hides a message. The panel still lists it.
+    pub fn close(&mut self, id: u64) {
+        self.visible_ids.retain(|it| *it != id);
+    }
+
+    /// Hides expired messages. Returns the seconds until the next one expires.
+    pub fn expire(&mut self, now: f64) -> Option<f64> {
+        let messages = &self.messages;
+        let until = |id: &u64| messages.iter().find(|it| it.id == *id).and_then(|it| it.until);
+        self.visible_ids.retain(|id| until(id).is_none_or(|it| it > now));
+        let next = self.visible_ids.iter().filter_map(until).reduce(f64::min);
+        next.map(|it| (it - now).max(MIN_WAIT_SECONDS))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headlines(toasts: &ToastList) -> Vec<&str> {
+        toasts.visible().into_iter().map(|it| it.headline.as_str()).collect()
+    }
+
+    #[test]
+    fn at_most_three_messages_are_visible_and_all_stay_listed() {
+        let mut toasts = ToastList::default();
+        for headline in ["one", "two", "three", "four"] {
+            toasts.show(ToastKind::Done, headline, "", 0.0);
+        }
+        assert_eq!(headlines(&toasts), ["two", "three", "four"]);
+        assert_eq!(toasts.all().count(), 4);
+        assert_eq!(toasts.unread(), 4);
+    }
+
+    #[test]
+    fn an_error_stays_until_it_is_closed() {
+        let mut toasts = ToastList::default();
+        toasts.show(ToastKind::Error, "not saved", "free some space", 0.0);
+        toasts.show(ToastKind::Done, "copied", "", 0.0);
+        assert_eq!(toasts.expire(1.0), Some(7.0));
+        assert_eq!(toasts.expire(60.0), None);
+        assert_eq!(headlines(&toasts), ["not saved"]);
+        toasts.close(0);
+        assert_eq!(headlines(&toasts), [""; 0]);
+    }
+
+    #[test]
+    fn a_message_about_the_last_change_replaces_the_one_before() {
+        let mut toasts = ToastList::default();
+        toasts.show(ToastKind::Done, "copied", "", 0.0);
+        toasts.show_replacing("L8: back to level 2", "", 0.0);
+        toasts.show_replacing("L8: level 4 again", "", 1.0);
+        assert_eq!(headlines(&toasts), ["copied", "L8: level 4 again"]);
+        toasts.close_replaceable();
+        assert_eq!(headlines(&toasts), ["copied"]);
+    }
+
+    #[test]
+    fn a_visible_message_is_not_shown_a_second_time() {
+        let mut toasts = ToastList::default();
+        toasts.show(ToastKind::Error, "not saved", "", 0.0);
+        toasts.show(ToastKind::Error, "not saved", "", 1.0);
+        assert_eq!(toasts.all().count(), 1);
+    }
+}

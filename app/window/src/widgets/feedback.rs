@@ -1,0 +1,142 @@
+//! Cards, banners and hints for errors, warnings and other information.
+
+use egui::{Response, Role, Ui, WidgetInfo};
+use muster_view::text::i18n::tr;
+
+use super::{Button, layout, paint, status, text};
+use crate::theme::{self, icon};
+
+/// An error with its remedy, in a box. `next` labels an optional button; returns whether it was pressed.
+pub fn error_card(ui: &mut Ui, headline: &str, remedy: &str, next: Option<&str>) -> bool {
+    let mut pressed = false;
+    layout::callout(ui, theme::colors(ui).bad, icon::CIRCLE_ALERT, |ui| {
+        draw_message(ui, headline, remedy, Role::Alert);
+        if let Some(next) = next {
+            ui.add_space(theme::XS);
+            pressed = Button::secondary(next).ui(ui).clicked();
+        }
+    });
+    pressed
+}
+
+/// A warning, in a box.
+pub fn warning_card(ui: &mut Ui, headline: &str, remedy: &str) {
+    layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
+        draw_message(ui, headline, remedy, Role::Status);
+    });
+}
+
+/// Information, in a box.
+pub fn note_card(ui: &mut Ui, headline: &str, remedy: &str) {
+    layout::callout(ui, theme::colors(ui).info, icon::INFO, |ui| {
+        draw_message(ui, headline, remedy, Role::Status);
+    });
+}
+
+/// A completed action, in a box, with `next` below the text.
+pub fn done_card(ui: &mut Ui, headline: &str, sentence: &str, next: impl FnOnce(&mut Ui)) {
+    layout::callout(ui, theme::colors(ui).info, icon::CIRCLE_CHECK, |ui| {
+        draw_message(ui, headline, sentence, Role::Status);
+        ui.add_space(theme::XS);
+        next(ui);
+    });
+}
+
+fn draw_message(ui: &mut Ui, headline: &str, remedy: &str, role: Role) {
+    ui.spacing_mut().item_spacing.y = theme::XS;
+    let response = text::strong(ui, headline);
+    response.widget_info(|| WidgetInfo::labeled(role, true, headline));
+    if !remedy.is_empty() {
+        text::body(ui, remedy);
+    }
+}
+
+/// A chip that marks a record with `n` conflicting values and can be pressed to choose one.
+pub fn conflict(ui: &mut Ui, n: usize) -> Response {
+    let text = tr!("widgets-values", n = n);
+    let pair = theme::colors(ui).warn;
+    let response = status::chip(ui, icon::SPLIT, &text, pair).interact(egui::Sense::click());
+    let name = tr!("widgets-values-choose", n = n);
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, &name));
+    response.on_hover_text(tr!("widgets-values-means"))
+}
+
+/// A warning across the top of the window. `next` labels an optional button; returns whether it was pressed.
+pub fn banner(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
+    draw_banner(ui, theme::colors(ui).warn, icon::LOCK, message, next)
+}
+
+/// Information across the top of the window. `next` labels an optional button; returns whether it was pressed.
+pub fn notice(ui: &mut Ui, message: &str, next: Option<&str>) -> bool {
+    draw_banner(ui, theme::colors(ui).info, icon::INFO, message, next)
+}
+
+fn draw_banner(
+    ui: &mut Ui,
+    pair: theme::ColorPair,
+    icon: icon::Icon,
+    message: &str,
+    next: Option<&str>,
+) -> bool {
+    let frame = egui::Frame::new().fill(pair.fill).inner_margin(egui::Margin::symmetric(16, 6));
+    let draw_text = |ui: &mut Ui| {
+        text::icon_in(ui, icon, 15.0, pair.ink);
+        ui.add(egui::Label::new(egui::RichText::new(message).color(pair.ink)).wrap());
+    };
+    let width =
+        |ui: &Ui, message: &str, style| paint::line(ui, message, style, f32::INFINITY).size().x;
+    frame
+        .show(ui, |ui| {
+            ui.set_width(ui.available_width());
+            let Some(next) = next else {
+                ui.horizontal(draw_text);
+                return false;
+            };
+            let content_width = width(ui, message, egui::TextStyle::Body)
+                + width(ui, next, egui::TextStyle::Button);
+            if content_width + 4.0 * theme::XL <= ui.available_width() {
+                ui.horizontal(|ui| {
+                    draw_text(ui);
+                    Button::secondary(next).ui(ui).clicked()
+                })
+                .inner
+            } else {
+                // A text of several lines leaves no room for the button beside it.
+                ui.horizontal(draw_text);
+                Button::secondary(next).ui(ui).clicked()
+            }
+        })
+        .inner
+}
+
+/// A hint in one line across the top of a page. Returns whether the user closed it.
+pub fn hint(ui: &mut Ui, message: &str) -> bool {
+    let colors = theme::colors(ui);
+    let frame = egui::Frame::new().fill(colors.side).inner_margin(egui::Margin::symmetric(16, 4));
+    frame
+        .show(ui, |ui| {
+            ui.set_width(ui.available_width());
+            ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
+                let closed = Button::icon_only(icon::X, tr!("widgets-close-hint")).ui(ui).clicked();
+                ui.with_layout(egui::Layout::left_to_right(egui::Align::Center), |ui| {
+                    text::icon_in(ui, icon::LIGHTBULB, 15.0, colors.accent);
+                    let response = text::small(ui, message);
+                    response.widget_info(|| WidgetInfo::labeled(Role::Note, true, message));
+                });
+                closed
+            })
+            .inner
+        })
+        .inner
+}
+
+/// A sentence that is shown while the user has to wait. Its icon isn't animated.
+pub fn waiting(ui: &mut Ui, message: &str) -> Response {
+    ui.horizontal(|ui| {
+        text::icon(ui, icon::LOADER);
+        let response = text::muted(ui, message);
+        response.widget_info(|| WidgetInfo::labeled(Role::Status, true, message));
+        response
+    })
+    .inner
+}

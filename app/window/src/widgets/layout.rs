@@ -1,0 +1,264 @@
+//! Page layout: a column with its header, sections, cards, rows and table cells.
+
+use egui::{
+    Align, CornerRadius, Frame, Id, InnerResponse, Layout, Margin, Response, Role, ScrollArea,
+    Sense, Stroke, StrokeKind, Ui, UiBuilder, WidgetInfo,
+};
+
+use crate::theme::{self, icon::Icon};
+
+use super::{Button, ToggleState, paint, text};
+
+/// A scrolling page at most `width` wide, with a title, an explanation and actions at the right.
+pub fn page<R>(
+    ui: &mut Ui,
+    width: f32,
+    head: &PageHead<'_>,
+    actions: impl FnOnce(&mut Ui),
+    content: impl FnOnce(&mut Ui) -> R,
+) -> R {
+    column(ui, width, |ui| {
+        header(ui, head, actions);
+        content(ui)
+    })
+}
+
+/// Header of a page.
+#[derive(Debug, Clone, Copy)]
+pub struct PageHead<'a> {
+    pub title: &'a str,
+    /// Subtitle; may be empty.
+    pub subtitle: &'a str,
+}
+
+/// Returns whether the window has so little height that pages have to save space. Very large text has the same effect.
+pub fn has_little_height(ui: &Ui) -> bool {
+    ui.ctx().content_rect().height() < 500.0
+}
+
+/// A centred, scrolling column, at most `width` wide. It doesn't move when the scroll bar appears.
+pub fn column<R>(ui: &mut Ui, width: f32, content: impl FnOnce(&mut Ui) -> R) -> R {
+    let width_without_bar = ui.available_width() - ui.spacing().scroll.allocated_width();
+    let top = if has_little_height(ui) { theme::S } else { theme::XL };
+    ScrollArea::vertical()
+        .auto_shrink([false, false])
+        .show(ui, |ui| {
+            let available = ui.available_rect_before_wrap();
+            let width = (width_without_bar - 2.0 * theme::XL).min(width).max(240.0);
+            let side = ((width_without_bar - width) / 2.0).max(0.0).floor();
+            let from = available.min + egui::vec2(side, top);
+            let rect = egui::Rect::from_min_max(from, egui::pos2(from.x + width, available.max.y));
+            let inner = ui.scope_builder(UiBuilder::new().max_rect(rect), |ui| {
+                ui.set_width(width);
+                content(ui)
+            });
+            ui.add_space(theme::XL);
+            inner.inner
+        })
+        .inner
+}
+
+fn header(ui: &mut Ui, head: &PageHead<'_>, actions: impl FnOnce(&mut Ui)) {
+    title_with_controls(ui, head.title, actions);
+    if !head.subtitle.is_empty() {
+        text::muted(ui, head.subtitle);
+    }
+    ui.add_space(theme::L);
+}
+
+/// The title of a page with `controls` at its right, or below it if there is no room.
+///
+/// The width of the controls is measured when they are drawn for the first time.
+pub fn title_with_controls(ui: &mut Ui, title: &str, controls: impl FnOnce(&mut Ui)) {
+    let id = Id::unique(("controls", ui.scope_id(), title));
+    let available = ui.available_width();
+    let max_title_width = (available * 0.66).max(200.0);
+    let title_width = paint::line(ui, title, theme::title(), f32::INFINITY).size().x;
+    let title_width = title_width.min(max_title_width) + ui.spacing().item_spacing.x;
+    let is_too_wide = |controls_width: f32| title_width + controls_width > available + 1.0;
+    if ui.data(|it| it.get_temp(id)).is_some_and(is_too_wide) {
+        text::title(ui, title);
+        ui.horizontal_wrapped(controls);
+        return;
+    }
+    let row = ui.horizontal(|ui| {
+        ui.vertical(|ui| {
+            ui.set_max_width(max_title_width);
+            text::title(ui, title);
+        });
+        let drawn = ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
+            controls(ui);
+            ui.min_rect().width()
+        });
+        drawn.inner
+    });
+    ui.data_mut(|it| it.insert_temp(id, row.inner));
+    if is_too_wide(row.inner) {
+        ui.ctx().request_repaint();
+    }
+}
+
+/// The title of a page with controls of a known `width` at its right, or below it if there is no room.
+pub fn title_row(ui: &mut Ui, title: &str, width: f32, controls: impl FnOnce(&mut Ui)) {
+    let title_width = paint::line(ui, title, theme::title(), f32::INFINITY).size().x;
+    if title_width + width + theme::L <= ui.available_width() {
+        ui.horizontal(|ui| {
+            text::title(ui, title);
+            ui.with_layout(Layout::right_to_left(Align::Center), controls);
+        });
+    } else {
+        text::title(ui, title);
+        ui.horizontal_wrapped(controls);
+    }
+}
+
+/// A section of a page: a heading with actions at its right, then the content.
+pub fn section<R>(
+    ui: &mut Ui,
+    title: &str,
+    actions: impl FnOnce(&mut Ui),
+    content: impl FnOnce(&mut Ui) -> R,
+) -> R {
+    ui.add_space(theme::S);
+    ui.horizontal(|ui| {
+        text::heading(ui, title);
+        ui.with_layout(Layout::right_to_left(Align::Center), actions);
+    });
+    let inner = content(ui);
+    ui.add_space(theme::L);
+    inner
+}
+
+/// A card.
+pub fn card<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> InnerResponse<R> {
+    let colors = theme::colors(ui);
+    card_frame(colors).show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.vertical(content).inner
+    })
+}
+
+/// Draws a preview of a text, set apart by a thin border.
+pub fn quoted<R>(ui: &mut Ui, content: impl FnOnce(&mut Ui) -> R) -> InnerResponse<R> {
+    let colors = theme::colors(ui);
+    let frame = Frame::new()
+        .stroke(Stroke::new(1.0, colors.line))
+        .corner_radius(paint::corner())
+        .inner_margin(Margin::symmetric(12, 8));
+    frame.show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.vertical(content).inner
+    })
+}
+
+fn card_frame(colors: &theme::ThemeColors) -> Frame {
+    Frame::new()
+        .fill(colors.card)
+        .stroke(Stroke::new(1.0, colors.line))
+        .corner_radius(CornerRadius::same(theme::CORNER_CARD))
+        .inner_margin(Margin::same(16))
+}
+
+/// A card that acts as a button. `name` describes the action.
+pub fn card_button(ui: &mut Ui, name: &str, content: impl FnOnce(&mut Ui)) -> Response {
+    let colors = theme::colors(ui);
+    let builder = UiBuilder::new().id_salt(name).sense(Sense::click());
+    let response = ui
+        .scope_builder(builder, |ui| {
+            text::let_clicks_through(ui);
+            let is_hovered = ui.response().hovered();
+            let edge = if is_hovered { colors.accent } else { colors.line };
+            let frame = card_frame(colors).stroke(Stroke::new(1.0, edge));
+            frame.show(ui, |ui| {
+                ui.set_width(ui.available_width());
+                ui.vertical(content);
+            });
+        })
+        .response;
+    response.widget_info(|| WidgetInfo::labeled(Role::Button, true, name));
+    paint::focus(ui, &response, colors);
+    response.on_hover_cursor(egui::CursorIcon::PointingHand)
+}
+
+/// A row of a list that acts as a button. `name` describes the action; a right click offers to copy it.
+pub fn row_button(
+    ui: &mut Ui,
+    name: &str,
+    selected: impl Into<ToggleState>,
+    content: impl FnOnce(&mut Ui),
+) -> Response {
+    let colors = theme::colors(ui);
+    let selected = selected.into().is_on();
+    let builder = UiBuilder::new().id_salt(name).sense(Sense::click());
+    let response = ui
+        .scope_builder(builder, |ui| {
+            text::let_clicks_through(ui);
+            let fill = match (selected, ui.response().hovered()) {
+                (true, _) => colors.selected.fill,
+                (false, true) => colors.hover,
+                (false, false) => egui::Color32::TRANSPARENT,
+            };
+            let frame = Frame::new()
+                .fill(fill)
+                .corner_radius(paint::corner())
+                .inner_margin(Margin::symmetric(8, 4));
+            frame.show(ui, |ui| {
+                ui.set_width(ui.available_width());
+                ui.spacing_mut().interact_size.y = 20.0;
+                ui.horizontal(|ui| {
+                    ui.set_min_height(20.0);
+                    content(ui);
+                });
+            });
+        })
+        .response;
+    response.widget_info(|| WidgetInfo::selected(Role::Button, true, selected, name));
+    text::offer_copy(&response, name);
+    paint::focus(ui, &response, colors);
+    response.on_hover_cursor(egui::CursorIcon::PointingHand)
+}
+
+/// A thin horizontal line.
+pub fn rule(ui: &mut Ui) {
+    let colors = theme::colors(ui);
+    let size = egui::vec2(ui.available_width(), 1.0);
+    let (rect, _) = ui.allocate_exact_size(size, Sense::hover());
+    ui.painter().rect_filled(rect, 0.0, colors.line);
+}
+
+/// A page without content: an icon, a sentence, and a button for the next step. Returns whether it was pressed.
+pub fn empty(ui: &mut Ui, icon: Icon, sentence: &str, next: Option<&str>) -> bool {
+    let colors = theme::colors(ui);
+    ui.vertical_centered(|ui| {
+        ui.add_space(theme::XL * 2.0);
+        let (rect, _) = ui.allocate_exact_size(egui::Vec2::splat(56.0), Sense::hover());
+        ui.painter().circle_filled(rect.center(), 28.0, colors.well);
+        paint::icon(ui.painter(), rect.center(), icon, 24.0, colors.muted);
+        ui.add_space(theme::S);
+        ui.scope(|ui| {
+            ui.set_max_width(420.0);
+            text::muted(ui, sentence);
+        });
+        ui.add_space(theme::M);
+        next.is_some_and(|it| Button::primary(it).ui(ui).clicked())
+    })
+    .inner
+}
+
+/// A coloured box with an icon, for content that should be read first.
+pub fn callout(ui: &mut Ui, pair: theme::ColorPair, icon: Icon, content: impl FnOnce(&mut Ui)) {
+    let frame = Frame::new()
+        .fill(pair.fill)
+        .corner_radius(CornerRadius::same(theme::CORNER_CARD))
+        .inner_margin(Margin::symmetric(16, 12));
+    let shown = frame.show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.horizontal_top(|ui| {
+            text::icon_in(ui, icon, 18.0, pair.ink);
+            ui.vertical(content);
+        });
+    });
+    let stroke = Stroke::new(1.0, theme::faded(pair.ink, 0.25));
+    let corner = CornerRadius::same(theme::CORNER_CARD);
+    ui.painter().rect_stroke(shown.response.rect, corner, stroke, StrokeKind::Inside);
+}

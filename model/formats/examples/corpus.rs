@@ -1,0 +1,462 @@
+//! Imports published frameworks from a folder, and compares the numbers of their items with known numbers. It also checks
+//! that sources of the same framework have the same questions, and that no framework changes when it is exported and
+//! imported again.
+//!
+//! `cargo run -p muster-model --example corpus -- FOLDER [FILE…]`. If files or folders are named, only these are imported
+//! together, and the result is printed. The frameworks are not part of the project; `.ci/run` says where they are kept.
+
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::{self, Write as _},
+    path::Path,
+    process::ExitCode,
+};
+
+use muster_formats::{ImportError, ImportOptions, ImportedFramework, SourceFile, export};
+use muster_model::{
+    framework::{Framework, Node, NodeStatus},
+    scoring::Exact,
+};
+
+/// Expected result of an import.
+struct Expected {
+    /// Files or folders, which are imported together.
+    paths: &'static [&'static str],
+    /// Numbers of items by name. A name is one that [`check_counts`] lists, or else a kind of item as the imported file
+    /// calls it, such as `subcategory`.
+    counts: &'static [(&'static str, usize)],
+    /// Texts in the error; none if the import succeeds.
+    error: &'static [&'static str],
+}
+
+/// Describes files that are imported with these numbers of items.
+const fn accepted(
+    paths: &'static [&'static str],
+    counts: &'static [(&'static str, usize)],
+) -> Expected {
+    Expected { paths, counts, error: &[] }
+}
+
+/// Describes files that hold no framework, with texts that the error must contain.
+const fn refused(paths: &'static [&'static str], error: &'static [&'static str]) -> Expected {
+    Expected { paths, counts: &[], error }
+}
+
+// Files that occur more than once below.
+const CSF_JSON: &str = "nist-oscal/NIST_CSF_v2.0_catalog.json";
+const CSF_XML: &str = "nist-oscal/NIST_CSF_v2.0_catalog.xml";
+const SP_800_53: &str = "nist-oscal/NIST_SP-800-53_rev5_catalog-min.json";
+/// A profile: it chooses 149 controls of SP 800-53.
+const LOW_BASELINE: &str = "nist-oscal/NIST_SP-800-53_rev5_LOW-baseline_profile.json";
+const SP_800_171: &str = "nist-cprt/sp_800_171_2_0_0.json";
+const CISO_CSF: &str = "ciso-assistant/nist-csf-2.0.yaml";
+const CISO_SP_800_171: &str = "ciso-assistant/nist-800-171-rev2.yaml";
+const SP_800_171_WEIGHTS: &str = "nist-cprt/sp_800_171_r2_weights.csv";
+const CISO_CMMC: &str = "ciso-assistant/cmmc-2.0.yaml";
+
+/// Counts of the DSOMM model, which can be imported in several ways.
+const DSOMM: &[(&str, usize)] = &[
+    ("dimension", 5),
+    ("subdimension", 19),
+    ("activity", 194),
+    ("level 1", 26),
+    ("level 2", 57),
+    ("level 3", 61),
+    ("level 4", 31),
+    ("level 5", 19),
+    ("nodes", 5 + 19 + 194),
+    ("assessable", 194),
+];
+
+const EXPECTED: &[Expected] = &[
+    accepted(
+        &[CSF_JSON],
+        &[
+            ("nodes", 225),
+            ("group", 6),
+            ("control", 219),
+            ("category", 34),
+            ("subcategory", 185),
+            ("assessable", 106),
+            // Subcategories and categories of version 1.1.
+            ("withdrawn", 79 + 12),
+            ("example", 363),
+            ("param", 0),
+            ("live category", 22),
+        ],
+    ),
+    accepted(
+        &[CSF_XML],
+        &[
+            ("group", 6),
+            ("control", 219),
+            ("category", 34),
+            ("subcategory", 185),
+            ("assessable", 106),
+            ("example", 363),
+            ("param", 0),
+            ("part", 588),
+            ("live category", 22),
+        ],
+    ),
+    accepted(
+        &[SP_800_53],
+        &[
+            ("nodes", 20 + 1189),
+            ("group", 20),
+            ("control", 1189),
+            ("SP800-53", 322),
+            ("SP800-53-enhancement", 867),
+            ("withdrawn", 182),
+            ("assessable", 1189 - 182),
+            ("param", 1258),
+        ],
+    ),
+    accepted(&[LOW_BASELINE, SP_800_53], &[("assessable", 149), ("chosen", 149)]),
+    refused(&[LOW_BASELINE], &["profile", "149"]),
+    accepted(
+        &[SP_800_171],
+        &[
+            ("element", 556),
+            ("relationship", 330),
+            ("family", 14),
+            ("requirement_type", 2),
+            ("requirement", 110),
+            ("discussion", 110),
+            ("security_requirement", 320),
+            ("assessable", 110),
+            ("groups", 14),
+        ],
+    ),
+    accepted(
+        &["ciso-assistant/cloud-sovereignty-framework.yaml"],
+        &[("nodes", 8), ("assessable", 8), ("weight", 8)],
+    ),
+    accepted(
+        &[CISO_CMMC],
+        &[
+            ("nodes", 124),
+            ("assessable", 110),
+            ("groups", 2),
+            ("group L1", 17),
+            ("group L2", 93),
+            ("questions", 321),
+            ("choices", 963),
+        ],
+    ),
+    refused(&["ciso-assistant/critical_risk_matrix_5x5.yaml"], &["1 risk matrix"]),
+    accepted(
+        &["ciso-assistant/cyfun-small-self-assessment_new.structure.yaml"],
+        &[("nodes", 8), ("assessable", 8), ("without-ref", 8), ("languages", 4)],
+    ),
+    accepted(
+        &["ciso-assistant/dynamic-questionnaire.yaml"],
+        &[
+            ("nodes", 14),
+            ("assessable", 7),
+            ("groups", 4),
+            ("group base", 3),
+            ("group avance", 2),
+            ("group regule", 1),
+            ("group pilote", 1),
+            ("questions", 16),
+            ("choices", 30),
+            ("depends_on", 4),
+            ("add_score", 24),
+            ("compute_result", 25),
+            ("select_implementation_groups", 3),
+        ],
+    ),
+    accepted(
+        &["ciso-assistant/enisa-sme-cra-maturity.yaml"],
+        &[
+            ("nodes", 30),
+            ("assessable", 25),
+            ("questions", 25),
+            ("choices", 125),
+            ("add_score", 125),
+        ],
+    ),
+    accepted(
+        &["ciso-assistant/essential-eight.yaml"],
+        &[
+            ("nodes", 157),
+            ("assessable", 149),
+            ("groups", 3),
+            ("group 1", 48),
+            ("group 2", 107),
+            ("group 3", 149),
+            ("without-ref", 149),
+        ],
+    ),
+    refused(
+        &["ciso-assistant/mapping-nist-csf-2.0-to-iso27001-2022.yaml"],
+        // One set for each direction, with 343 rows each.
+        &["2 mapping sets with 686 rows"],
+    ),
+    accepted(&[CISO_SP_800_171], &[("nodes", 234), ("assessable", 110), ("without-ref", 124)]),
+    accepted(&[CISO_CSF], &[("nodes", 134), ("assessable", 106), ("languages", 3)]),
+    accepted(
+        &["ciso-assistant/test-mixed-scoring.yaml"],
+        &[("nodes", 3), ("assessable", 2), ("own-scale", 1)],
+    ),
+    accepted(
+        &["c2m2/c2m2_v2_1.structure.yaml"],
+        &[
+            ("domain", 10),
+            ("objective", 43),
+            ("practice", 356),
+            ("level 1", 56),
+            ("level 2", 166),
+            ("level 3", 134),
+            ("assessable", 356),
+        ],
+    ),
+    refused(&["c2m2/c2m2_v2_1.ids.json"], &["practices"]),
+    accepted(
+        &["owasp-samm/model"],
+        &[
+            ("Function", 5),
+            ("Practice", 15),
+            ("Stream", 30),
+            ("MaturityLevel", 3),
+            ("PracticeLevel", 45),
+            ("Activity", 90),
+            ("Question", 90),
+            ("AnswerSet", 24),
+            ("quality criterion", 295),
+            ("nodes", 5 + 15 + 30 + 90),
+            ("assessable", 90),
+            ("questions", 90),
+        ],
+    ),
+    accepted(&["dsomm/default"], DSOMM),
+    accepted(&["dsomm"], DSOMM),
+    accepted(&["dsomm/meta.yaml", "dsomm/default"], &[("activity", 194), ("progress state", 4)]),
+    refused(&["dsomm/meta.yaml"], &["progress"]),
+    refused(&["dsomm/teams.yaml"], &["teams"]),
+    accepted(
+        &["openssf/criteria.yml"],
+        &[
+            ("criterion", 145),
+            ("level 0", 67),
+            ("level 0 MUST", 43),
+            ("level 0 SHOULD", 10),
+            ("level 0 SUGGESTED", 14),
+            ("level 1", 55),
+            ("level 1 MUST", 44),
+            ("level 1 SHOULD", 10),
+            ("level 1 SUGGESTED", 1),
+            ("level 2", 23),
+            ("level 2 MUST", 21),
+            ("level 2 SHOULD", 2),
+            ("assessable", 145),
+        ],
+    ),
+    accepted(
+        &["cncf/controls_catalog.csv"],
+        &[("row", 345), ("column", 8), ("assessable", 345), ("section", 12)],
+    ),
+    accepted(
+        &["csf-profile/alma-ciso-assessment-2026.csv"],
+        &[("row", 106), ("column", 53), ("assessable", 106)],
+    ),
+    accepted(
+        &[SP_800_171_WEIGHTS],
+        &[
+            ("row", 110),
+            ("assessable", 110),
+            ("5 points", 44),
+            ("1 points", 51),
+            ("3 points", 14),
+            ("0 points", 1),
+        ],
+    ),
+];
+
+/// Groups of sources whose questions have the same references.
+const SAME_REFERENCES: &[&[&str]] = &[
+    &[CSF_JSON, CSF_XML, CISO_CSF],
+    &[SP_800_171, CISO_SP_800_171, CISO_CMMC, SP_800_171_WEIGHTS],
+];
+
+fn main() -> ExitCode {
+    let Some(folder) = std::env::args_os().nth(1) else {
+        return print_and_exit("Which folder? corpus FOLDER\n", ExitCode::from(2));
+    };
+    let paths: Vec<String> = std::env::args().skip(2).collect();
+    if !paths.is_empty() {
+        let paths: Vec<&str> = paths.iter().map(String::as_str).collect();
+        return print_and_exit(&describe_import(Path::new(&folder), &paths), ExitCode::SUCCESS);
+    }
+    let (report, failure_count) = check_all(Path::new(&folder));
+    let code = if failure_count == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    print_and_exit(&report, code)
+}
+
+fn print_and_exit(text: &str, code: ExitCode) -> ExitCode {
+    let written = io::stdout().lock().write_all(text.as_bytes());
+    if written.is_ok() { code } else { ExitCode::FAILURE }
+}
+
+/// Imports files together, and describes the result.
+fn describe_import(folder: &Path, paths: &[&str]) -> String {
+    let files = match read_files(folder, paths) {
+        Ok(files) => files,
+        Err(err) => return format!("{err}\n"),
+    };
+    let files: Vec<SourceFile<'_>> =
+        files.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
+    match muster_formats::import_framework(&files, &ImportOptions::default()) {
+        Ok(imported) => {
+            let skipped: Vec<String> =
+                imported.skipped.iter().map(|it| format!("- {it}\n")).collect();
+            format!("{}: {:#?}\n{}", imported.format, imported.counts, skipped.concat())
+        }
+        Err(err) => format!("{err}\n"),
+    }
+}
+
+/// Checks all sources. Returns a report and the number of failures.
+fn check_all(folder: &Path) -> (String, usize) {
+    let mut out = Vec::new();
+    let (mut total, mut failed) = (0, 0);
+    let mut references: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for expected in EXPECTED {
+        let name = expected.paths.first().copied().unwrap_or_default();
+        let failures = match read_files(folder, expected.paths) {
+            Ok(files) => check_import(expected, &files, references.entry(name).or_default()),
+            Err(err) => vec![format!("{err}")],
+        };
+        total += 1;
+        failed += usize::from(!failures.is_empty());
+        out.extend(failures.into_iter().map(|it| format!("{name}: {it}\n")));
+    }
+    for sources in SAME_REFERENCES {
+        total += 1;
+        let mut of_sources = sources.iter().map(|it| references.get(it));
+        let first = of_sources.next();
+        if of_sources.any(|it| Some(it) != first) {
+            failed += 1;
+            out.push(format!("{}: the references differ\n", sources.join(", ")));
+        }
+    }
+    out.push(format!("corpus: {} of {total} as expected\n", total - failed));
+    (out.concat(), failed)
+}
+
+/// Reads files, and all files in folders. Their paths are relative to `folder`.
+fn read_files(folder: &Path, paths: &[&str]) -> io::Result<Vec<(String, Vec<u8>)>> {
+    let mut files = Vec::new();
+    for path in paths {
+        let mut to_visit = vec![folder.join(path)];
+        while let Some(path) = to_visit.pop() {
+            if path.is_dir() {
+                let mut entries: Vec<_> = fs::read_dir(&path)?
+                    .map(|it| it.map(|it| it.path()))
+                    .collect::<Result<_, _>>()?;
+                entries.sort();
+                to_visit.extend(entries.into_iter().rev());
+            } else {
+                let name = path.strip_prefix(folder).unwrap_or(&path).display().to_string();
+                files.push((name, fs::read(&path)?));
+            }
+        }
+    }
+    Ok(files)
+}
+
+/// Imports files, and returns the differences from the expected result. Writes the references of the questions to
+/// `references`.
+fn check_import(
+    expected: &Expected,
+    files: &[(String, Vec<u8>)],
+    references: &mut Vec<String>,
+) -> Vec<String> {
+    let files: Vec<SourceFile<'_>> =
+        files.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
+    match (muster_formats::import_framework(&files, &ImportOptions::default()), expected.error) {
+        (Ok(imported), []) => {
+            *references = question_references(&imported.framework);
+            let mut failures = check_counts(expected, &imported);
+            failures.extend(check_round_trips(&imported.framework));
+            failures
+        }
+        (Ok(_), _) => vec!["it was imported, but it is no framework".to_owned()],
+        (Err(err), []) => vec![err.to_string()],
+        (Err(err), texts) => {
+            let is_expected = matches!(err, ImportError::NoFramework(_) | ImportError::Unknown(_))
+                && texts.iter().all(|it| err.to_string().contains(it));
+            if is_expected { Vec::new() } else { vec![format!("refused with “{err}”")] }
+        }
+    }
+}
+
+/// Returns the counts that differ from the expected ones.
+fn check_counts(expected: &Expected, imported: &ImportedFramework) -> Vec<String> {
+    let (framework, counts) = (&imported.framework, &imported.counts);
+    let mut failures = Vec::new();
+    for (name, expected_count) in expected.counts {
+        let count = match *name {
+            "nodes" => counts.nodes,
+            "assessable" => counts.assessable,
+            "questions" => counts.questions,
+            "choices" => counts.choices,
+            "withdrawn" => counts.withdrawn,
+            "groups" => counts.groups,
+            "languages" => framework.pack().languages.len(),
+            // Categories that aren't withdrawn.
+            "live category" => {
+                let is_live = |it: &&&Node| it.kind == "category" && it.status == NodeStatus::Live;
+                framework.nodes().iter().filter(is_live).count()
+            }
+            // Questions with this number of points, such as “5 points”.
+            points if points.ends_with(" points") => {
+                let points: Option<Exact> = points.trim_end_matches(" points").parse().ok();
+                framework.questions().iter().filter(|it| it.points == points).count()
+            }
+            kind => counts.kinds.get(kind).copied().unwrap_or_default(),
+        };
+        if count != *expected_count {
+            failures.push(format!("{name} is {count}, not {expected_count}"));
+        }
+    }
+    failures
+}
+
+/// Exports a framework to all formats and imports it again. Returns the differences.
+fn check_round_trips(framework: &Framework) -> Vec<String> {
+    let exports = [
+        ("exported.csv", Ok(export::export_csv(framework))),
+        ("exported.xlsx", export::export_xlsx(framework)),
+        ("exported.yaml", Ok(export::export_yaml(framework))),
+    ];
+    let mut failures = Vec::new();
+    for (path, bytes) in exports {
+        // If the export fails, the empty file is refused below.
+        let bytes = bytes.unwrap_or_default();
+        match muster_formats::import_framework(
+            &[SourceFile { path, bytes: &bytes }],
+            &ImportOptions::default(),
+        ) {
+            Ok(imported) if imported.framework.pack() == framework.pack() => {}
+            Ok(_) => failures.push(format!("{path} is imported with changes")),
+            Err(err) => failures.push(format!("{path} is refused: {err}")),
+        }
+    }
+    failures
+}
+
+/// Returns the normalized references of all questions, so that sources can be compared: one writes `3.1.1` where another
+/// writes `03.01.01`.
+fn question_references(framework: &Framework) -> Vec<String> {
+    let mut out: Vec<String> = framework
+        .questions()
+        .into_iter()
+        .map(|it| if it.reference.is_empty() { it.id.to_string() } else { it.reference.clone() })
+        .map(|it| muster_model::crosswalk::normalize_reference(&it))
+        .collect();
+    out.sort();
+    out
+}

@@ -1,0 +1,151 @@
+//! Numbers and dates in spreadsheet cells, in the notations of different countries.
+
+use muster_model::{scoring::Exact, time::Date};
+
+/// Returns a number with a decimal point: `0,5` → `0.5`, `1.234,5` → `1234.5`, `85 %` → `85`.
+///
+/// Returns `None` if it isn't a number or is ambiguous: `1,234` can mean 1234 or 1.234.
+pub(super) fn parse_decimal(text: &str) -> Option<String> {
+    let is_space = |it: char| it.is_whitespace() || it == '\u{202f}';
+    let text: String =
+        text.trim().trim_end_matches('%').chars().filter(|it| !is_space(*it)).collect();
+    let (sign, digits) = text.strip_prefix(['-', '−']).map_or(("", text.as_str()), |it| ("-", it));
+    let only_digits = |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_digit());
+    let (commas, points) = (digits.matches(',').count(), digits.matches('.').count());
+    // Removes the marks between groups of three digits.
+    let join_thousands = |text: &str, mark: char| {
+        let mut groups = text.split(mark);
+        let first = groups.next().unwrap_or_default();
+        let is_first_group = only_digits(first) && first.len() <= 3 && !first.starts_with('0');
+        (is_first_group && groups.all(|it| it.len() == 3 && only_digits(it)))
+            .then(|| text.replace(mark, ""))
+    };
+    let (whole, part) = match (commas, points) {
+        (0, 0) => (digits.to_owned(), None),
+        (0, 1) => digits.split_once('.').map(|(whole, part)| (whole.to_owned(), Some(part)))?,
+        (1, 0) if join_thousands(digits, ',').is_some() => return None,
+        (1, 0) => digits.split_once(',').map(|(whole, part)| (whole.to_owned(), Some(part)))?,
+        (0, _) => (join_thousands(digits, '.')?, None),
+        (_, 0) => (join_thousands(digits, ',')?, None),
+        (_, _) => {
+            let (decimal, group) =
+                if digits.rfind(',') > digits.rfind('.') { (',', '.') } else { ('.', ',') };
+            let (whole, part) = digits.split_once(decimal)?;
+            (join_thousands(whole, group)?, Some(part))
+        }
+    };
+    let is_valid = (only_digits(&whole) || (whole.is_empty() && part.is_some()))
+        && part.is_none_or(only_digits)
+        && digits.len() <= 40;
+    let whole = if whole.is_empty() { "0" } else { &whole };
+    is_valid
+        .then(|| part.map_or_else(|| format!("{sign}{whole}"), |it| format!("{sign}{whole}.{it}")))
+}
+
+/// Returns an exact number. `50%` is read as 0.5.
+pub(super) fn parse_number(text: &str) -> Result<Exact, String> {
+    let exact = text.trim().parse::<Exact>().ok();
+    let exact = exact.or_else(|| parse_decimal(text)?.parse().ok());
+    let exact = match exact {
+        Some(share) if text.trim_end().ends_with('%') => share.checked_div(&Exact::whole(100)),
+        other => other,
+    };
+    exact.ok_or_else(|| format!("“{}” is not a clear number", shorten_cell(text)))
+}
+
+/// Returns a date written as `2026-03-01`, `2026/3/1`, `1.3.2026`, or `25/3/2026` if the order of day and month is
+/// clear. A time after it is ignored.
+pub(super) fn parse_day(text: &str) -> Result<Date, String> {
+    let text = text.trim();
+    let with_time = text.split_once(['T', ' ']).filter(|(_, time)| time.contains(':'));
+    let date = with_time.map_or(text, |(date, _)| date);
+    if let Ok(day) = date.parse() {
+        return Ok(day);
+    }
+    let error = || format!("“{}” is not a day: write it as YYYY-MM-DD", shorten_cell(text));
+    let mark = ['.', '/', '-'].into_iter().find(|it| date.contains(*it)).ok_or_else(error)?;
+    let parts: Vec<&str> = date.split(mark).map(str::trim).collect();
+    let [first, second, third] = parts.as_slice() else { return Err(error()) };
+    let part =
+        |it: &str| it.parse::<u16>().ok().filter(|_| it.bytes().all(|it| it.is_ascii_digit()));
+    let (Some(first), Some(second), Some(last)) = (part(first), part(second), part(third)) else {
+        return Err(error());
+    };
+    let date_of = |year: u16, month: u16, day: u16| {
+        Date::new(year, u8::try_from(month).ok()?, u8::try_from(day).ok()?).filter(|_| year >= 1000)
+    };
+    if first >= 1000 {
+        return date_of(first, second, last).ok_or_else(error);
+    }
+    let (european, american) = (date_of(last, second, first), date_of(last, first, second));
+    match (european, american) {
+        (Some(day), _) if mark == '.' => Ok(day),
+        (Some(one), Some(other)) if one != other => {
+            Err(format!("“{}” can be {one} or {other}: write it as YYYY-MM-DD", shorten_cell(text)))
+        }
+        (Some(day), _) | (None, Some(day)) if mark != '.' => Ok(day),
+        (_, _) => Err(error()),
+    }
+}
+
+/// Shortens the text of a cell for an error message.
+pub(super) fn shorten_cell(text: &str) -> String {
+    text.chars().filter(|it| !it.is_control()).take(40).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_decimal_marks_are_read_and_ambiguous_numbers_are_refused() {
+        for (text, expected) in [
+            ("0,5", Some("0.5")),
+            ("0.5", Some("0.5")),
+            ("1.10", Some("1.10")),
+            ("-3", Some("-3")),
+            (",5", Some("0.5")),
+            ("85 %", Some("85")),
+            ("12,5\u{a0}%", Some("12.5")),
+            ("1.234,5", Some("1234.5")),
+            ("1,234.5", Some("1234.5")),
+            ("1,234,567", Some("1234567")),
+            ("1 234,5", Some("1234.5")),
+            ("0,125", Some("0.125")),
+            ("1,234", None),
+            ("1,2,3", None),
+            ("n/a", None),
+            ("", None),
+            (".", None),
+            ("1e5", None),
+        ] {
+            assert_eq!(parse_decimal(text).as_deref(), expected, "{text}");
+        }
+        let written = |text: &str| parse_number(text).map(|it| it.to_string());
+        assert_eq!(written("50%").as_deref(), Ok("0.5"));
+        assert_eq!(written("7/3").as_deref(), Ok("7/3"));
+        assert!(parse_number("x").is_err());
+    }
+
+    #[test]
+    fn unambiguous_dates_are_read() {
+        let read = |text: &str| parse_day(text).map(|it| it.to_string());
+        for text in [
+            "2026-03-01",
+            "2026-03-01 00:00",
+            "2026-03-01T10:30:00",
+            "01.03.2026",
+            "1.3.2026",
+            "2026/3/1",
+        ] {
+            assert_eq!(read(text).as_deref(), Ok("2026-03-01"), "{text}");
+        }
+        assert_eq!(read("25/3/2026").as_deref(), Ok("2026-03-25"));
+        assert_eq!(read("3/25/2026").as_deref(), Ok("2026-03-25"));
+        assert_eq!(read("4/4/2026").as_deref(), Ok("2026-04-04"));
+        assert!(read("3/4/2026").unwrap_err().contains("2026-04-03 or 2026-03-04"));
+        for text in ["", "soon", "2026-02-30", "1.3.26", "30.2.2026", "13.13.2026", "1-2-3-4"] {
+            assert!(read(text).unwrap_err().contains("write it as YYYY-MM-DD"), "{text}");
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! Import of lists of questions from tables. The role of each column is guessed from its name and content.
+//!
+//! **Invariant:** every row becomes a question or heading, is mentioned in a note, or prevents the import.
+
+mod columns;
+mod levels;
+mod rows;
+
+use muster_model::{compare::GENERATED_ID_PREFIX, ids::Name};
+use serde::{Deserialize, Serialize};
+
+pub(super) use self::columns::begins_with_total;
+use self::rows::ListReader;
+use super::{
+    ImportError, ImportFault, ImportOptions, ImportProblem, ImportedFramework, SourceFile,
+    SourceFormat,
+    build::{self, PackBuilder, ScoringRule},
+    table::{SourceTable, TableRow},
+    tree::build_tree,
+};
+
+/// Number of rows in a preview.
+const PREVIEW_ROWS: usize = 8;
+
+/// Role of a column.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ColumnRole {
+    /// Id of the row.
+    Id,
+    /// Id of the parent row.
+    Parent,
+    /// Heading that groups the rows with the same text. Several such columns form nested groups.
+    Group,
+    /// The question or requirement.
+    Text,
+    /// Help for answering.
+    Guidance,
+    /// Maturity level.
+    Level,
+    /// Description of one level, in a column such as “Level 1”. All these columns together form the scale of the
+    /// questions.
+    LevelText,
+    Weight,
+    /// Points deducted if the requirement isn't met.
+    Points,
+    /// Points deducted if it is partly met.
+    PointsPartial,
+    /// Tags, separated by commas.
+    Tags,
+    /// Mark of the rows that are questions; the others are headings.
+    Assessable,
+    /// Depth of the row in the tree.
+    Depth,
+    /// Other data, kept with the question under the name of the column.
+    Keep,
+    /// Not imported.
+    Ignore,
+}
+
+/// A preview of the import of a list.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ListPreview {
+    /// Names of the columns.
+    pub header: Vec<String>,
+    /// Detected roles of the columns.
+    pub roles: Vec<ColumnRole>,
+    /// The first rows.
+    pub rows: Vec<Vec<String>>,
+    /// Number of rows.
+    pub total: usize,
+}
+
+/// The sheets of a file that contain the list, in the order of the file.
+pub(super) struct ListSheets {
+    tables: Vec<SourceTable>,
+    notes: Vec<String>,
+}
+
+/// Finds the sheets that contain the list: the one called `sheet`, or else the one that looks most like a list of
+/// questions, together with all sheets that continue it.
+pub(super) fn choose_sheets(
+    file: &SourceFile<'_>,
+    tables: Vec<SourceTable>,
+    sheet: Option<&str>,
+) -> Result<ListSheets, ImportError> {
+    let mut tables: Vec<SourceTable> = tables.into_iter().map(with_header).collect();
+    tables.retain(|it| !it.rows.is_empty());
+    let names = names_of(&tables);
+    let rank =
+        |index: &usize| tables.get(*index).map(|it| (columns::list_score(it), it.rows.len()));
+    let position = if let Some(wanted) = sheet {
+        tables.iter().position(|it| it.name.trim() == wanted.trim())
+    } else {
+        // Reversed, so that the first of several equally good sheets is chosen.
+        (0..tables.len()).rev().max_by_key(rank)
+    };
+    let Some(position) = position else {
+        let (what, hint) = match sheet {
+            Some(wanted) => (
+                format!("there is no sheet “{wanted}” with rows").into(),
+                format!("sheets are {names}").into(),
+            ),
+            None => (ImportFault::NoRows, super::ImportHint::ListSupportedFormats),
+        };
+        return Err(ImportError::Unknown(ImportProblem::new(file.path, None, what, hint)));
+    };
+    let mut list = vec![tables.remove(position)];
+    let mut others = Vec::new();
+    for (index, table) in tables.into_iter().enumerate() {
+        if sheet.is_some() || !list.iter().all(|it| continues_list(it, &table)) {
+            others.push(table);
+        } else if index < position {
+            // Sheets before the best match stay before it.
+            let end = list.len().saturating_sub(1);
+            list.insert(end, table);
+        } else {
+            list.push(table);
+        }
+    }
+    let mut notes = list.first().map(|it| it.notes.clone()).unwrap_or_default();
+    if list.len() > 1 {
+        notes
+            .push(format!("the sheets {} have the same columns and are one list", names_of(&list)));
+    }
+    if !others.is_empty() {
+        let (used, others) = (names_of(&list), names_of(&others));
+        notes.push(format!("the list is in sheet {used}; not read: {others}"));
+    }
+    Ok(ListSheets { tables: list, notes })
+}
+
+fn names_of(tables: &[SourceTable]) -> String {
+    tables.iter().map(|it| format!("“{}”", it.name)).collect::<Vec<_>>().join(", ")
+}
+
+/// Returns whether `other` continues the list of `first`: both have the same columns, and they have no row or id in
+/// common.
+fn continues_list(first: &SourceTable, other: &SourceTable) -> bool {
+    let row_texts = |it: &SourceTable| -> std::collections::BTreeSet<String> {
+        it.rows.iter().map(|it| it.cells.concat().to_lowercase()).collect()
+    };
+    let ids = |it: &SourceTable| -> std::collections::BTreeSet<String> {
+        let id = columns::guess_roles(it).iter().position(|it| *it == ColumnRole::Id);
+        let cells = it.rows.iter().filter_map(|row| Some(row.cell(id?).trim().to_lowercase()));
+        cells.filter(|it| !it.is_empty()).collect()
+    };
+    first.header == other.header
+        && !other.hidden
+        && columns::is_header(&first.header)
+        && row_texts(first).is_disjoint(&row_texts(other))
+        && ids(first).is_disjoint(&ids(other))
+}
+
+/// Finds the header of a table, which may have titles above it. A table without a header gets one.
+fn with_header(table: SourceTable) -> SourceTable {
+    let mut table = table.below_titles(columns::is_header);
+    if columns::is_header(&table.header) {
+        return table;
+    }
+    let filled = |cells: &[String]| cells.iter().filter(|it| !it.trim().is_empty()).count();
+    let max_filled = table.rows.iter().take(40).map(|it| filled(&it.cells)).max().unwrap_or(0);
+    if max_filled > 1 && filled(&table.header) < 2 {
+        table = table.below_titles(|it| filled(it) > 1);
+    }
+    let is_data = |it: &String| it.ends_with('?') || it.split_whitespace().count() > 8;
+    if table.header.iter().any(is_data) {
+        let cells = std::mem::take(&mut table.header);
+        table.header = (1..=cells.len()).map(|it| format!("column {it}")).collect();
+        table.rows.insert(0, TableRow { line: table.header_line, cells });
+    }
+    table
+}
+
+/// Returns the preview of a list.
+pub(super) fn preview_sheets(list: &ListSheets) -> Option<ListPreview> {
+    let table = list.tables.first()?;
+    let rows = table.rows.iter().take(PREVIEW_ROWS).map(|it| it.cells.clone()).collect();
+    let total = list.tables.iter().map(|it| it.rows.len()).sum();
+    Some(ListPreview {
+        header: table.header.clone(),
+        roles: columns::guess_roles(table),
+        rows,
+        total,
+    })
+}
+
+/// Imports a list as a framework. The roles of its columns are guessed if `options` don't contain them.
+pub(super) fn import_list(
+    file: &SourceFile<'_>,
+    list: &ListSheets,
+    options: &ImportOptions,
+) -> Result<ImportedFramework, ImportError> {
+    let Some(first) = list.tables.first() else {
+        return Err(ImportError::Unknown(ImportProblem::new(
+            file.path,
+            None,
+            ImportFault::NoRows,
+            "",
+        )));
+    };
+    refuse_answers(file, first)?;
+    let mut builder = PackBuilder::new(SourceFormat::List, file);
+    let title = builder.pack.id.as_str().replace(['-', '_'], " ");
+    builder.pack.title = build::english_text(&title);
+    builder.pack.languages = vec!["en".to_owned()];
+    let slug = build::slug(builder.pack.id.as_str());
+    builder.pack.id = Name::nearest(if slug.is_empty() { "list" } else { &slug });
+    for note in &list.notes {
+        builder.notes.add_note("", note);
+    }
+    let roles = options.roles.clone().unwrap_or_else(|| columns::guess_roles(first));
+    let mut reader = ListReader::new(&roles, builder);
+    reader.check_columns(first)?;
+    for table in &list.tables {
+        let heading = (list.tables.len() > 1).then_some(table.name.as_str());
+        reader.read_table(table, heading)?;
+    }
+    let (mut builder, unattached_nodes) = reader.finish()?;
+    builder.count_many("row", list.tables.iter().map(|it| it.rows.len()).sum());
+    builder.count_many("column", first.header.len());
+    builder.pack.nodes = build_tree(file.path, unattached_nodes)?;
+    let has_levels = roles.contains(&ColumnRole::LevelText);
+    let rule = if has_levels { ScoringRule::Mean } else { ScoringRule::Share };
+    build::add_measures(&mut builder.pack, rule);
+    builder.finish()
+}
+
+/// Refuses sheets of answers, which have an import of their own.
+fn refuse_answers(file: &SourceFile<'_>, table: &SourceTable) -> Result<(), ImportError> {
+    let has_answers = table.find_column(&["question", "frage"]).is_some()
+        && table.find_column(&["dont know", "don t know", "weiß nicht"]).is_some();
+    if !has_answers {
+        return Ok(());
+    }
+    let what = "this is a sheet of answers, not a framework";
+    let hint = "import it as answers to the framework they belong to";
+    Err(ImportError::NoFramework(ImportProblem::new(file.path, None, what, hint)))
+}

@@ -1,0 +1,434 @@
+//! Guesses the roles of a list's columns from their names and content.
+
+use std::collections::BTreeSet;
+
+use super::{
+    super::{
+        cell_values,
+        level_heading::LevelHeading,
+        table::{SourceTable, TableRow, plain_header},
+    },
+    ColumnRole,
+};
+
+/// Names of columns by role, the clearest first.
+const ROLE_NAMES: [(ColumnRole, &[&str]); 11] = [
+    (
+        ColumnRole::Id,
+        &[
+            "id",
+            "identifier",
+            "urn",
+            "control id",
+            "control identifier",
+            "requirement id",
+            "practice id",
+            "question id",
+            "subcategory id",
+            "ref id",
+            "ref",
+            "reference",
+            "code",
+            "key",
+            "number",
+            "no",
+            "nr",
+            "#",
+            "nummer",
+            "kennung",
+            "numéro",
+            "número",
+        ],
+    ),
+    (ColumnRole::Parent, &["parent", "parent id", "parent urn"]),
+    (ColumnRole::Text, &QUESTIONS),
+    (ColumnRole::Text, &TEXTS),
+    (
+        ColumnRole::Guidance,
+        &[
+            "guidance",
+            "help",
+            "discussion",
+            "description",
+            "control implementation",
+            "implementation guidance",
+            "explanation",
+            "details",
+            "rationale",
+            "supplemental guidance",
+            "implementation example",
+            "beschreibung",
+            "erläuterung",
+            "hinweis",
+            "hinweise",
+            "hilfe",
+        ],
+    ),
+    (ColumnRole::Level, &["level", "maturity level", "maturity", "mil", "reifegrad"]),
+    (ColumnRole::Weight, &WEIGHTS),
+    (ColumnRole::PointsPartial, &["points partial", "partial points", "partial value", "partial"]),
+    (ColumnRole::Points, &["points", "value", "score", "deduction", "punkte"]),
+    (ColumnRole::Assessable, &["assessable", "bewertbar"]),
+    (ColumnRole::Depth, &["depth"]),
+];
+/// Names of columns that surely contain the questions.
+const QUESTIONS: [&str; 20] = [
+    "question",
+    "requirement",
+    "control title",
+    "control",
+    "practice",
+    "criterion",
+    "statement",
+    "frage",
+    "fragestellung",
+    "anforderung",
+    "maßnahme",
+    "prüffrage",
+    "question text",
+    "exigence",
+    "mesure",
+    "pregunta",
+    "requisito",
+    "domanda",
+    "vraag",
+    "eis",
+];
+/// Words in the names of columns that contain the questions, such as “Question (as asked)”.
+const QUESTION_WORDS: [&str; 14] = [
+    "question",
+    "questions",
+    "requirement",
+    "requirements",
+    "frage",
+    "fragen",
+    "anforderung",
+    "anforderungen",
+    "exigence",
+    "pregunta",
+    "domanda",
+    "vraag",
+    "safeguard",
+    "recommendation",
+];
+/// Names of columns that contain the questions if no other column does.
+const TEXTS: [&str; 17] = [
+    "title",
+    "name",
+    "text",
+    "activity",
+    "subcategory description",
+    "requirement text",
+    "control text",
+    "control description",
+    "requirement description",
+    "practice description",
+    "titel",
+    "bezeichnung",
+    "intitulé",
+    "libellé",
+    "subcategory",
+    "description",
+    "beschreibung",
+];
+/// Names of columns with weights.
+const WEIGHTS: [&str; 5] = ["weight", "gewicht", "gewichtung", "poids", "peso"];
+/// Names of columns with headings.
+const GROUPS: [&str; 23] = [
+    "function",
+    "stream",
+    "dimension",
+    "domain",
+    "pillar",
+    "theme",
+    "family",
+    "category",
+    "chapter",
+    "section",
+    "area",
+    "practice area",
+    "topic",
+    "group",
+    "objective",
+    "bereich",
+    "kategorie",
+    "kapitel",
+    "abschnitt",
+    "thema",
+    "domäne",
+    "gruppe",
+    "domaine",
+];
+/// Names of columns with tags.
+const TAGS: [&str; 4] = ["tags", "labels", "baseline", "groups"];
+/// First words of rows with totals.
+const TOTALS: [&str; 16] = [
+    "total",
+    "totals",
+    "grand total",
+    "subtotal",
+    "sub total",
+    "sum",
+    "average",
+    "mean",
+    "summe",
+    "gesamt",
+    "gesamtsumme",
+    "zwischensumme",
+    "insgesamt",
+    "durchschnitt",
+    "mittelwert",
+    "somme",
+];
+/// Last words in the names of columns with numbers or codes, such as “Section #”.
+const NUMBERS: [&str; 9] = ["id", "#", "no", "nr", "number", "ref", "code", "identifier", "nummer"];
+/// Words in the names of columns with data about a question instead of the question itself.
+const DATA_WORDS: [&str; 30] = [
+    "answer",
+    "answers",
+    "response",
+    "antwort",
+    "comment",
+    "comments",
+    "kommentar",
+    "bemerkung",
+    "note",
+    "notes",
+    "evidence",
+    "nachweis",
+    "owner",
+    "status",
+    "date",
+    "datum",
+    "type",
+    "typ",
+    "source",
+    "quelle",
+    "mapping",
+    "example",
+    "category",
+    "level",
+    "reference",
+    "references",
+    "version",
+    "score",
+    "count",
+    "profile",
+];
+
+/// Texts of cells that are only a tick mark.
+const TICKS: [&str; 11] = ["x", "✓", "✔", "✗", "•", "●", "o", "y", "yes", "j", "ja"];
+
+fn split_words(name: &str) -> Vec<String> {
+    plain_header(name).split(' ').map(str::to_owned).collect()
+}
+
+/// Returns whether the name of a column suggests questions, not their numbers or other data about them.
+fn is_question_header(name: &str) -> bool {
+    let words = split_words(name);
+    let is_number = words.last().is_some_and(|it| NUMBERS.contains(&it.as_str()));
+    let is_data = words.iter().any(|it| DATA_WORDS.contains(&it.as_str()));
+    words.iter().any(|it| QUESTION_WORDS.contains(&it.as_str())) && !is_number && !is_data
+}
+
+/// Returns whether a row names the columns of a list. That takes two known names; one is enough if it is the only cell
+/// or suggests questions.
+pub(super) fn is_header(cells: &[String]) -> bool {
+    let names: Vec<String> =
+        cells.iter().map(|it| plain_header(it)).filter(|it| !it.is_empty()).collect();
+    let is_known = |name: &&String| {
+        let name = name.as_str();
+        let has_role = ROLE_NAMES.iter().any(|(_, names)| names.contains(&name));
+        has_role || GROUPS.contains(&name) || TAGS.contains(&name) || is_question_header(name)
+    };
+    let known = names.iter().filter(is_known).count();
+    known >= 2
+        || (known == 1 && (names.len() == 1 || names.iter().any(|it| is_question_header(it))))
+}
+
+/// Returns whether a row begins with a word for totals.
+pub(crate) fn begins_with_total(row: &TableRow) -> bool {
+    let first = row.filled_cells().next().map_or_else(String::new, |(_, it)| plain_header(it));
+    TOTALS.contains(&first.trim_end_matches(':'))
+}
+
+/// Returns a score for how much a table looks like a list of questions. The table with the highest score is used.
+pub(super) fn list_score(table: &SourceTable) -> u32 {
+    let has = |names: &[&str]| u32::from(table.find_column(names).is_some());
+    let has_questions = table
+        .header
+        .iter()
+        .any(|it| is_question_header(it) || QUESTIONS.contains(&plain_header(it).as_str()));
+    u32::from(!table.hidden) * 16
+        + u32::from(has_questions) * 8
+        + has(&["assessable"]) * 8
+        + has(&TEXTS) * 2
+        + has(&["description", "guidance", "weight", "domain", "category"])
+        + u32::from(is_header(&table.header))
+}
+
+/// Guesses the role of each column. [`ColumnRole::Keep`] means “no role yet”, and remains if none is found.
+pub(super) fn guess_roles(table: &SourceTable) -> Vec<ColumnRole> {
+    let mut roles = vec![ColumnRole::Keep; table.header.len()];
+    for (role, names) in ROLE_NAMES {
+        if role == ColumnRole::Text && roles.contains(&ColumnRole::Text) {
+            continue;
+        }
+        let found = names.iter().filter_map(|it| table.find_column(&[it]));
+        for column in found.filter(|it| matches_role(table, *it, role)) {
+            if assign_role(&mut roles, column, role) {
+                break;
+            }
+        }
+        if names == QUESTIONS && !roles.contains(&ColumnRole::Text) {
+            let column = table.header.iter().position(|it| is_question_header(it));
+            column.map(|it| assign_role(&mut roles, it, ColumnRole::Text));
+        }
+    }
+    for column in find_level_columns(table, &roles) {
+        assign_role(&mut roles, column, ColumnRole::LevelText);
+    }
+    guess_by_content(table, &mut roles);
+    for (column, name) in table.header.iter().enumerate() {
+        let name = plain_header(name);
+        if name.is_empty() {
+            assign_role(&mut roles, column, ColumnRole::Ignore);
+        } else if GROUPS.contains(&name.as_str()) || is_group_number(table, &name) {
+            assign_role(&mut roles, column, ColumnRole::Group);
+        } else if TAGS.contains(&name.as_str()) {
+            assign_role(&mut roles, column, ColumnRole::Tags);
+        }
+    }
+    roles
+}
+
+/// Returns the columns that each describe a level of the scale. Their headings have a level number, such as “Level 1”.
+///
+/// Returns none if there is only one such column, if the cells are only ticks, or if headings of columns with other
+/// roles have numbers too, as in “1. Question”.
+fn find_level_columns(table: &SourceTable, roles: &[ColumnRole]) -> Vec<usize> {
+    let has_number =
+        |it: &usize| table.header.get(*it).is_some_and(|it| LevelHeading::parse(it).is_some());
+    let (without_role, with_role): (Vec<usize>, Vec<usize>) =
+        (0..roles.len()).partition(|it| roles.get(*it) == Some(&ColumnRole::Keep));
+    let is_described =
+        |it: &usize| !all_cells(table, *it, |it| cell_values::parse_number(it).is_ok());
+    let levels: Vec<usize> =
+        without_role.into_iter().filter(has_number).filter(is_described).collect();
+    let cells = table.rows.iter().flat_map(|row| levels.iter().map(|it| row.cell(*it).trim()));
+    let mut filled = cells.filter(|it| !it.is_empty()).peekable();
+    let is_ticked =
+        filled.peek().is_some() && filled.all(|it| TICKS.contains(&it.to_lowercase().as_str()));
+    if levels.len() < 2 || is_ticked || with_role.iter().any(has_number) {
+        Vec::new()
+    } else {
+        levels
+    }
+}
+
+/// Sets the role of a column if it has none yet, which is [`ColumnRole::Keep`]. Returns whether it was set.
+fn assign_role(roles: &mut [ColumnRole], column: usize, role: ColumnRole) -> bool {
+    let current = roles.get_mut(column).filter(|it| **it == ColumnRole::Keep);
+    current.map(|it| *it = role).is_some()
+}
+
+/// Returns whether the cells of a column fit the role that its name suggests.
+fn matches_role(table: &SourceTable, column: usize, role: ColumnRole) -> bool {
+    match role {
+        // A column called id is used as such. Duplicates are then reported with their line.
+        ColumnRole::Id => is_unique(table, column) || is_named_id(table, column),
+        ColumnRole::Level | ColumnRole::Depth => {
+            all_cells(table, column, |it| it.parse::<u32>().is_ok())
+        }
+        // An invalid weight is reported with its line.
+        ColumnRole::Weight => all_cells(table, column, |_| true),
+        ColumnRole::Points | ColumnRole::PointsPartial => all_cells(table, column, |it| {
+            cell_values::parse_number(it).is_ok_and(|it| !it.is_negative())
+        }),
+        ColumnRole::Text => !all_cells(table, column, looks_like_id),
+        ColumnRole::Parent
+        | ColumnRole::Group
+        | ColumnRole::Guidance
+        | ColumnRole::LevelText
+        | ColumnRole::Tags
+        | ColumnRole::Assessable
+        | ColumnRole::Keep
+        | ColumnRole::Ignore => true,
+    }
+}
+
+/// Finds the columns with ids and questions by their content if no name suggests them.
+fn guess_by_content(table: &SourceTable, roles: &mut [ColumnRole]) {
+    if !roles.contains(&ColumnRole::Id) {
+        let is_number =
+            |it: &String| split_words(it).last().is_some_and(|it| NUMBERS.contains(&it.as_str()));
+        let mut numbers = table.header.iter().enumerate().filter(|(_, name)| is_number(name));
+        let found =
+            numbers.find(|(column, _)| identifies_most(table, *column)).map(|(column, _)| column);
+        let has_codes = |it: &usize| {
+            let is_key = |it: &str| looks_like_id(it) && it.contains(char::is_alphabetic);
+            is_unique(table, *it) && all_cells(table, *it, is_key)
+        };
+        let found = found.or_else(|| (0..roles.len()).find(has_codes));
+        found.map(|it| assign_role(roles, it, ColumnRole::Id));
+    }
+    if !roles.contains(&ColumnRole::Text) {
+        let is_free = |it: &usize| roles.get(*it) == Some(&ColumnRole::Keep);
+        let found = (0..roles.len()).filter(is_free).find(|it| has_sentences(table, *it));
+        found.map(|it| assign_role(roles, it, ColumnRole::Text));
+    }
+}
+
+/// Returns whether a column contains numbers of groups (“Section #”) and no other column contains their names.
+fn is_group_number(table: &SourceTable, name: &str) -> bool {
+    let Some((group, number)) = name.rsplit_once(' ') else { return false };
+    GROUPS.contains(&group) && NUMBERS.contains(&number) && table.find_column(&[group]).is_none()
+}
+
+/// Returns whether a column is called “id” and is filled in every row except headings.
+fn is_named_id(table: &SourceTable, column: usize) -> bool {
+    let name = table.header.get(column).map(|it| plain_header(it)).unwrap_or_default();
+    ["id", "identifier", "urn"].contains(&name.as_str())
+        && full_rows(table).all(|it| !it.cell(column).trim().is_empty())
+}
+
+/// Returns the rows with more than one filled cell, or all rows if the table has only one column.
+fn full_rows(table: &SourceTable) -> impl Iterator<Item = &TableRow> {
+    table.rows.iter().filter(|it| it.single_cell().is_none() || table.header.len() < 2)
+}
+
+fn is_unique(table: &SourceTable, column: usize) -> bool {
+    let mut seen = BTreeSet::new();
+    full_rows(table).map(|it| it.cell(column).trim()).all(|it| !it.is_empty() && seen.insert(it))
+}
+
+/// Returns whether a column has a unique value for at least half of the rows.
+fn identifies_most(table: &SourceTable, column: usize) -> bool {
+    let mut seen = BTreeSet::new();
+    let mut filled = table.rows.iter().map(|it| it.cell(column).trim()).filter(|it| !it.is_empty());
+    filled.all(|it| seen.insert(it)) && seen.len().saturating_mul(2) >= table.rows.len()
+}
+
+/// Returns whether a column has filled cells and all of them fulfil `condition`.
+fn all_cells(table: &SourceTable, column: usize, condition: impl Fn(&str) -> bool) -> bool {
+    let mut filled =
+        table.rows.iter().map(|it| it.cell(column).trim()).filter(|it| !it.is_empty()).peekable();
+    filled.peek().is_some() && filled.all(condition)
+}
+
+/// Returns whether a text has a digit and no spaces, like `7` or `A.5.1`.
+pub(super) fn looks_like_id(text: &str) -> bool {
+    !text.contains(char::is_whitespace) && text.contains(|it: char| it.is_ascii_digit())
+}
+
+/// Returns whether a column contains sentences: at least half of its cells are filled, with three words on average.
+fn has_sentences(table: &SourceTable, column: usize) -> bool {
+    let name = table.header.get(column).map(|it| split_words(it)).unwrap_or_default();
+    if name.iter().any(|it| DATA_WORDS.contains(&it.as_str())) {
+        return false;
+    }
+    let cells = table.rows.iter().map(|it| it.cell(column).trim()).filter(|it| !it.is_empty());
+    let counts: Vec<usize> = cells.map(|it| it.split_whitespace().count()).collect();
+    let total: usize = counts.iter().sum();
+    counts.len().saturating_mul(2) >= table.rows.len() && total >= counts.len().saturating_mul(3)
+}

@@ -1,0 +1,93 @@
+//! Parsing of imported files to trees of values with line numbers.
+
+use muster_model::framework::parse::{
+    json,
+    tree::{LocatedValue, TreeLimits},
+    yaml,
+};
+
+use super::{
+    ImportError, ImportFault, ImportHint, ImportProblem, MAX_BYTES, MAX_FILES, SkippedItem,
+    SourceFile, workbook,
+};
+
+/// A file of a folder with its parsed content.
+pub(super) struct ParsedFile<'a> {
+    pub(super) file: SourceFile<'a>,
+    pub(super) tree: LocatedValue,
+}
+
+/// Limits of a tree in an imported file.
+const LIMITS: TreeLimits = TreeLimits {
+    values: 1_000_000,
+    text: MAX_BYTES,
+    hint: "one million values and 32 MiB of text are the limit; take a smaller part of the source",
+};
+
+/// Checks the number and size of files before they are parsed.
+pub(super) fn check_sizes(files: &[SourceFile<'_>]) -> Result<(), ImportError> {
+    let Some(first) = files.first() else {
+        return Err(ImportError::Unknown(ImportProblem::new(
+            "",
+            None,
+            ImportFault::NoFile,
+            ImportHint::ChooseFrameworkFolder,
+        )));
+    };
+    let total: usize = files.iter().map(|it| it.bytes.len()).sum();
+    if total > MAX_BYTES {
+        let (what, hint) = (ImportFault::TooManyBytes(total >> 20), ImportHint::StayBelowSizeLimit);
+        return Err(ImportError::TooLarge(ImportProblem::new(first.path, None, what, hint)));
+    }
+    if files.len() > MAX_FILES {
+        let (what, hint) = (ImportFault::TooManyFiles(files.len()), ImportHint::StayBelowFileLimit);
+        return Err(ImportError::TooLarge(ImportProblem::new("", None, what, hint)));
+    }
+    Ok(())
+}
+
+/// Decodes a file as UTF-8.
+pub(super) fn read_text<'a>(file: &SourceFile<'a>) -> Result<&'a str, ImportError> {
+    let broken = |line, what: ImportFault, hint: ImportHint| {
+        Err(ImportError::Broken(ImportProblem::new(file.path, line, what, hint)))
+    };
+    let bytes = file.bytes;
+    if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
+        return broken(Some(1), ImportFault::Utf16, ImportHint::SaveItAsUtf8);
+    }
+    let bytes = bytes.strip_prefix(&[0xef, 0xbb, 0xbf]).unwrap_or(bytes);
+    match std::str::from_utf8(bytes) {
+        Ok(text) if text.trim().is_empty() => {
+            broken(None, ImportFault::Empty, ImportHint::ChooseAnotherFile)
+        }
+        Ok(text) => Ok(text),
+        Err(_) if let Some(err) = workbook::damaged_workbook(file) => Err(err),
+        Err(err) => {
+            let before = bytes.get(..err.valid_up_to()).unwrap_or_default();
+            let line = u32::try_from(before.split(|it| *it == b'\n').count()).ok();
+            broken(line, ImportFault::NotUtf8, ImportHint::SaveFileAsUtf8)
+        }
+    }
+}
+
+/// Reads JSON.
+pub(super) fn read_json(file: &SourceFile<'_>) -> Result<LocatedValue, ImportError> {
+    let read = json::parse_within(read_text(file)?, LIMITS);
+    read.map_err(|it| ImportError::Broken(ImportProblem::from_pack_problem(file.path, it)))
+}
+
+/// Reads YAML. Repeated keys are added to `notes`.
+pub(super) fn read_yaml(
+    file: &SourceFile<'_>,
+    notes: &mut Vec<SkippedItem>,
+) -> Result<LocatedValue, ImportError> {
+    let read = yaml::parse_lenient(read_text(file)?, LIMITS);
+    let (tree, repeated) =
+        read.map_err(|it| ImportError::Broken(ImportProblem::from_pack_problem(file.path, it)))?;
+    for (line, key) in repeated {
+        let key: String = key.chars().filter(|it| !it.is_control()).take(60).collect();
+        let what = format!("the key “{key}” stands twice in the same table; the last one counts");
+        notes.push(SkippedItem { place: format!("{}: line {line}", file.path), what });
+    }
+    Ok(tree)
+}

@@ -1,0 +1,239 @@
+//! Tests of reading workbooks: sound, damaged and malicious ones.
+
+use std::{
+    fmt::Write as _,
+    io::{Cursor, Write as _},
+};
+
+use zip::{ZipWriter, write::SimpleFileOptions};
+
+use crate::{ImportError, ImportOptions, SourceFile, export, import_framework, sheet, workbook};
+
+/// Writes a ZIP archive with these files.
+fn zip_files(parts: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut out = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, bytes) in parts {
+        out.start_file(*name, SimpleFileOptions::default()).unwrap();
+        out.write_all(bytes).unwrap();
+    }
+    out.finish().unwrap().into_inner()
+}
+
+/// Imports a workbook and returns the error.
+fn import_error(bytes: &[u8]) -> ImportError {
+    import_framework(&[SourceFile { path: "book.xlsx", bytes }], &ImportOptions::default())
+        .unwrap_err()
+}
+
+/// Exports a shipped framework as a workbook.
+fn exported_workbook() -> Vec<u8> {
+    let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
+    export::export_xlsx(&framework).unwrap()
+}
+
+#[test]
+fn a_workbook_that_unpacks_to_a_huge_size_is_refused() {
+    let small_archive = zip_files(&[("xl/workbook.xml", &vec![b' '; 4 << 20])]);
+    let mut bomb = ZipWriter::new(Cursor::new(Vec::new()));
+    for copy in 0..9 {
+        let mut archive = zip::ZipArchive::new(Cursor::new(&small_archive)).unwrap();
+        let part = archive.by_index_raw(0).unwrap();
+        bomb.raw_copy_file_rename(part, format!("part{copy}.xml")).unwrap();
+    }
+    let bytes = bomb.finish().unwrap().into_inner();
+    assert!(bytes.len() < 1 << 20);
+    assert!(matches!(import_error(&bytes), ImportError::TooLarge(_)));
+}
+
+#[test]
+fn a_workbook_that_claims_more_texts_than_it_holds_is_refused() {
+    for count in ["99999999999999", "99999999999999999999999999"] {
+        let text = format!("<sst xmlns=\"x\" uniqueCount=\"{count}\"><si><t>a</t></si></sst>");
+        let bytes = zip_files(&[("xl/SharedStrings.xml", text.as_bytes())]);
+        assert!(matches!(import_error(&bytes), ImportError::TooLarge(_)), "{count}");
+    }
+}
+
+#[test]
+fn a_single_distant_cell_takes_little_memory() {
+    let rows =
+        [vec!["id".to_owned(), "question".to_owned()], vec!["a".to_owned(), "Locked?".to_owned()]];
+    let bytes = workbook::write_workbook(&[("list".to_owned(), rows.to_vec())]).unwrap();
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let mut parts = Vec::new();
+    for index in 0..archive.len() {
+        let mut part = archive.by_index(index).unwrap();
+        let mut text = String::new();
+        std::io::Read::read_to_string(&mut part, &mut text).unwrap();
+        let far = "<row r=\"1048576\"><c r=\"XFD1048576\" t=\"inlineStr\"><is><t>far</t></is></c></row></sheetData>";
+        parts.push((part.name().unwrap().into_owned(), text.replace("</sheetData>", far)));
+    }
+    let parts: Vec<(&str, &[u8])> =
+        parts.iter().map(|it| (it.0.as_str(), it.1.as_bytes())).collect();
+    let bytes = zip_files(&parts);
+    let found = import_framework(
+        &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+        &ImportOptions::default(),
+    )
+    .unwrap();
+    assert_eq!(found.counts.assessable, 1);
+}
+
+#[test]
+fn a_damaged_workbook_is_one_error() {
+    let book = exported_workbook();
+    for end in (0..book.len()).step_by(book.len() / 40) {
+        if let Some(cut) = book.get(..end) {
+            import_framework(
+                &[SourceFile { path: "book.xlsx", bytes: cut }],
+                &ImportOptions::default(),
+            )
+            .unwrap_err();
+        }
+    }
+    // A workbook is recognized by its first bytes, or else by its file name.
+    let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
+    let error_text = |path: &str, bytes: &[u8]| {
+        let found = import_framework(&[SourceFile { path, bytes }], &ImportOptions::default());
+        found.unwrap_err().main_problem().what.to_string()
+    };
+    let mut garbled = book.clone();
+    garbled[2] = 0;
+    let mut headless = book.clone();
+    headless[..4].copy_from_slice(&[0xfe, 0xed, 0, 0]);
+    for (path, bytes) in [
+        ("book.xlsx", &book[..100]),
+        ("book", &book[..100]),
+        ("book", &garbled),
+        ("book.xlsx", &headless),
+        ("empty.xlsx", &b"PK\x05\x06\xff"[..]),
+    ] {
+        let text = error_text(path, bytes);
+        assert!(text.starts_with("this spreadsheet is damaged"), "{text}");
+    }
+    for bytes in [&book[..100], &garbled] {
+        let problems = sheet::read_answers(bytes, &framework).unwrap_err();
+        assert!(problems[0].text.starts_with("this spreadsheet is damaged"), "{problems:?}");
+    }
+    for position in (0..book.len()).step_by(book.len() / 60) {
+        let mut bytes = book.clone();
+        bytes[position] ^= 0x55;
+        // The result may differ, but nothing panics.
+        drop(import_framework(
+            &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+            &ImportOptions::default(),
+        ));
+    }
+}
+
+#[test]
+fn answers_in_a_workbook_are_read_with_dates_and_line_numbers() {
+    let framework = muster_model::framework::shipped_frameworks().into_iter().next().unwrap();
+    let question = framework.questions().into_iter().find(|it| it.scale.is_some()).unwrap();
+    let level = framework.scale_of(question).unwrap().options[1].id.to_string();
+    let row = |cells: &[&str]| cells.iter().map(|it| (*it).to_owned()).collect::<Vec<String>>();
+    let sheet = |level: &str| {
+        let rows = vec![
+            row(&["question", "level", "basis", "date", "note"]),
+            row(&[]),
+            row(&[question.id.as_str(), level, "tested", "2026-01-05", "seen"]),
+        ];
+        let other = vec![row(&["remark"]), row(&["not this one"])];
+        workbook::write_workbook(&[("about".to_owned(), other), ("answers".to_owned(), rows)])
+            .unwrap()
+    };
+    let read = sheet::read_answers(&sheet(&level), &framework).unwrap();
+    assert_eq!(read.entries.len(), 1);
+    assert_eq!(read.entries[0].1.note.as_deref(), Some("seen"));
+    let problems = sheet::read_answers(&sheet("nowhere"), &framework).unwrap_err();
+    assert_eq!((problems[0].line, problems[0].column.as_str()), (3, "level"));
+    assert!(sheet::read_answers(&exported_workbook(), &framework).is_err());
+}
+
+fn rows(rows: &[&[&str]]) -> Vec<Vec<String>> {
+    rows.iter().map(|it| it.iter().map(|it| (*it).to_owned()).collect()).collect()
+}
+
+/// Writes a workbook with one sheet, and replaces texts in its XML.
+fn altered_workbook(rows: Vec<Vec<String>>, changes: &[(&str, &str)]) -> Vec<u8> {
+    let bytes = workbook::write_workbook(&[("list".to_owned(), rows)]).unwrap();
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let mut parts = Vec::new();
+    for index in 0..archive.len() {
+        let mut part = archive.by_index(index).unwrap();
+        let mut text = String::new();
+        std::io::Read::read_to_string(&mut part, &mut text).unwrap();
+        for (from, to) in changes {
+            text = text.replace(from, to);
+        }
+        parts.push((part.name().unwrap().into_owned(), text));
+    }
+    let parts: Vec<(&str, &[u8])> =
+        parts.iter().map(|it| (it.0.as_str(), it.1.as_bytes())).collect();
+    zip_files(&parts)
+}
+
+#[test]
+fn the_questionnaire_is_read_and_not_the_longer_list_of_choices() {
+    let countries: Vec<Vec<String>> =
+        (0..40).map(|it| vec![format!("C{it}"), format!("Country {it}")]).collect();
+    let lookups = [rows(&[&["Code", "Name"]]), countries].concat();
+    let questions = rows(&[&["ID", "Question"], &["a", "Locked?"], &["b", "Lit?"]]);
+    let more_questions = rows(&[&["ID", "Question"], &["c", "Dry?"]]);
+    let sheets = [("Yard", questions), ("Lookups", lookups), ("Quay", more_questions)];
+    let bytes =
+        workbook::write_workbook(&sheets.map(|(name, rows)| (name.to_owned(), rows))).unwrap();
+    let file = SourceFile { path: "book.xlsx", bytes: &bytes };
+    let found = import_framework(&[file], &ImportOptions::default()).unwrap();
+    assert_eq!((found.counts.assessable, found.counts.kinds["sheet"]), (3, 2));
+    let notes: Vec<String> = found.skipped.iter().map(ToString::to_string).collect();
+    assert!(notes.iter().any(|it| it.contains("not read: “Lookups”")), "{notes:?}");
+    let sheet = Some("Lookups".to_owned());
+    let found =
+        import_framework(&[file], &ImportOptions { sheet, ..ImportOptions::default() }).unwrap();
+    assert_eq!(found.counts.assessable, 40);
+}
+
+#[test]
+fn merged_headings_apply_to_all_rows_and_missing_values_are_errors() {
+    let list =
+        rows(&[&["Domain", "ID", "Question"], &["Yard", "a", "Locked?"], &["", "b", "Lit?"]]);
+    let merged = "</sheetData><mergeCells count=\"1\"><mergeCell ref=\"A2:A3\"/></mergeCells>";
+    let bytes = altered_workbook(list.clone(), &[("</sheetData>", merged)]);
+    let found = import_framework(
+        &[SourceFile { path: "book.xlsx", bytes: &bytes }],
+        &ImportOptions::default(),
+    )
+    .unwrap();
+    assert_eq!((found.counts.assessable, found.counts.nodes), (2, 3));
+
+    let formula = "<row r=\"4\"><c r=\"C4\"><f>C3</f><v></v></c></row></sheetData>";
+    let error = "<row r=\"4\"><c r=\"C4\" t=\"e\"><v>#REF!</v></c></row></sheetData>";
+    for (row, expected) in
+        [(formula, "C4 has a formula without a value"), (error, "C4 shows the error #REF!")]
+    {
+        let err =
+            import_error(&altered_workbook(list.clone(), &[("</sheetData>", row)])).to_string();
+        assert!(err.contains("line 4") && err.contains(expected), "{err}");
+    }
+}
+
+#[test]
+fn impossible_cell_references_and_too_many_empty_cells_are_refused() {
+    let list = rows(&[&["id", "question"], &["a", "Locked?"]]);
+    for (from, to) in [
+        ("r=\"A2\"", "r=\"A9999999999\""),
+        ("r=\"A2\"", "r=\"ABCDEFGHIJ2\""),
+        ("<row r=\"2\"", "<row r=\"99999999999\""),
+        ("<dimension ref=\"A1:B2\"", "<dimension ref=\"B2:A1\""),
+    ] {
+        let err = import_error(&altered_workbook(list.clone(), &[(from, to)]));
+        assert!(err.to_string().contains("damaged"), "{to}: {err}");
+    }
+    let mut far = String::new();
+    for row in 3..6000 {
+        write!(far, "<row r=\"{row}\"><c r=\"BXX{row}\"><v>1</v></c></row>").unwrap();
+    }
+    let err = import_error(&altered_workbook(list, &[("</sheetData>", &(far + "</sheetData>"))]));
+    assert!(matches!(err, ImportError::TooLarge(_)), "{err}");
+}

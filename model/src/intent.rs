@@ -1,0 +1,96 @@
+//! Intents: the use cases that change a workspace, one in each file below.
+//!
+//! An intent holds what the user asked for. [`Intent::plan`] turns it into the edits to write, with cautions that the
+//! user has to accept, or into a [`Refusal`]. Defaults are here too, as `suggested` constructors. The window and the
+//! command line only build intents and show the outcome, so they can't behave differently.
+//!
+//! Each intent checks the user's rights first, then the input, and then collects cautions.
+//!
+//! **Invariant:** planning is pure and cheap, so the window can plan in every frame. The snapshot may be out of date by
+//! the time that a plan is written; the replica and the fold check each edit again.
+
+mod caution;
+mod set_due;
+
+// Assessments and reviews.
+
+// Answers and agreed answers.
+
+// Members, devices and invitations.
+
+// Targets, actions and exercises.
+
+#[cfg(test)]
+mod tests;
+
+pub use self::{caution::Caution, set_due::SetDue};
+use crate::{
+    edit::Edit,
+    refusal::Refusal,
+    time::{Date, Timestamp},
+    workspace::Workspace,
+};
+
+/// Everything that an intent is judged by.
+#[derive(Debug, Clone, Copy)]
+pub struct IntentContext<'a> {
+    /// The snapshot that the user sees.
+    pub workspace: &'a Workspace,
+    /// Current time by this device's clock.
+    pub now: Timestamp,
+    /// Current day in the user's time zone, which may differ from the day of `now` in UTC.
+    pub today: Date,
+}
+
+/// A use case that changes a workspace.
+pub trait Intent {
+    /// Returns the edits that carry out the intent, or the reason why it can't be done.
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal>;
+}
+
+/// Edits that are written in one transaction, and the cautions that the user has to accept first.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct EditPlan {
+    edits: Vec<Edit>,
+    cautions: Vec<Caution>,
+}
+
+impl EditPlan {
+    /// Creates a plan. It has a caution if an edit can't be undone and the clock is far from the records.
+    pub(crate) fn new(context: &IntentContext<'_>, edits: Vec<Edit>) -> Self {
+        let doubt =
+            edits.iter().find_map(|it| context.workspace.clock_doubt_before(it, context.now));
+        Self { edits, cautions: doubt.map(Caution::Clock).into_iter().collect() }
+    }
+
+    /// Creates a plan that no intent has checked. It is for undo, which restores earlier values, and for tests.
+    pub fn unchecked(edits: Vec<Edit>) -> Self {
+        Self { edits, cautions: Vec::new() }
+    }
+
+    /// Adds cautions, the most important first.
+    pub(crate) fn with_cautions(mut self, cautions: impl IntoIterator<Item = Caution>) -> Self {
+        self.cautions.extend(cautions);
+        self
+    }
+
+    /// Returns the edits in the order in which they are written.
+    pub fn edits(&self) -> &[Edit] {
+        &self.edits
+    }
+
+    /// Returns the edits, to write them.
+    pub fn into_edits(self) -> Vec<Edit> {
+        self.edits
+    }
+
+    /// Returns the consequences that the user has to accept before the plan is written.
+    pub fn cautions(&self) -> &[Caution] {
+        &self.cautions
+    }
+
+    /// Returns whether there is nothing to change.
+    pub fn is_empty(&self) -> bool {
+        self.edits.is_empty()
+    }
+}

@@ -1,0 +1,139 @@
+//! A snapshot that the tests of intents and rights shape as they need it.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::{Arc, LazyLock},
+};
+
+use super::{EditPlan, Intent, IntentContext};
+use crate::{
+    control::op::{DeviceCard, Role, Secrecy},
+    derived::DerivedValue,
+    framework::shipped_framework,
+    ids::{AssessmentId, DeviceId, MemberId, ReviewId, WorkspaceId},
+    refusal::Refusal,
+    setting::ReviewSettings,
+    time::{Date, Timestamp},
+    workspace::{Assessment, BoardView, Member, Review, ReviewState, Workspace},
+};
+
+/// 2026-11-21 09:00 UTC.
+pub(crate) const NOW: Timestamp = Timestamp(1_795_251_600_000);
+pub(crate) static TODAY: LazyLock<Date> = LazyLock::new(|| NOW.date());
+pub(crate) const ASSESSMENT: AssessmentId = AssessmentId::from_bytes([7; 16]);
+pub(crate) const REVIEW: ReviewId = ReviewId::from_bytes([3; 16]);
+
+/// Returns the member who joined at `position`; 0 is the user.
+pub(crate) fn member(position: u8) -> MemberId {
+    MemberId::of_first_device(DeviceId::from_bytes([position; 32]))
+}
+
+pub(crate) struct TestWorkspace(pub(crate) Workspace);
+
+impl TestWorkspace {
+    /// Creates a workspace whose only member is the user, Mara, with `role`.
+    pub(crate) fn new(role: Role) -> Self {
+        let workspace = Workspace {
+            id: WorkspaceId::from_bytes([1; 32]),
+            name: "Northwind".to_owned(),
+            me: Some(member(0)),
+            device: DeviceId::from_bytes([0; 32]),
+            device_exit: None,
+            members: BTreeMap::new(),
+            events: Vec::new(),
+            marks: BTreeMap::new(),
+            waiting_recoveries: Vec::new(),
+            names_over_time: BTreeMap::new(),
+            invites: BTreeMap::new(),
+            requests: BTreeMap::new(),
+            frameworks: BTreeMap::new(),
+            assessments: BTreeMap::new(),
+            destroyed: BTreeMap::new(),
+            settings: BTreeMap::new(),
+            plans: BTreeMap::new(),
+            reviews: BTreeMap::new(),
+            removed_reviews: BTreeMap::new(),
+            own_sealed_answers: BTreeMap::new(),
+            answers_only_on_old_device: BTreeMap::new(),
+            sign_offs: BTreeMap::new(),
+            warnings: Vec::new(),
+            expired: Vec::new(),
+        };
+        Self(workspace).with_member("Mara", role)
+    }
+
+    /// Adds a member with one device.
+    pub(crate) fn with_member(mut self, name: &str, role: Role) -> Self {
+        let seniority = self.0.members.len();
+        let device = DeviceId::from_bytes([u8::try_from(seniority).unwrap(); 32]);
+        let card = DeviceCard {
+            device,
+            recipient: String::new(),
+            endpoint: *device.as_bytes(),
+            name: "Laptop".to_owned(),
+            recorder: None,
+        };
+        let id = MemberId::of_first_device(device);
+        let member = Member {
+            id,
+            name: name.to_owned(),
+            role,
+            devices: vec![card],
+            guest: false,
+            joined: NOW,
+            demoted: None,
+            seniority,
+            teams: Vec::new(),
+            removed: None,
+        };
+        self.0.members.insert(id, member);
+        self
+    }
+
+    /// Adds [`ASSESSMENT`] with the default framework, and [`REVIEW`] without lanes, assignments or a result.
+    pub(crate) fn with_review(mut self, secrecy: Secrecy, state: ReviewState) -> Self {
+        let framework = shipped_framework("five-dimensions").unwrap();
+        let assessment = Assessment {
+            id: ASSESSMENT,
+            framework: framework.hash(),
+            title: "Security programme".to_owned(),
+            scope: String::new(),
+            created: NOW,
+        };
+        self.0.frameworks.insert(framework.hash(), framework);
+        self.0.assessments.insert(ASSESSMENT, assessment);
+        let review = Review {
+            id: REVIEW,
+            assessment: ASSESSMENT,
+            title: "2026 H2".to_owned(),
+            secrecy,
+            state,
+            due: None,
+            opened: NOW,
+            revealed: (state == ReviewState::Revealed).then_some(NOW),
+            ordinal: 0,
+            as_of: *TODAY,
+            assignments: BTreeMap::new(),
+            settings: ReviewSettings::default(),
+            sealed: false,
+            inputs_hash: String::new(),
+            fingerprint: String::new(),
+            lanes: BTreeMap::new(),
+            late_submissions: BTreeSet::new(),
+            opened_early: BTreeSet::new(),
+            withdrawn_on: BTreeSet::new(),
+            amendments: Vec::new(),
+            fixed_names: None,
+            board: BoardView::default(),
+            result: None,
+            inputs: None,
+            disagreements: DerivedValue::default(),
+        };
+        self.0.reviews.insert(REVIEW, Arc::new(review));
+        self
+    }
+
+    pub(crate) fn plan(&self, intent: &dyn Intent) -> Result<EditPlan, Refusal> {
+        intent.plan(&IntentContext { workspace: &self.0, now: NOW, today: *TODAY })
+    }
+}

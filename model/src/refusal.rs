@@ -1,0 +1,187 @@
+//! Reasons why a requested change is refused.
+//!
+//! The reason is data. Its sentence is in `assets/words`, and `muster_view` writes it.
+
+use crate::{
+    control::fold::RejectReason,
+    document::InvalidEdit,
+    framework::{answer_check::AnswerError, settings::SettingError},
+    ids::NodeId,
+    plan::PlanError,
+    rights::Permission,
+    workspace::warning::EnvelopeFlaw,
+};
+
+/// Longest name, in characters.
+pub const LONGEST_NAME: usize = 200;
+
+/// Reason why nothing was written. It is the reason of a disabled button in the window, and exit code 1 of a command.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Refusal {
+    /// The operation would have no effect in the control history.
+    Void(RejectReason),
+    NoReview,
+    NoReviewInAssessment,
+    NoAssessment,
+    ReviewClosed,
+    /// Settings that affect the result, such as the baseline or counted numbers, can't change in a closed review.
+    ClosedToSettings,
+    NotRevealed,
+    Observer,
+    StrictHasNoGuests,
+    NotAGuest {
+        name: String,
+    },
+    /// A guest can't have a higher role: the facilitator who records for them holds their signing keys, and would gain
+    /// it too.
+    GuestRole,
+    NotAdmitted,
+    MemberRemoved,
+    DeviceRevoked,
+    OnlyFacilitatorsAgree,
+    /// An agreed answer would give away the answers of a secret review.
+    AgreedBeforeReveal,
+    OnlyFacilitatorsPlan,
+    ActionOwnerUnknown,
+    AssignedStranger,
+    AssignedUnknown {
+        node: NodeId,
+    },
+    NoQuestion {
+        question: NodeId,
+    },
+    NothingToSubmit,
+    /// The member has no answers in a review that is neither signed nor closed.
+    NothingToExclude,
+    PackNotHere,
+    BadPack {
+        problems: usize,
+        first: String,
+    },
+    /// The target of a migration isn't a version of the assessment's framework.
+    OtherFramework,
+    NothingToSign,
+    ResultMoved {
+        fingerprint: String,
+    },
+    NoKey,
+    LastOwner,
+    OtherCode,
+    CodeReplaced,
+    /// The recovery code was entered on a device that belongs to no member.
+    OtherDevice,
+    /// The device has no join request that waits for a decision.
+    NotWaiting,
+    FileUnnamed,
+    NoAnswerToProve,
+    HereAlready,
+    OnlyFacilitatorsSet,
+    SealedToSign,
+    NoUsableKey,
+    /// The device was admitted, but the connection ended before it had received everything.
+    JoinIncomplete,
+    MemberAlready,
+    /// This device was revoked, or its member was removed.
+    DeviceWasRemoved,
+    BadName {
+        what: NamedItem,
+        most: usize,
+    },
+    TooLong {
+        what: LimitedText,
+        most: usize,
+    },
+    /// The name is reserved: in commands, names such as `me` refer to the user.
+    OwnName {
+        name: String,
+    },
+    /// Another item of the same kind has the name.
+    NameTaken {
+        what: NamedItem,
+        name: String,
+    },
+    Answer(AnswerError),
+    Setting(SettingError),
+    Plan(PlanError),
+    InvalidEdit(InvalidEdit),
+    /// The envelope for the edit can't be made.
+    Envelope(EnvelopeFlaw),
+    /// The user's role doesn't allow this.
+    RoleTooLow(Permission),
+    // Assessments and reviews.
+
+    // Answers and agreed answers.
+
+    // Members, devices and invitations.
+
+    // Targets, actions and exercises.
+
+    // Refusals from elsewhere.
+    /// Message of another device or component, in English.
+    Words(String),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NamedItem {
+    Workspace,
+    Member,
+    Device,
+    Assessment,
+    Scope,
+    Review,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LimitedText {
+    Reason,
+    /// Statement of a member who disagrees with an agreed answer.
+    Dissent,
+    SignOffNote,
+    InvitationNote,
+    Team,
+}
+
+impl LimitedText {
+    /// Refuses `text` if it is longer than `most` characters.
+    pub fn check_length(self, text: &str, most: usize) -> Result<(), Refusal> {
+        let fits = text.chars().count() <= most;
+        if fits { Ok(()) } else { Err(Refusal::TooLong { what: self, most }) }
+    }
+}
+
+impl Refusal {
+    pub fn nameless_member() -> Self {
+        Self::BadName { what: NamedItem::Member, most: LONGEST_NAME }
+    }
+
+    /// Returns the refusal of a name that another item of the same kind has.
+    pub fn name_taken(what: NamedItem, name: &str) -> Self {
+        Self::NameTaken { what, name: name.trim().to_owned() }
+    }
+}
+
+/// Implements `From` for the reasons that a variant wraps.
+macro_rules! wrap_reasons {
+    ($($variant:ident($reason:ty)),+) => {$(
+        impl From<$reason> for Refusal {
+            fn from(reason: $reason) -> Self {
+                Self::$variant(reason)
+            }
+        }
+    )+};
+}
+
+wrap_reasons!(
+    Void(RejectReason),
+    Answer(AnswerError),
+    Setting(SettingError),
+    Plan(PlanError),
+    InvalidEdit(InvalidEdit),
+    Words(String)
+);
+
+impl From<&str> for Refusal {
+    fn from(words: &str) -> Self {
+        Self::Words(words.to_owned())
+    }
+}

@@ -1,0 +1,567 @@
+//! Attacks over real connections on this computer, by strangers, dishonest members and forged peers. The other devices
+//! keep working, show no false data, and warn where a user has to know.
+
+mod closed_reviews;
+mod insiders;
+mod mallory;
+
+use std::time::Duration;
+
+use muster_model::intent::EditPlan;
+use muster_model::{
+    answer::{Answer, AnswerValue},
+    control::op::{Role, Secrecy},
+    edit::Edit,
+    ids::{EnvelopeId, ReviewId, WorkspaceId},
+    workspace::{Workspace, warning::Warning},
+};
+use muster_sync::{
+    bundle,
+    engine::index::DevicePrefix,
+    envelope::SealedEnvelope,
+    identity::Identity,
+    net::{IncomingConnection, NetworkEndpoint},
+    node::{
+        self, NodeHandle,
+        command::{
+            BundleImportMode, CommandReply, DeviceAddress, NetworkMode, NodeCommand, NodeOptions,
+            TicketOptions,
+        },
+        state::NodeEvent,
+    },
+    replica::{JoinAnswer, JoinRequest},
+    ticket::Ticket,
+    wire::{ReplicaState, SyncMessage},
+};
+use muster_view::text::advice::english_refusal;
+use muster_world::{
+    World,
+    insider::{Attack, AttackTarget, FORGED, Insider},
+    rng::SeededRng,
+};
+use tempfile::TempDir;
+use tokio::{sync::broadcast, time::timeout};
+
+use self::mallory::Mallory;
+
+const TIMEOUT: Duration = Duration::from_secs(20);
+const DAY: u64 = 86_400_000;
+
+/// A node with the warnings that it has reported.
+pub(crate) struct TestNode {
+    pub(crate) node: NodeHandle,
+    events: broadcast::Receiver<NodeEvent>,
+}
+
+impl TestNode {
+    pub(crate) async fn start(temp_dir: &TempDir, name: &str) -> Self {
+        let data_dir = temp_dir.path().join(name);
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Loopback),
+            network: true,
+            describe_refusal: english_refusal,
+        };
+        let node = node::start_node(options).await.unwrap();
+        let events = node.subscribe_events();
+        Self { node, events }
+    }
+
+    pub(crate) async fn call(&self, command: NodeCommand) -> CommandReply {
+        self.node.call(command).await.unwrap()
+    }
+
+    pub(crate) fn snapshot(&self) -> Workspace {
+        let all = self.node.watch_state().borrow().clone();
+        Workspace::clone(&all.workspaces.values().next().unwrap().workspace)
+    }
+
+    /// Returns the envelopes of the edit; none if it replaced the recovery code, which is the reply then.
+    async fn edit(&self, edit: Edit) -> Vec<EnvelopeId> {
+        let workspace = self.snapshot().id;
+        let reply = self
+            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
+            .await;
+        if let CommandReply::Saved { envelopes } = reply {
+            return envelopes;
+        }
+        assert!(matches!(reply, CommandReply::Created { .. }), "{reply:?}");
+        Vec::new()
+    }
+
+    pub(crate) async fn address(&self) -> DeviceAddress {
+        let workspace = self.snapshot().id;
+        let CommandReply::Address(address) = self.call(NodeCommand::Address { workspace }).await
+        else {
+            panic!("a device that is online has an address")
+        };
+        address
+    }
+
+    pub(crate) async fn ticket(&self, uses: u32, valid_ms: u64) -> Ticket {
+        let ticket = TicketOptions {
+            role: Role::Respondent,
+            own_device: false,
+            dimensions: Vec::new(),
+            uses,
+            valid_ms,
+            note: String::new(),
+        };
+        let workspace = self.snapshot().id;
+        let CommandReply::Ticket(ticket) =
+            self.call(NodeCommand::MakeTicket { workspace, ticket }).await
+        else {
+            panic!("an owner can invite")
+        };
+        ticket
+    }
+
+    pub(crate) async fn sync_with(&self, other: &Self) {
+        let (workspace, address) = (self.snapshot().id, other.address().await);
+        self.call(NodeCommand::Dial { workspace, address }).await;
+        let timeout_ms = 20_000;
+        self.call(NodeCommand::SyncUntilIdle { workspace, timeout_ms }).await;
+    }
+
+    /// Answers the first question with levels. The answer must be saved.
+    async fn answer(&self, review: ReviewId, note: &str) {
+        let snapshot = self.snapshot();
+        let framework = snapshot.framework_of(&snapshot.reviews[&review]).unwrap();
+        let questions = framework.questions();
+        let question = questions.iter().find(|it| framework.scale_of(it).is_some()).unwrap();
+        let option = framework.scale_of(question).unwrap().options[0].id.clone();
+        let answer = Answer { note: note.to_owned(), ..Answer::new(AnswerValue::Option(option)) };
+        let answers = vec![(question.id.clone(), Some(answer))];
+        assert!(!self.edit(Edit::Answer { review, answers }).await.is_empty());
+    }
+
+    /// Checks that the log is intact and that nothing forged is shown.
+    async fn check_unharmed(&self) {
+        let workspace = self.snapshot().id;
+        let CommandReply::Verified(report) = self.call(NodeCommand::Verify { workspace }).await
+        else {
+            panic!("a log can be verified")
+        };
+        assert_eq!(report.problems, []);
+        // A record whose predecessor doesn't exist is reported as incomplete.
+        let is_incomplete = |it: &Warning| matches!(it, Warning::EnvelopesWait(_));
+        assert!(report.losses.iter().all(is_incomplete), "{:?}", report.losses);
+        let mut snapshot = self.snapshot();
+        // Events and warnings are ignored, because they report the attempts.
+        (snapshot.events, snapshot.warnings) = (Vec::new(), Vec::new());
+        let text = format!("{snapshot:?}");
+        assert!(!text.contains(FORGED), "something forged is shown");
+        let names: Vec<_> = snapshot.members.values().map(|it| it.name.as_str()).collect();
+        assert!(names.iter().all(|it| ["Ana", "Ben", "Mallory"].contains(it)), "{names:?}");
+    }
+
+    /// Waits for a warning that contains `text`.
+    async fn check_warned(&mut self, text: &str) {
+        let warning = async {
+            loop {
+                let event = self.events.recv().await;
+                if let Ok(NodeEvent::Warning { sentence, .. }) = event
+                    && sentence.contains(text)
+                {
+                    return;
+                }
+            }
+        };
+        assert!(timeout(TIMEOUT, warning).await.is_ok(), "there is no warning with “{text}”");
+    }
+}
+
+/// Workspace under attack: Ana, its owner, and Ben are online.
+struct AttackScene {
+    temp_dir: TempDir,
+    ana: TestNode,
+    ben: TestNode,
+    review: ReviewId,
+    workspace: WorkspaceId,
+}
+
+impl AttackScene {
+    async fn new(secrecy: Secrecy) -> Self {
+        let temp_dir = tempfile::tempdir().unwrap();
+        let (ana, ben) =
+            (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
+        let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+        ana.call(NodeCommand::CreateWorkspace { name, me, device }).await;
+        let ticket = ana.ticket(1, DAY).await;
+        let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
+        ben.call(NodeCommand::Join { ticket, name, device, mode }).await;
+        let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
+        let (title, scope) = ("Security".to_owned(), String::new());
+        let pack = framework.canonical_bytes();
+        ana.edit(Edit::CreateAssessment { pack, title, scope }).await;
+        let snapshot = ana.snapshot();
+        let assessment = *snapshot.assessments.keys().next().unwrap();
+        let dimensions: Vec<_> = framework.dimensions().iter().map(|it| it.id.clone()).collect();
+        let all =
+            snapshot.members.keys().flat_map(|who| dimensions.iter().map(|it| (*who, it.clone())));
+        let (assignments, title, due) = (all.collect(), "2026 H2".to_owned(), None);
+        ana.edit(Edit::OpenReview { assessment, title, secrecy, due, assignments }).await;
+        let review = ana.snapshot().current_review().unwrap().id;
+        ben.sync_with(&ana).await;
+        let workspace = ana.snapshot().id;
+        Self { temp_dir, ana, ben, review, workspace }
+    }
+
+    /// Lets Mallory join as a member with all records.
+    async fn mallory(&self) -> Mallory {
+        let ticket = self.ana.ticket(1, DAY).await;
+        Mallory::join(&ticket, &self.ana.address().await).await
+    }
+
+    /// Checks that Ana and Ben can still answer and sync, and that both show the same.
+    async fn check_unharmed(self) {
+        let Self { temp_dir, ana, ben, review, .. } = self;
+        ana.answer(review, "Ana goes on").await;
+        ben.answer(review, "Ben goes on").await;
+        ben.sync_with(&ana).await;
+        ana.check_unharmed().await;
+        ben.check_unharmed().await;
+        let counted = |node: &TestNode| {
+            let snapshot = node.snapshot();
+            let lanes = &snapshot.reviews[&review].lanes;
+            lanes.values().filter(|it| !it.answers.is_empty()).count()
+        };
+        assert_eq!((counted(&ana), counted(&ben)), (2, 2), "both devices show both answers");
+        let fingerprint = |node: &TestNode| node.snapshot().reviews[&review].fingerprint.clone();
+        assert_eq!(fingerprint(&ana), fingerprint(&ben));
+        ana.node.stop().await;
+        ben.node.stop().await;
+        drop(temp_dir);
+    }
+}
+
+/// Returns the identity of a device that isn't in the workspace. Each `number` is another device.
+fn stranger(number: u8) -> Identity {
+    Identity::from_seed([number; 32])
+}
+
+async fn bind_endpoint(identity: &Identity) -> NetworkEndpoint {
+    NetworkEndpoint::bind(identity.endpoint_secret(), NetworkMode::Loopback, None).await.unwrap()
+}
+
+fn join_request(ticket: &Ticket, identity: &Identity) -> JoinRequest {
+    JoinRequest::to_join(ticket, identity.device_card("x"), "Mallory", identity.signer())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stranger_can_neither_connect_nor_learn_anything_nor_send_unlimited_requests() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let ana_address = scene.ana.address().await;
+    let (before, me) = (scene.ana.snapshot(), stranger(201));
+    let net = bind_endpoint(&me).await;
+    net.add_address(&ana_address);
+    let connect_as_stranger = async {
+        let mut link = net.connect(&ana_address).await?;
+        let hello =
+            SyncMessage::Hello { device: DevicePrefix([1; 8]), state: ReplicaState::default() };
+        link.send(&hello.frame()).await?;
+        link.recv().await
+    };
+    let err = connect_as_stranger.await.unwrap_err();
+    assert_eq!(err.to_string(), "the other device hung up: you are not a member here");
+    // Forged tickets for this workspace and another: the reply reveals no name.
+    for (n, workspace) in
+        [scene.workspace, WorkspaceId::from_bytes([9; 32])].into_iter().enumerate()
+    {
+        let ticket =
+            Ticket { workspace, secret: [8; 16], hosts: Vec::new(), relay: None, expires: None };
+        let reply = net
+            .ask_to_join(
+                &ana_address,
+                JoinRequest { is_preview: n == 0, ..join_request(&ticket, &me) }.to_bytes(),
+            )
+            .await
+            .unwrap();
+        let Some(JoinAnswer::Refused(why)) = JoinAnswer::parse(&reply) else { panic!("{reply:?}") };
+        assert!(!why.contains("Harbour") && !why.contains("Ana"), "{why}");
+    }
+    // The connection is closed after three invalid requests of any kind.
+    let mut answered = 0;
+    for _ in 0..6 {
+        answered += usize::from(net.ask_to_join(&ana_address, vec![7; 100]).await.is_ok());
+    }
+    assert_eq!(answered, 0, "nonsense is not answered");
+    let ticket = Ticket {
+        workspace: scene.workspace,
+        secret: [8; 16],
+        hosts: Vec::new(),
+        relay: None,
+        expires: None,
+    };
+    let late = net.ask_to_join(&ana_address, join_request(&ticket, &me).to_bytes()).await;
+    assert_eq!(late.unwrap_err().to_string(), "the other device hung up: not now");
+    assert_eq!(scene.ana.snapshot(), before, "nothing changed");
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn many_strangers_do_not_block_members() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let ana_address = scene.ana.address().await;
+    let mut strangers = tokio::task::JoinSet::new();
+    for n in 0..24 {
+        let ana_address = ana_address.clone();
+        strangers.spawn(async move {
+            let net = bind_endpoint(&stranger(210 + n)).await;
+            net.add_address(&ana_address);
+            for _ in 0..3 {
+                drop(net.ask_to_join(&ana_address, vec![7; 60_000]).await);
+                drop(net.connect(&ana_address).await);
+            }
+            // Then the stranger keeps a connection open.
+            let _connection = net.connect(&ana_address).await;
+            tokio::time::sleep(Duration::from_secs(30)).await;
+        });
+    }
+    tokio::task::yield_now().await;
+    scene.check_unharmed().await;
+    strangers.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn forbidden_operations_of_a_member_have_no_effect_and_are_reported() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let mut mallory = scene.mallory().await;
+    let ana_address = scene.ana.address().await;
+    for (n, attack) in Attack::ALL.into_iter().enumerate() {
+        let mut rng = SeededRng::new(u64::try_from(n).unwrap());
+        let known = mallory.replica.snapshot();
+        let target = AttackTarget::choose(&known, &mut rng).unwrap();
+        let records = mallory.records();
+        let me = mallory.identity.clone();
+        let mut insider = Insider::new(&me, scene.workspace, &records, rng);
+        let written = insider.perform(attack, &target);
+        assert!(!written.is_empty(), "{attack:?}");
+        let ended = mallory.push(&ana_address, &written).await;
+        assert_eq!(ended, None, "correctly signed records are accepted and passed on: {attack:?}");
+        // Mallory's device continues with the forged history.
+        mallory.import_records(&written);
+    }
+    scene.ben.sync_with(&scene.ana).await;
+    let snapshot = scene.ben.snapshot();
+    let reject_reasons: Vec<_> = snapshot.events.iter().filter_map(|it| it.reject_reason).collect();
+    assert!(
+        reject_reasons.len() >= 4,
+        "what has no effect is reported with its reason: {reject_reasons:?}"
+    );
+    let (warnings, device) = (&snapshot.warnings, mallory.identity.device_id());
+    assert!(warnings.contains(&Warning::ForkedLog(device)), "the fork is shown: {warnings:?}");
+    let waits = warnings.iter().any(|it| matches!(it, Warning::EnvelopesWait(_)));
+    assert!(waits, "{warnings:?}");
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_who_sends_forged_records_is_disconnected_and_named() {
+    let mut scene = AttackScene::new(Secrecy::Open).await;
+    let mut mallory = scene.mallory().await;
+    let ana_address = scene.ana.address().await;
+    let before = scene.ana.snapshot();
+    let mut rng = SeededRng::new(3);
+    // Small records only: many large ones are refused before signatures are verified.
+    let small = |it: &Vec<u8>| it.len() < 4096;
+    let records: Vec<Vec<u8>> = mallory.records().into_iter().filter(small).collect();
+    let forged: Vec<Vec<u8>> = (0..40)
+        .map(|_| {
+            // Flips a bit of the signature, the last 64 bytes, and corrects the checksum in the header.
+            let mut record = rng.one_of(&records).unwrap().clone();
+            let last = record.len() - 1;
+            record[last - rng.clone().below(60)] ^= 1;
+            let check = *blake3::hash(&record[12..]).as_bytes();
+            record[4..12].copy_from_slice(&check[..8]);
+            record
+        })
+        .collect();
+    let ended = mallory.push(&ana_address, &forged).await;
+    assert!(ended.is_some(), "the connection is closed");
+    scene.ana.check_warned("not signed by a member").await;
+    assert_eq!(scene.ana.snapshot().events, before.events);
+
+    // Envelopes of another workspace are rejected, too, although they are validly signed there.
+    let foreign_records = World::new("zoe").records("zoe");
+    let many: Vec<Vec<u8>> =
+        foreign_records.iter().filter(|it| small(it)).cycle().take(40).cloned().collect();
+    let ended = mallory.push(&ana_address, &many).await;
+    assert!(ended.is_some(), "the connection is closed");
+    scene.ana.check_warned("not signed by a member").await;
+    assert_eq!(scene.ana.snapshot().events, before.events);
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn protocol_violations_end_the_connection_early() {
+    let mut scene = AttackScene::new(Secrecy::Open).await;
+    let mallory = scene.mallory().await;
+    let ana_address = scene.ana.address().await;
+    let device = DevicePrefix::of_device(&mallory.identity.device_id());
+    let hello = |state| SyncMessage::Hello { device, state }.frame();
+    let mut rng = SeededRng::new(4);
+    let junk = SyncMessage::Gossip(rng.bytes(40)).frame();
+    let data = SyncMessage::Data {
+        records: vec![vec![1; 200]],
+        part: muster_sync::wire::MessagePart::More,
+    }
+    .frame();
+    let empty_state = ReplicaState::default();
+    let violations: [(&str, Vec<Vec<u8>>); 5] = [
+        // A frame of nine bytes.
+        ("bytes that are no message", vec![[0, 0, 0, 9].into_iter().chain([250; 9]).collect()]),
+        ("a frame longer than allowed", vec![vec![0xff; 4]]),
+        ("a message before hello", vec![junk]),
+        ("hello again and again", vec![hello(empty_state); 400]),
+        ("data that wasn't requested", vec![hello(empty_state), data]),
+    ];
+    for (violation, frames) in violations {
+        let ended = mallory.send_frames(&ana_address, &frames).await;
+        assert!(ended.is_some(), "{violation}");
+    }
+    scene.ana.check_warned("a connection was cut").await;
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leaked_ticket_works_neither_twice_nor_late() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let ana_address = scene.ana.address().await;
+    let (used, late) = (scene.ana.ticket(1, DAY).await, scene.ana.ticket(1, 0).await);
+    let _mallory = Mallory::join(&used, &ana_address).await;
+    let (leaker, other) = (stranger(202), stranger(203));
+    let net = bind_endpoint(&leaker).await;
+    for (ticket, reason) in [(&used, "it was already used"), (&late, "it expired on")] {
+        let reply =
+            net.ask_to_join(&ana_address, join_request(ticket, &leaker).to_bytes()).await.unwrap();
+        let Some(JoinAnswer::Refused(why)) = JoinAnswer::parse(&reply) else { panic!("{reply:?}") };
+        assert!(why.contains(reason), "{why}");
+    }
+    // The proof of another device isn't valid for this one.
+    let fresh = scene.ana.ticket(1, DAY).await;
+    let stolen = JoinRequest { card: leaker.device_card("x"), ..join_request(&fresh, &other) };
+    let reply = net.ask_to_join(&ana_address, stolen.to_bytes()).await.unwrap();
+    assert!(matches!(JoinAnswer::parse(&reply), Some(JoinAnswer::Refused(_))));
+    assert_eq!(scene.ana.snapshot().members.len(), 3, "Ana, Ben and Mallory");
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_fake_host_cannot_make_a_device_join_another_workspace() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ben = TestNode::start(&temp_dir, "ben").await;
+    let host = bind_endpoint(&stranger(204)).await;
+    let workspace = WorkspaceId::from_bytes([5; 32]);
+    let ticket = Ticket {
+        workspace,
+        secret: [3; 16],
+        hosts: vec![host.address()],
+        relay: None,
+        expires: None,
+    };
+    let genesis = World::new("zoe").records("zoe").remove(0);
+    assert!(SealedEnvelope::parse(&genesis).is_ok());
+    let send_foreign_genesis = async {
+        let Some(IncomingConnection::Join { reply, .. }) = host.accept().await else {
+            panic!("no connection arrived")
+        };
+        reply.send(JoinAnswer::Admitted { genesis }.to_bytes()).unwrap();
+    };
+    let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
+    let join = ben.node.call(NodeCommand::Join { ticket, name, device, mode });
+    let (joined, ()) = tokio::join!(join, send_foreign_genesis);
+    let why = joined.unwrap_err().to_string();
+    assert!(why.contains("the beginning of another workspace"), "{why}");
+    assert!(
+        ben.node.watch_state().borrow().workspaces.is_empty(),
+        "nothing is stored on Ben's device"
+    );
+    ben.node.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_forged_bundle_imports_only_records_that_members_signed() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let mut mallory = scene.mallory().await;
+    let (workspace, before) = (scene.workspace, scene.ben.snapshot());
+    // A bundle needs only the recipients of the devices, so an outsider can encrypt any content for them.
+    let cards = before.members.values().flat_map(|it| &it.devices);
+    let devices = cards.map(|it| it.recipient.as_str()).collect();
+    let lock = bundle::BundleLock::Devices(devices);
+    let mut records = World::new("zoe").records("zoe");
+    records.push(vec![5; 400]);
+    let mut altered = mallory.records().remove(0);
+    *altered.last_mut().unwrap() ^= 1;
+    records.push(altered);
+    let now = muster_model::time::Timestamp(1);
+    let content = bundle::BundleContent { records: &records, files: &[] };
+    let packed = bundle::pack_bundle(workspace, now, &lock, content, &[]);
+    if let Ok(bytes) = packed {
+        for mode in [BundleImportMode::DryRun, BundleImportMode::Apply] {
+            let import = NodeCommand::ImportBundle { bytes: bytes.clone(), passphrase: None, mode };
+            match scene.ben.node.call(import).await {
+                Ok(CommandReply::BundleImported { summary, .. }) => {
+                    assert_eq!(summary.new, 0, "{summary:?}");
+                    assert!(!summary.refused.is_empty(), "rejected records are listed");
+                }
+                Ok(other) => panic!("{other:?}"),
+                Err(err) => assert!(!err.to_string().is_empty()),
+            }
+        }
+    }
+    assert_eq!(scene.ben.snapshot(), before);
+
+    // One byte of a bundle is altered, or its end is cut off: everything is imported or nothing.
+    scene.ana.answer(scene.review, "on a stick").await;
+    let export = NodeCommand::ExportBundle { workspace, need: None, passphrase: None };
+    let CommandReply::FileCreated { bytes, .. } = scene.ana.call(export).await else { panic!() };
+    let mut rng = SeededRng::new(9);
+    for _ in 0..60 {
+        let mut damaged = bytes.clone();
+        if rng.once_in(4) {
+            damaged.truncate(rng.below(bytes.len()));
+        } else {
+            let at = rng.below(bytes.len());
+            damaged[at] ^= 1 << rng.below(8);
+        }
+        let import = NodeCommand::ImportBundle {
+            bytes: damaged,
+            passphrase: None,
+            mode: BundleImportMode::DryRun,
+        };
+        if let Ok(CommandReply::BundleImported { summary, .. }) = scene.ben.node.call(import).await
+        {
+            assert!(summary.refused.is_empty(), "{summary:?}");
+        }
+    }
+    scene.check_unharmed().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_carrier_who_withholds_or_alters_records_only_delays_them() {
+    let scene = AttackScene::new(Secrecy::Open).await;
+    let mut mallory = scene.mallory().await;
+    let (ana, ben) = (scene.ana.address().await, scene.ben.address().await);
+    scene.ana.answer(scene.review, "Ana's first").await;
+    mallory.sync(&ana).await;
+    // Of each eight records, Mallory withholds one and alters one. Then Ben gets only the last 40, in reverse order.
+    let records = mallory.records();
+    let delivered: Vec<Vec<u8>> = records
+        .iter()
+        .enumerate()
+        .filter(|(n, _)| n % 8 != 7)
+        .map(|(n, it)| {
+            let mut it = it.clone();
+            if n % 8 == 1 {
+                let middle = it.len() / 2;
+                it[middle] ^= 1;
+            }
+            it
+        })
+        .collect();
+    let some_records: Vec<Vec<u8>> = delivered.into_iter().rev().take(40).collect();
+    drop(mallory.push(&ben, &some_records).await);
+    // Ana's device delivers the rest.
+    scene.check_unharmed().await;
+}

@@ -1,0 +1,289 @@
+//! Blind reviews: no respondent's device can decrypt another's answer before the reveal. Afterwards all
+//! members see all answers.
+
+use muster_model::{
+    answer::AnswerValue,
+    control::op::Secrecy,
+    edit::{Agreement, Decision, Edit},
+};
+use muster_sync::node::{
+    self,
+    command::{NetworkMode, NodeOptions},
+};
+use muster_view::text::advice::english_refusal;
+use muster_world::{World, run_in_parallel};
+use serde_json::{Value, json};
+
+use crate::devices::{Device, FRAMEWORK, Team, read_files, start_review};
+
+const QUESTION: &str = "staffing.capacity";
+const CLEOS_NOTE: &str = "quince-marmalade";
+const BENS_NOTE: &str = "walnut-biscuit";
+
+/// Commands that show members, reviews or the state of the log, with times.
+const STATUS_COMMANDS: [&[&str]; 8] = [
+    &["workspace", "show"],
+    &["workspace", "list"],
+    &["members", "list"],
+    &["assessment", "list"],
+    &["review", "status"],
+    &["review", "list"],
+    &["history"],
+    &["verify"],
+];
+
+/// Commands that show answers or results.
+const RESULT_COMMANDS: [&[&str]; 6] = [
+    &["answer", QUESTION],
+    &["answers", "export", "--all", "-"],
+    &["result"],
+    &["result", "--as", "nist-csf-2.0"],
+    &["disagreement", "--all"],
+    &["history", "--question", QUESTION],
+];
+
+/// Runs each command twice, for text and for JSON. Returns the commands with their output.
+fn run_commands(device: &Device, commands: &[&'static [&'static str]]) -> Vec<(String, String)> {
+    let with_json = commands.iter().flat_map(|it| [it.to_vec(), [*it, &["--json"]].concat()]);
+    run_in_parallel(with_json.map(|args| {
+        move || {
+            let output = device.run(&args);
+            assert!(matches!(output.code, 0 | 3), "{args:?}: {output:?}");
+            (args.join(" "), format!("{}{}", output.out, output.err))
+        }
+    }))
+}
+
+/// Returns all data that the window of this device has in memory.
+fn snapshot_text(device: &Device) -> String {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    runtime.block_on(async {
+        let data_dir = device.dir.clone();
+        let options = NodeOptions {
+            data_dir,
+            mode: Some(NetworkMode::Off),
+            network: false,
+            describe_refusal: english_refusal,
+        };
+        let node = node::start_node(options).await.unwrap();
+        let text = format!("{:?}", node.watch_state().borrow());
+        node.stop().await;
+        text
+    })
+}
+
+fn contains_text(bytes: &[u8], needle: &str) -> bool {
+    bytes.windows(needle.len()).any(|it| it == needle.as_bytes())
+}
+
+/// Checks that `needle` is neither in the files of `device` nor in anything that it shows.
+fn check_text_is_hidden(device: &Device, needle: &str) {
+    for (path, bytes) in read_files(&device.dir) {
+        assert!(!contains_text(&bytes, needle), "{} contains “{needle}”", path.display());
+    }
+    let commands = [&STATUS_COMMANDS[..], &RESULT_COMMANDS].concat();
+    for (command, output) in run_commands(device, &commands) {
+        assert!(!output.contains(needle), "`{command}` shows “{needle}”: {output}");
+    }
+    assert!(!snapshot_text(device).contains(needle), "the window's data contains “{needle}”");
+}
+
+#[test]
+fn respondents_can_read_each_other_only_after_the_reveal() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, cleo, .. } = &team;
+    ben.ok(&["--offline", "answer", QUESTION, "2", "--note", BENS_NOTE]);
+    ben.ok(&["--offline", "submit"]);
+    cleo.ok(&["--offline", "answer", QUESTION, "5", "--note", CLEOS_NOTE]);
+    cleo.ok(&["--offline", "answer", "staffing.skills", "--na", CLEOS_NOTE]);
+    let evidence = ["--basis", "documented", "--evidence", CLEOS_NOTE];
+    cleo.ok(&[&["--offline", "answer", "leadership.ownership", "1"][..], &evidence].concat());
+    cleo.ok(&["--offline", "submit"]);
+    // Each device now has the other's envelopes, but not their key.
+    cleo.sync_with(ben);
+    assert_eq!(ben.json(&["verify"])["found"]["sealed"], json!(3), "Cleo's three answers");
+
+    check_text_is_hidden(ben, CLEOS_NOTE);
+    check_text_is_hidden(cleo, BENS_NOTE);
+    let status = ben.json(&["review", "status"]);
+    let people = status["people"].as_array().unwrap();
+    let cleo_status = people.iter().find(|it| it["name"] == json!("Cleo")).unwrap();
+    assert_eq!(
+        (&cleo_status["access"], &cleo_status["answered"]),
+        (&json!("sealed"), &Value::Null)
+    );
+    assert!(!cleo_status["submitted"].is_null(), "that Cleo submitted may be known");
+    // The notes exist: their author can read them.
+    assert!(snapshot_text(cleo).contains(CLEOS_NOTE));
+
+    ben.sync_with(ana);
+    let undecided = ana.run(&["--offline", "review", "reveal"]);
+    assert_eq!(undecided.code, 3, "Ana did not submit: {undecided:?}");
+    assert!(undecided.err.contains("Ana") && !undecided.err.contains("Ben"), "{undecided:?}");
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    ben.sync_with(ana);
+    cleo.sync_with(ben);
+    for device in team.all() {
+        let history = device.ok(&["history", "--question", QUESTION]);
+        assert!(history.contains(BENS_NOTE) && history.contains(CLEOS_NOTE), "{history}");
+        let disagreement = device.ok(&["disagreement"]);
+        assert!(
+            disagreement.contains(BENS_NOTE) && disagreement.contains(CLEOS_NOTE),
+            "{disagreement}"
+        );
+        let seen = snapshot_text(device);
+        assert!(seen.contains(BENS_NOTE) && seen.contains(CLEOS_NOTE));
+        assert_eq!(device.json(&["result"])["sealed"], json!(false));
+    }
+    let texts = team.all().map(|it| it.ok(&["result", "--json"]));
+    assert!(texts[0] == texts[1] && texts[0] == texts[2], "all show the same result");
+    // After the reveal the files are still encrypted.
+    for (path, bytes) in read_files(&ben.dir) {
+        assert!(!contains_text(&bytes, CLEOS_NOTE), "{} contains “{CLEOS_NOTE}”", path.display());
+    }
+}
+
+#[test]
+fn output_for_a_respondent_does_not_depend_on_the_answers_of_others() {
+    let team = Team::new(&["--blind"]);
+    team.ben.ok(&["--offline", "answer", QUESTION, "3"]);
+    // Cleo answers once 1 and once 5, in copies of the same workspace.
+    let outputs = ["1", "5"].map(|level| {
+        let Team { ben, cleo, .. } = &team.copy();
+        cleo.ok(&["--offline", "answer", QUESTION, level, "--note", "so it is"]);
+        ben.sync_with(cleo);
+        // `STATUS_COMMANDS` are left out: they print times, which differ between the copies.
+        run_commands(ben, &RESULT_COMMANDS)
+    });
+    for ((command, with_1), (_, with_5)) in outputs[0].iter().zip(&outputs[1]) {
+        assert!(with_1 == with_5, "`{command}` differs: {with_1}\n---\n{with_5}");
+    }
+}
+
+#[test]
+fn before_the_reveal_a_result_is_marked_as_based_on_own_answers_only() {
+    let team = Team::new(&["--blind"]);
+    let ben = &team.ben;
+    ben.ok(&["--offline", "answer", "S2", "2"]);
+    for args in [&["result"][..], &["result", "--at", "2100-01-01"], &["lift"], &["gaps"]] {
+        let output = ben.ok(&[&["--offline"], args].concat());
+        assert!(output.contains("computed from your own answers only"), "{args:?}: {output}");
+        assert!(!output.contains("Fingerprint"), "{args:?}: {output}");
+    }
+    assert_eq!(ben.json(&["--offline", "result"])["sealed"], true);
+}
+
+#[test]
+fn closing_and_removing_warn_of_answers_that_are_still_sealed() {
+    let team = Team::new(&["--strict"]);
+    let Team { ana, ben, .. } = &team;
+    ben.ok(&["--offline", "answer", QUESTION, "3"]);
+    ben.ok(&["--offline", "submit"]);
+    ben.sync_with(ana);
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    let close = ["--offline", "review", "close"];
+    let remove = ["--offline", "members", "remove", "Ben"];
+    let (waits, seals) = ("only another device can open: Ben", "Only devices of Ben can open");
+    assert!(ana.run(&close).err.contains(waits));
+    assert!(ana.run(&remove).err.contains(seals));
+
+    // Ben's device learns of the reveal, and passes its key on.
+    ben.sync_with(ana);
+    ben.sync_with(ana);
+    assert!(!ana.run(&remove).err.contains(seals));
+    assert!(!ana.run(&close).err.contains(waits));
+}
+
+#[test]
+fn a_report_names_a_former_facilitator_who_could_read_early() {
+    let team = Team::new(&["--blind"]);
+    let ana = &team.ana;
+    for role in ["facilitator", "respondent"] {
+        ana.ok(&["--offline", "members", "role", "Ben", role]);
+    }
+    ana.ok(&["--offline", "review", "reveal", "--yes"]);
+    let path = ana.dir.join("report.md");
+    ana.ok(&["--offline", "report", "--out", path.to_str().unwrap()]);
+    let report = std::fs::read_to_string(path).unwrap();
+    let sentence = report.lines().find(|it| it.contains("and owners could")).unwrap();
+    assert!(sentence.contains("Ben") && !sentence.contains("Cleo"), "{sentence}");
+}
+
+/// Returns Ana's device with a blind review in which the guest Gus has answered, with [`BENS_NOTE`].
+fn blind_review_with_guest() -> (tempfile::TempDir, Device) {
+    let (folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["review", "remove", "--yes"]);
+    ana.ok(&["review", "open", "Blind", "--blind"]);
+    ana.ok(&["members", "add", "Gus", "--dimensions", "staffing"]);
+    ana.ok(&["answer", QUESTION, "1", "--for", "Gus", "--note", BENS_NOTE]);
+    ana.ok(&["submit", "--for", "Gus"]);
+    (folder, ana)
+}
+
+#[test]
+fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_review() {
+    let (folder, ana) = blind_review_with_guest();
+    ana.ok(&["review", "close", "--yes"]);
+    let report =
+        |format| ana.ok(&["--review", "Blind", "report", "--format", format, "--out", "-"]);
+    for format in ["md", "html", "csv", "json"] {
+        assert!(!report(format).contains(BENS_NOTE), "{format}");
+    }
+    let file = folder.path().join("out");
+    let file = file.to_str().unwrap();
+    assert_eq!(ana.run(&["export", "--automerge", file, "--respondent", "Gus"]).code, 1);
+    let code = ana.json(&["sites", "code"])["code"].as_str().unwrap().to_owned();
+    let card = ana.run(&["sites", "export", &format!("{file}.card"), "--for", &code]);
+    assert!(card.err.contains("no result to share"), "{card:?}");
+
+    ana.ok(&["review", "open", "Next"]);
+    let confirm = || ana.json(&["answers", "confirm", "all", "--for", "Gus"])["confirmed"].clone();
+    let trend = || {
+        let report = ana.ok(&["report", "--format", "json", "--out", "-"]);
+        report.contains("\"Blind\"")
+    };
+    assert_eq!((confirm(), trend()), (json!(0), false));
+    ana.ok(&["--review", "Blind", "review", "reveal"]);
+    assert_eq!((confirm(), trend()), (json!(1), true));
+    assert!(report("md").contains(BENS_NOTE));
+}
+
+#[test]
+fn nothing_can_be_agreed_before_the_reveal() {
+    let (_folder, ana) = blind_review_with_guest();
+    let agree = ["agree", QUESTION, "4", "--kind", "majority", "--dissent", "Gus: level 1"];
+    let refused = ana.run(&agree);
+    assert!(refused.code == 1 && refused.err.contains("Reveal the review first"), "{refused:?}");
+    ana.ok(&["review", "reveal", "--yes"]);
+    ana.ok(&agree);
+}
+
+#[test]
+fn an_agreed_answer_has_to_be_on_the_scale() {
+    let mut world = World::new("ana");
+    let review = world.open_review(Secrecy::Open);
+    for (option, is_valid) in [("level9", false), ("level5", true)] {
+        let agreement = Agreement {
+            value: Some(AnswerValue::Option(option.parse().unwrap())),
+            decision: Decision::Agreed,
+            reason: String::new(),
+            dissent: Vec::new(),
+            based_on: Vec::new(),
+        };
+        let agreed = vec![(QUESTION.parse().unwrap(), Some(agreement))];
+        assert_eq!(world.edit("ana", Edit::Agree { review, agreed }).is_ok(), is_valid, "{option}");
+    }
+}
+
+#[test]
+fn a_former_facilitator_is_no_longer_shown_the_answers_of_others() {
+    let team = Team::new(&["--blind"]);
+    let Team { ana, ben, .. } = &team;
+    ana.ok(&["--offline", "members", "role", "Ben", "facilitator"]);
+    ana.ok(&["--offline", "answer", QUESTION, "5", "--note", CLEOS_NOTE]);
+    ben.sync_with(ana);
+    assert!(ben.ok(&["history", "--question", QUESTION, "--early"]).contains(CLEOS_NOTE));
+    ana.ok(&["--offline", "members", "role", "Ben", "respondent"]);
+    ben.sync_with(ana);
+    check_text_is_hidden(ben, CLEOS_NOTE);
+}

@@ -1,0 +1,115 @@
+//! Tests of the whole program, with one module per promise to the user. All modules are compiled into one binary. Each
+//! has `#[cfg(test)]` because Clippy allows `unwrap` in helper functions only there.
+
+#[cfg(test)]
+mod amendments;
+#[cfg(test)]
+mod answering;
+#[cfg(test)]
+mod architecture;
+#[cfg(test)]
+mod attackers;
+#[cfg(test)]
+mod blind;
+#[cfg(test)]
+mod bundles;
+#[cfg(test)]
+mod clocks;
+#[cfg(test)]
+mod closed_reviews;
+#[cfg(test)]
+mod command_errors;
+#[cfg(test)]
+mod command_input;
+#[cfg(test)]
+mod command_output;
+#[cfg(test)]
+mod confidentiality;
+#[cfg(test)]
+mod convergence;
+#[cfg(test)]
+mod corrections;
+#[cfg(test)]
+mod crash;
+#[cfg(test)]
+mod crosswalks;
+#[cfg(test)]
+mod devices;
+#[cfg(test)]
+mod evidence;
+#[cfg(test)]
+mod exchange_log;
+#[cfg(test)]
+mod exercises;
+#[cfg(test)]
+mod export;
+#[cfg(test)]
+mod formats;
+#[cfg(test)]
+mod framework_imports;
+#[cfg(test)]
+mod framework_versions;
+#[cfg(test)]
+mod frameworks;
+#[cfg(test)]
+mod guests;
+#[cfg(test)]
+mod hostile_replies;
+#[cfg(test)]
+mod impersonation;
+#[cfg(test)]
+mod interrupted_start;
+#[cfg(test)]
+mod join_file;
+#[cfg(test)]
+mod languages;
+#[cfg(test)]
+mod malformed_input;
+#[cfg(test)]
+mod membership;
+#[cfg(test)]
+mod names;
+#[cfg(test)]
+mod network;
+#[cfg(test)]
+mod network_proxy;
+#[cfg(test)]
+mod plan;
+#[cfg(test)]
+mod portable;
+#[cfg(test)]
+mod random_histories;
+#[cfg(test)]
+mod removals;
+#[cfg(test)]
+mod replies;
+#[cfg(test)]
+mod reply_senders;
+#[cfg(test)]
+mod report_templates;
+#[cfg(test)]
+mod reports;
+#[cfg(test)]
+mod restore;
+#[cfg(test)]
+mod results;
+#[cfg(test)]
+mod retention;
+#[cfg(test)]
+mod separate_workspaces;
+#[cfg(test)]
+mod several_devices;
+#[cfg(test)]
+mod sheets;
+#[cfg(test)]
+mod sign_off;
+#[cfg(test)]
+mod sites;
+#[cfg(test)]
+mod snapshot_cache;
+#[cfg(test)]
+mod successive_reviews;
+#[cfg(test)]
+mod synchronisation;
+#[cfg(test)]
+mod targets;

@@ -1,0 +1,184 @@
+//! Network modes: `off` applies to every process, and a single synchronisation reaches any member that is
+//! online.
+
+use muster_model::intent::EditPlan;
+use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
+use muster_sync::{
+    identity::Identity,
+    net::NetworkEndpoint,
+    node::command::{CommandReply, NetworkMode, NodeCommand, SyncSummary},
+    replica::{JoinAnswer, JoinRequest},
+};
+use serde_json::json;
+
+use crate::{attackers::TestNode, devices::Device};
+
+const DAY: u64 = 86_400_000;
+
+/// Returns the number in the environment variable `name`.
+fn number_from_env(name: &str, default: usize) -> usize {
+    std::env::var(name).ok().and_then(|it| it.parse().ok()).unwrap_or(default)
+}
+
+#[test]
+fn switching_the_network_off_ends_a_running_server_and_is_stored() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    let listed_mode =
+        || ana.json(&["--offline", "workspace", "list"])["workspaces"][0]["mode"].clone();
+    let stored_mode = || ana.json(&["network"])["mode"].clone();
+
+    let refused = ana.run(&["serve", "--for", "1s"]);
+    assert_eq!(refused.code, 3, "a person has to switch it on: {refused:?}");
+    assert!(refused.err.contains("The network of “Harbour” is switched off"), "{refused:?}");
+    assert!(refused.err.contains("muster network lan"), "{refused:?}");
+    assert_eq!(stored_mode(), json!("off"));
+
+    // `Device::serve` passes `--bind`, which switches the network on for one run. The stored mode stays off, and
+    // `network off` still ends the run.
+    let mut online = ana.serve();
+    ana.ok(&["network", "off"]);
+    assert!(online.wait_until_end().success());
+    ana.ok(&["network", "loopback"]);
+    let mut online = ana.serve();
+    ana.ok(&["network", "off"]);
+    assert!(online.wait_until_end().success());
+    assert_eq!((listed_mode(), stored_mode()), (json!("off"), json!("off")));
+
+    // The network stays off unless `--once` switches it on for one command.
+    let refused = ana.run(&["--bind", "127.0.0.1", "serve", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("is switched off"), "{refused:?}");
+    let refused = ana.run(&["--bind", "127.0.0.1", "sync", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("add --once"), "{refused:?}");
+    let refused = ana.run(&["sync", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("add --once"), "{refused:?}");
+    let refused = ana.run(&["--offline", "sync"]);
+    assert!(refused.code == 1 && refused.err.contains("Leave --offline out"), "{refused:?}");
+
+    // A single exchange doesn't change the stored mode.
+    let unanswered = ana.run(&["--bind", "127.0.0.1", "sync", "--once", "--for", "1s"]);
+    assert_eq!(unanswered.code, 1, "there is no other device: {unanswered:?}");
+    assert_eq!(stored_mode(), json!("off"));
+}
+
+#[test]
+fn a_room_needs_the_network_and_names_the_command_that_switches_it_on() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["assessment", "create", "--title", "Security"]);
+    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["network", "off"]);
+    let refused = ana.run(&["room", "--for", "1s"]);
+    assert!(refused.code == 3 && refused.err.contains("`muster network lan`"), "{refused:?}");
+    assert!(!refused.err.contains("--once"), "the command has no such option: {refused:?}");
+}
+
+/// Lets `count` members join through `host`. Their devices then go offline, and `node` knows their last addresses.
+async fn add_absent_members(host: &TestNode, node: &TestNode, count: usize) {
+    let workspace = host.snapshot().id;
+    for index in 0..count {
+        let ticket = host.ticket(1, DAY).await;
+        let identity = Identity::from_seed([u8::try_from(index).unwrap() + 100; 32]);
+        let net = NetworkEndpoint::bind(identity.endpoint_secret(), NetworkMode::Loopback, None)
+            .await
+            .unwrap();
+        let request = JoinRequest::to_join(
+            &ticket,
+            identity.device_card("x"),
+            &format!("Member {index}"),
+            identity.signer(),
+        );
+        let reply = net.ask_to_join(&host.address().await, request.to_bytes()).await.unwrap();
+        assert!(matches!(JoinAnswer::parse(&reply), Some(JoinAnswer::Admitted { .. })));
+        let address = net.address();
+        net.close(std::time::Duration::ZERO).await;
+        node.call(NodeCommand::Dial { workspace, address }).await;
+    }
+}
+
+async fn sync(node: &TestNode) -> SyncSummary {
+    let command = NodeCommand::SyncUntilIdle { workspace: node.snapshot().id, timeout_ms: 30_000 };
+    let CommandReply::Synced(summary) = node.call(command).await else {
+        panic!("an exchange returns a summary")
+    };
+    summary
+}
+
+/// The environment variable `MUSTER_MEMBERS` sets the number of members, `MUSTER_SYNCS` that of repetitions.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_synchronisation_finds_the_only_member_who_is_online() {
+    let (members, runs) =
+        (number_from_env("MUSTER_MEMBERS", 13), number_from_env("MUSTER_SYNCS", 2));
+    let temp_dir = tempfile::tempdir().unwrap();
+    let (ana, ben) =
+        (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
+    let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
+    ana.call(NodeCommand::CreateWorkspace { name, me, device }).await;
+    let ticket = ana.ticket(1, DAY).await;
+    let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
+    ben.call(NodeCommand::Join { ticket, name, device, mode }).await;
+    add_absent_members(&ana, &ben, members - 2).await;
+    ben.sync_with(&ana).await;
+    assert_eq!(ben.snapshot().members.len(), members);
+    ben.node.stop().await;
+
+    let online: Vec<DeviceId> =
+        ana.snapshot().own_member().unwrap().devices.iter().map(|it| it.device).collect();
+    for run in 0..runs {
+        let ben = TestNode::start(&temp_dir, "ben").await;
+        let synced = sync(&ben).await;
+        assert_eq!((synced.reached, synced.idle), (online.clone(), true), "run {run}");
+        ben.node.stop().await;
+    }
+    ana.node.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_synchronisation_with_one_device_succeeds_although_another_has_vanished() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    let tickets = [ana.invite(&[]), ana.invite(&[])];
+    let online_ana = ana.serve();
+    ben.run_online(&["join", &tickets[0], "--me", "Ben"]);
+    cleo.run_online(&["join", &tickets[1], "--me", "Cleo"]);
+    ben.sync_to(&online_ana);
+    let online_cleo = cleo.serve();
+    let ben = TestNode::start(&temp_dir, "ben").await;
+    let workspace = ben.snapshot().id;
+    let dial = |address: &str| NodeCommand::Dial { workspace, address: address.parse().unwrap() };
+    ben.call(dial(&online_cleo.address)).await;
+    assert_eq!(sync(&ben).await.reached.len(), 2);
+
+    // Cleo's process is killed, so Ben's connection to it stays open, and the next change never reaches it.
+    drop(online_cleo);
+    let me = ben.snapshot().me.unwrap();
+    let edit = Edit::Rename { of: RenameTarget::Member(me), to: "Benjamin".to_owned() };
+    ben.call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) }).await;
+    ben.call(dial(&online_ana.address)).await;
+    let summary = sync(&ben).await;
+    assert!(summary.idle && summary.interrupted.is_empty(), "{summary:?}");
+    ben.node.stop().await;
+}
+
+#[test]
+fn a_member_who_joined_later_becomes_known_by_their_bundle() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    let tickets = [ana.invite(&[]), ana.invite(&[])];
+    let host = ana.serve();
+    ben.run_online(&["join", &tickets[0], "--me", "Ben"]);
+    cleo.run_online(&["join", &tickets[1], "--me", "Cleo"]);
+    drop(host);
+
+    let online = cleo.serve();
+    let refused = ben.run(&["--bind", "127.0.0.1", "sync", "--for", "5s", "--to", &online.address]);
+    assert!(refused.err.contains("doesn't belong to a known member"), "{refused:?}");
+    let bundle = temp_dir.path().join("cleo.bundle");
+    cleo.ok(&["bundle", "export", bundle.to_str().unwrap()]);
+    ben.ok(&["bundle", "import", bundle.to_str().unwrap()]);
+    ben.sync_to(&online);
+}

@@ -1,0 +1,605 @@
+//! Reports: they contain everything that people entered but no sealed answers, and a review always gives the same file.
+
+#[cfg(test)]
+mod anonymous;
+mod edit_texts;
+#[cfg(test)]
+mod files;
+#[cfg(test)]
+mod slides;
+
+use std::{
+    collections::BTreeMap,
+    io::{Cursor, Read as _},
+};
+
+use muster_formats::sheet;
+use muster_model::{
+    answer::{Answer, AnswerBasis, AnswerValue},
+    control::op::Secrecy,
+    edit::{Agreement, Decision, Edit},
+    ids::{ActionId, AssessmentId, NodeId, ReviewId},
+    plan::{ActionAssignee, ActionEntry, ActionOrigin, ActionState, Grade},
+    setting::{Setting, TargetLevel},
+    signing,
+    workspace::Workspace,
+};
+use muster_report::{
+    EmptySections, FinishedReport, PeopleNaming, ReportFormat, ReportOptions, ReportSection,
+    ReportSource,
+    signed_json::{self, ReportCheckError},
+};
+use muster_sync::identity::SignedStatement;
+use muster_view::text::{i18n::Locale, workspace_language::translate_workspace};
+use muster_world::World;
+
+use edit_texts::texts_in;
+
+pub(crate) const FOUNDER: &str = "Quenby Ashgrove";
+const SECOND: &str = "Ludovic Fernhill";
+
+fn node_id(id: &str) -> NodeId {
+    id.parse().unwrap()
+}
+
+/// Returns an answer with all fields.
+fn answer(value: AnswerValue, note: &str) -> Answer {
+    let basis = AnswerBasis::Tested("2026-05-17".parse().unwrap());
+    let evidence = vec!["wiki/harbour-gate".into(), "=2+3".into()];
+    Answer { note: note.to_owned(), basis, evidence, ..Answer::new(value) }
+}
+
+fn level(id: &str) -> AnswerValue {
+    AnswerValue::Option(id.parse().unwrap())
+}
+
+/// Review with answers of two people, an agreed answer, dissent and comments. It records its edits, so that tests can
+/// search for their texts.
+pub(crate) struct SampleReview {
+    world: World,
+    pub(crate) review: ReviewId,
+    /// Edits that contain every text a person can enter.
+    edits: Vec<Edit>,
+}
+
+impl SampleReview {
+    pub(crate) fn new(secrecy: Secrecy) -> Self {
+        let mut world = World::new(FOUNDER);
+        world.join(FOUNDER, SECOND);
+        let review = world.open_review(secrecy);
+        world.sync_devices(FOUNDER, SECOND, muster_world::Interruption::Never);
+        let mut sample = Self { world, review, edits: Vec::new() };
+        let with_answer = |question: &str, it: Answer| (node_id(question), Some(it));
+        let text_answer = AnswerValue::Text("fog over the pier".to_owned());
+        let reason = AnswerValue::NotApplicable { reason: "no ships in dry dock".to_owned() };
+        sample.edit(
+            SECOND,
+            Edit::Answer {
+                review,
+                answers: vec![
+                    with_answer("staffing.capacity", answer(level("level1"), "walnut-biscuit")),
+                    with_answer(
+                        "staffing.skills",
+                        answer(reason, "ask Quenby, or ASHGROVE's deputy"),
+                    ),
+                    with_answer("leadership.night", answer(text_answer, "")),
+                    with_answer("leadership.plan", answer(AnswerValue::DontKnow, "@SUM(1)")),
+                ],
+            },
+        );
+        let answers =
+            vec![with_answer("staffing.capacity", answer(level("level4"), "quince-marmalade"))];
+        sample.edit(FOUNDER, Edit::Answer { review, answers });
+        sample.edit(SECOND, Edit::Submit(review));
+        sample.sync();
+        sample
+    }
+
+    fn edit(&mut self, who: &str, edit: Edit) {
+        drop(self.world.edit(who, edit.clone()).unwrap());
+        self.edits.push(edit);
+    }
+
+    fn sync(&mut self) {
+        self.world.sync_devices(FOUNDER, SECOND, muster_world::Interruption::Never);
+    }
+
+    /// Reveals the answers.
+    fn revealed(mut self) -> Self {
+        self.edit(FOUNDER, Edit::Reveal(self.review));
+        self.sync();
+        self
+    }
+
+    /// Adds an agreed answer with dissent, and a comment.
+    fn with_agreement(mut self) -> Self {
+        let snapshot = self.world.snapshot(FOUNDER);
+        let second = snapshot.members.values().find(|it| it.name == SECOND).unwrap().id;
+        let review = self.review;
+        self.edit(
+            FOUNDER,
+            Edit::Agree {
+                review,
+                agreed: vec![(
+                    node_id("staffing.capacity"),
+                    Some(Agreement {
+                        value: Some(level("level2")),
+                        decision: Decision::Majority,
+                        reason: "two vacancies since May".to_owned(),
+                        dissent: vec![(second, "one is filled, says Ludovic".to_owned())],
+                        based_on: snapshot.reviews[&review]
+                            .current_answers(&node_id("staffing.capacity")),
+                    }),
+                )],
+            },
+        );
+        let text = "bring the rota of the night watch".to_owned();
+        self.edit(FOUNDER, Edit::Comment { review, question: node_id("staffing.capacity"), text });
+        self
+    }
+
+    pub(crate) fn snapshot(&mut self, who: &str) -> Workspace {
+        self.world.snapshot(who)
+    }
+
+    /// Returns the text of a report that the member called `who` makes.
+    fn report_text(&mut self, who: &str, naming: PeopleNaming, format: ReportFormat) -> String {
+        readable_text(&self.report_by(who, naming, format), format)
+    }
+
+    fn report_by(
+        &mut self,
+        who: &str,
+        naming: PeopleNaming,
+        format: ReportFormat,
+    ) -> FinishedReport {
+        let snapshot = self.snapshot(who);
+        make_report(
+            &snapshot,
+            self.review,
+            &ReportOptions { naming, ..ReportOptions::default() },
+            format,
+        )
+    }
+}
+
+fn make_report(
+    snapshot: &Workspace,
+    review: ReviewId,
+    options: &ReportOptions,
+    format: ReportFormat,
+) -> FinishedReport {
+    let review = &snapshot.reviews[&review];
+    let framework = snapshot.framework_of(review).unwrap();
+    let source = ReportSource { workspace: snapshot, review, framework };
+    muster_report::make_report(source, options, format).unwrap()
+}
+
+fn report_text(
+    snapshot: &Workspace,
+    review: ReviewId,
+    options: &ReportOptions,
+    format: ReportFormat,
+) -> String {
+    readable_text(&make_report(snapshot, review, options, format), format)
+}
+
+/// Returns the text of a report. For the Office formats, which are ZIP archives, it joins the text of all files.
+fn readable_text(report: &FinishedReport, format: ReportFormat) -> String {
+    match format {
+        ReportFormat::Xlsx | ReportFormat::Docx | ReportFormat::Pptx => {
+            archive_files(&report.bytes).into_values().collect()
+        }
+        ReportFormat::Pdf
+        | ReportFormat::Html
+        | ReportFormat::Csv
+        | ReportFormat::Json
+        | ReportFormat::Markdown => String::from_utf8_lossy(&report.bytes).into_owned(),
+    }
+}
+
+/// Returns the text of each file in an archive by name. A workbook embedded in a presentation is unpacked too.
+pub(crate) fn archive_files(bytes: &[u8]) -> BTreeMap<String, String> {
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let mut files = BTreeMap::new();
+    for index in 0..archive.len() {
+        let mut file = archive.by_index(index).unwrap();
+        let name = file.name().unwrap().into_owned();
+        let mut bytes = Vec::new();
+        file.read_to_end(&mut bytes).unwrap();
+        let text = if name.starts_with("ppt/embeddings/") {
+            archive_files(&bytes).into_values().collect()
+        } else {
+            String::from_utf8_lossy(&bytes).into_owned()
+        };
+        files.insert(name, text);
+    }
+    files
+}
+
+/// Returns a revealed review with an agreed answer, a target, a team, actions, a signature and an invitation.
+fn full_review() -> SampleReview {
+    let mut sample = SampleReview::new(Secrecy::Blind).revealed().with_agreement();
+    let snapshot = sample.snapshot(FOUNDER);
+    let second = snapshot.members.values().find(|it| it.name == SECOND).unwrap().id;
+    let target_level = Some(TargetLevel::Option("level3".parse().unwrap()));
+    let settings = vec![Setting::Target { node: node_id("staffing.hiring-keeping"), target_level }];
+    let assessment = snapshot.reviews[&sample.review].assessment;
+    sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
+    let team = "the quay crew".to_owned();
+    sample.edit(FOUNDER, Edit::SetTeam { member: second, team });
+    sample.edit(FOUNDER, plan_edit(assessment, sample.review));
+    sample.sync();
+    // Members who can't edit actions can comment on them.
+    let (action, text) = (ActionId::from_bytes([1; 16]), "the crane crews said yes".to_owned());
+    sample.edit(SECOND, Edit::CommentAction { assessment, action, text });
+    sample.sync();
+    let me = snapshot.members.values().find(|it| it.name == FOUNDER).unwrap().id;
+    let asked = Edit::AskToSign { review: sample.review, add: vec![me, second], remove: vec![] };
+    sample.edit(FOUNDER, asked);
+    let fingerprint = sample.snapshot(FOUNDER).reviews[&sample.review].fingerprint.clone();
+    let note = "seen on the jetty".to_owned();
+    sample.edit(FOUNDER, Edit::SignOff { review: sample.review, fingerprint, note });
+    sample.edit(
+        FOUNDER,
+        Edit::Invite {
+            invite: muster_model::ids::InviteId::from_bytes([9; 32]),
+            role: muster_model::control::op::Role::Observer,
+            member: None,
+            dimensions: vec![node_id("measurement")],
+            uses: 3,
+            expires: muster_world::NOW.plus_millis(86_400_000),
+            auto_admit: false,
+            note: "the harbour master of Elmwick".to_owned(),
+        },
+    );
+    sample
+}
+
+/// Returns an edit with two actions that fill all fields.
+fn plan_edit(assessment: AssessmentId, review: ReviewId) -> Edit {
+    let day = |it: &str| it.parse().unwrap();
+    let first = vec![
+        ActionEntry::Title("Fill the =vacant= posts".to_owned()),
+        ActionEntry::Description("Ask the crane crews of pier four first".to_owned()),
+        ActionEntry::Origin(Some(ActionOrigin::Disagreement(node_id("staffing.capacity")))),
+        ActionEntry::Review(Some(review)),
+        ActionEntry::Node(Some(node_id("staffing.capacity"))),
+        ActionEntry::Owner(Some(ActionAssignee::Named("Elmwick Crewing".to_owned()))),
+        ActionEntry::Due(Some(day("2026-12-24"))),
+        ActionEntry::Effort(Some(Grade::Low)),
+        ActionEntry::Impact(Some(Grade::High)),
+        ActionEntry::Status(ActionState::InProgress),
+    ];
+    let finding = "nobody knew the second channel".to_owned();
+    let second = vec![
+        ActionEntry::Title("Rehearse the radio silence".to_owned()),
+        ActionEntry::Origin(Some(ActionOrigin::Finding(finding))),
+        ActionEntry::Status(ActionState::Done(day("2026-11-17"))),
+    ];
+    let all = [(1, first), (2, second)].into_iter();
+    let entries = all.flat_map(|(id, entries)| {
+        entries.into_iter().map(move |it| (ActionId::from_bytes([id; 16]), it))
+    });
+    Edit::Plan { assessment, entries: entries.collect() }
+}
+
+#[test]
+fn every_field_a_person_can_enter_is_in_the_json() {
+    let mut sample = full_review();
+    let report = sample.report_by(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    let text = readable_text(&report, ReportFormat::Json);
+    for needle in
+        sample.edits.iter().flat_map(texts_in).chain([FOUNDER.to_owned(), SECOND.to_owned()])
+    {
+        let needle = serde_json::to_string(&needle).unwrap();
+        assert!(text.contains(needle.trim_matches('"')), "{needle} is missing: {text}");
+    }
+}
+
+#[test]
+fn every_text_a_person_can_enter_is_in_the_full_report() {
+    let mut sample = full_review();
+    let ids = sample.world.framework.nodes().iter().map(|it| it.id.to_string()).collect::<Vec<_>>();
+    let everything = ReportOptions {
+        sections: ReportSection::ALL.into_iter().collect(),
+        ..ReportOptions::default()
+    };
+    let snapshot = sample.snapshot(FOUNDER);
+    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
+        let default_text = report_text(&snapshot, sample.review, &ReportOptions::default(), format);
+        assert!(!default_text.contains("Invitations"), "{} lists invitations", format.name());
+        let report = make_report(&snapshot, sample.review, &everything, format);
+        let text = readable_text(&report, format)
+            .replace('\\', "")
+            .replace("&#39;", "'")
+            .replace("&apos;", "'");
+        for needle in sample.edits.iter().flat_map(texts_in) {
+            // Formats for people show titles, labels and dates instead of ids, levels and times.
+            let has_other_form = ids.contains(&needle)
+                || needle.starts_with("level")
+                || ["dont-know", "majority"].contains(&needle.as_str())
+                || needle.parse::<u64>().is_ok()
+                || needle.chars().all(|it| it.is_ascii_hexdigit());
+            // Statuses are shown as words.
+            let needle = needle.replace("in-progress", "In progress").replace("done", "Done");
+            assert!(
+                has_other_form || text.contains(&needle),
+                "{} lacks “{needle}”: {text}",
+                format.name()
+            );
+        }
+        assert!(text.contains("Majority with dissent"), "{}", format.name());
+        assert!(text.contains("level 2"), "{}", format.name());
+        // The answers on which an agreed answer is based, and the authors of comments on an action.
+        let based = format!("Based on the answers of {FOUNDER} and {SECOND}");
+        assert!(text.contains(&based), "{text}");
+        assert!(text.contains(&format!("{SECOND}, 2")), "{text}");
+        for heading in ["Assessment created", "Scope", "Coverage", "Submitted", "Invitations"] {
+            assert!(text.contains(heading), "{} lacks {heading}", format.name());
+        }
+    }
+}
+
+#[test]
+fn an_anonymous_report_contains_no_form_of_any_name() {
+    let mut sample = full_review();
+    for naming in [PeopleNaming::Anonymous, PeopleNaming::Roles] {
+        // The text of a PDF is compressed, so its source is checked below. One PDF is enough to check its metadata.
+        let is_second_pdf =
+            |it: &ReportFormat| naming == PeopleNaming::Roles && *it == ReportFormat::Pdf;
+        for format in ReportFormat::available().into_iter().filter(|it| !is_second_pdf(it)) {
+            let text = sample.report_text(FOUNDER, naming, format).to_lowercase();
+            for needle in ["quenby", "ashgrove", "ludovic", "fernhill", "elmwick"] {
+                assert!(!text.contains(needle), "{} by {naming:?} names {needle}", format.name());
+            }
+        }
+        let snapshot = sample.snapshot(FOUNDER);
+        let review = &snapshot.reviews[&sample.review];
+        let framework = snapshot.framework_of(review).unwrap();
+        let source = ReportSource { workspace: &snapshot, review, framework };
+        let options = ReportOptions { naming, ..ReportOptions::default() };
+        let text = format!("{:?}", muster_report::document(source, &options)).to_lowercase();
+        assert!(!text.contains("quenby") && !text.contains("fernhill"), "{text}");
+        assert!(text.contains("deputy"), "what people wrote stays: {text}");
+    }
+}
+
+#[test]
+fn sealed_answers_are_in_no_report_before_the_reveal() {
+    for secrecy in [Secrecy::Blind, Secrecy::Strict] {
+        let mut sample = SampleReview::new(secrecy);
+        // Each member, and the note of the other one.
+        for (who, other) in [(FOUNDER, "walnut-biscuit"), (SECOND, "quince-marmalade")] {
+            for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
+                let text = sample.report_text(who, PeopleNaming::Names, format);
+                assert!(!text.contains(other), "{} of {who} contains {other}", format.name());
+                assert!(!text.contains("Early-Stage"), "{} contains a tier", format.name());
+            }
+        }
+        let mut sample = sample.revealed();
+        let text = sample.report_text(FOUNDER, PeopleNaming::Names, ReportFormat::Html);
+        assert!(secrecy == Secrecy::Strict || text.contains("walnut-biscuit"));
+    }
+}
+
+#[test]
+fn an_exported_sheet_can_be_imported_unchanged() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let review = &snapshot.reviews[&sample.review];
+    let german = ReportOptions { language: Locale::German, ..ReportOptions::default() };
+    for (format, options) in [
+        (ReportFormat::Csv, &ReportOptions::default()),
+        (ReportFormat::Xlsx, &ReportOptions::default()),
+        (ReportFormat::Csv, &german),
+        (ReportFormat::Xlsx, &german),
+    ] {
+        let report = make_report(&snapshot, sample.review, options, format);
+        for lane in review.lanes.values() {
+            let name = &snapshot.members[&lane.member].name;
+            let sheet =
+                sheet::read_answers_of(&report.bytes, &sample.world.framework, Some(name)).unwrap();
+            let mut imported = sheet.applied_to(&BTreeMap::new()).unwrap();
+            imported.sort_by(|a, b| a.0.cmp(&b.0));
+            let expected: Vec<(NodeId, Answer)> = lane
+                .counted
+                .iter()
+                .filter_map(|(id, it)| Some((id.clone(), it.now.answer.as_deref()?.clone())))
+                .collect();
+            assert_eq!(imported, expected, "{} of {name}", format.name());
+        }
+        // Without a name, it isn't clear whose answers to import.
+        let problems = sheet::read_answers(&report.bytes, &sample.world.framework).unwrap_err();
+        assert!(problems[0].to_string().contains("several people"), "{problems:?}");
+    }
+}
+
+#[test]
+fn settings_of_a_review_are_in_the_json_and_the_full_report() {
+    let mut sample = full_review();
+    let assessment = sample.snapshot(FOUNDER).reviews[&sample.review].assessment;
+    let settings = vec![Setting::Baselines(["short".parse().unwrap()].into())];
+    sample.edit(FOUNDER, Edit::Set { assessment, review: Some(sample.review), settings });
+    let text = sample.report_text(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    assert!(text.contains("\"baselines\":{") && text.contains("\"short\""), "{text}");
+    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
+        let text = sample.report_text(FOUNDER, PeopleNaming::Names, format);
+        for needle in ["Baselines", "short (set by Quenby Ashgrove)"] {
+            assert!(text.contains(needle), "{} lacks {needle}", format.name());
+        }
+    }
+}
+
+#[test]
+fn actions_of_an_exported_workbook_can_be_imported_in_any_language() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    for language in [Locale::English, Locale::German] {
+        let options = ReportOptions { language, ..ReportOptions::default() };
+        let report = make_report(&snapshot, sample.review, &options, ReportFormat::Xlsx);
+        let owner = |it: &str| ActionAssignee::Named(it.to_owned());
+        let day = "2026-12-25".parse().unwrap();
+        let rows = muster_formats::actions::read_actions(&report.bytes, &owner, day).unwrap().rows;
+        assert_eq!(rows.len(), 2);
+        let Edit::Plan { entries, .. } =
+            plan_edit(AssessmentId::from_bytes([0; 16]), sample.review)
+        else {
+            panic!("this plans actions");
+        };
+        for (action, entry) in entries {
+            let row = rows.iter().find(|it| it.id == Some(action)).unwrap();
+            // The review is named by its title, which an import ignores.
+            let is_ignored = matches!(entry, ActionEntry::Review(_));
+            assert!(
+                is_ignored || row.entries.contains(&entry),
+                "{language:?}: {entry:?} is not in {row:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_language_of_a_report_depends_on_its_options_only_and_changes_no_fingerprint() {
+    let mut sample = full_review();
+    let english = sample.snapshot(FOUNDER);
+    let german = translate_workspace(&english, "de", None);
+    let reviews = [&english, &german].map(|it| &it.reviews[&sample.review]);
+    assert_eq!(reviews[0].fingerprint, reviews[1].fingerprint);
+    assert_eq!(reviews[0].inputs_hash, reviews[1].inputs_hash);
+    let results = reviews.map(|it| it.result.as_deref().unwrap());
+    assert_ne!(results[0].dimensions[0].title, results[1].dimensions[0].title);
+    assert_eq!(signing::outcome_digest(results[0]), signing::outcome_digest(results[1]));
+    let question =
+        english.framework_of(reviews[0]).unwrap().node(&node_id("staffing.capacity")).unwrap();
+    for format in ReportFormat::ALL.into_iter().filter(|it| *it != ReportFormat::Pdf) {
+        for language in [Locale::English, Locale::German] {
+            let options = ReportOptions { language, ..ReportOptions::default() };
+            let report = make_report(&english, sample.review, &options, format);
+            assert!(
+                report == make_report(&german, sample.review, &options, format),
+                "{}",
+                format.name()
+            );
+            let expected_language = if format.is_for_people() { language } else { Locale::English };
+            let text = readable_text(&report, format);
+            for code in ["en", "de"] {
+                let has_question = text.contains(&question.text[code]);
+                assert_eq!(
+                    has_question,
+                    code == expected_language.code(),
+                    "{} in {language:?}",
+                    format.name()
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_german_report_translates_all_texts_except_those_of_people() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let german = ReportOptions { language: Locale::German, ..ReportOptions::default() };
+    for format in [ReportFormat::Html, ReportFormat::Markdown, ReportFormat::Docx] {
+        let text = report_text(&snapshot, sample.review, &german, format);
+        for needle in [
+            "Überblick",
+            "Mehrheit mit Gegenstimme",
+            "Auf Grundlage der Antworten von",
+            "Geltungsbereich",
+            "Freigabe",
+            "24.12.2026",
+            "walnut-biscuit",
+            "bring the rota of the night watch",
+        ] {
+            assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());
+        }
+        for needle in ["Majority with", "Based on", "Agreed answers", "Plan of action", "Submitted"]
+        {
+            assert!(!text.contains(needle), "{} says {needle}", format.name());
+        }
+    }
+    let page = report_text(&snapshot, sample.review, &german, ReportFormat::Html);
+    assert!(page.contains("<html lang=\"de\">"));
+    // Formats for programs are the same in every language.
+    for format in [ReportFormat::Json, ReportFormat::Csv] {
+        let english = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
+        assert!(
+            make_report(&snapshot, sample.review, &german, format) == english,
+            "{}",
+            format.name()
+        );
+    }
+}
+
+#[test]
+fn sections_can_be_chosen() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let sections = [ReportSection::Agreed].into_iter().collect();
+    let options = ReportOptions { sections, ..ReportOptions::default() };
+    let text = report_text(&snapshot, sample.review, &options, ReportFormat::Markdown);
+    assert!(text.contains("one is filled") && !text.contains("walnut-biscuit"), "{text}");
+}
+
+#[test]
+fn a_selected_section_explains_why_it_is_empty() {
+    let (naming, empty_sections) = (PeopleNaming::Anonymous, EmptySections::Explained);
+    let mut options = ReportOptions { naming, empty_sections, ..ReportOptions::default() };
+    for secrecy in [Secrecy::Open, Secrecy::Blind] {
+        let mut world = World::new(FOUNDER);
+        let id = world.open_review(secrecy);
+        let snapshot = world.snapshot(FOUNDER);
+        for section in ReportSection::ALL {
+            options.sections = [section].into();
+            let parts = make_report(&snapshot, id, &options, ReportFormat::Markdown).counts.parts;
+            assert_eq!(parts, Some(1), "{} in a {secrecy:?} review", section.id());
+        }
+    }
+}
+
+#[test]
+fn an_altered_signed_report_is_refused_and_the_change_is_located() {
+    let mut sample = full_review();
+    let report = sample.report_by(FOUNDER, PeopleNaming::Names, ReportFormat::Json);
+    let device = sample.snapshot(FOUNDER).device;
+    let signer = sample.world.device(FOUNDER).replica.identity().signer().clone();
+    let statement = signed_json::bytes_to_sign(&report.bytes, device).unwrap();
+    let signature = SignedStatement::sign(&signer, &statement);
+    let signed_report = signed_json::with_signature(&report.bytes, &signature).unwrap();
+    let check = signed_json::check_report(&signed_report).unwrap();
+    assert_eq!(check.signed, Some((device, FOUNDER.to_owned())));
+    assert_eq!(signed_json::check_report(&report.bytes).unwrap().signed, None);
+
+    let text = String::from_utf8(signed_report.clone()).unwrap();
+    let altered = text.replace("quince-marmalade", "quince-marmelade");
+    let err = signed_json::check_report(altered.as_bytes()).unwrap_err();
+    assert_eq!(err.to_string(), "this report was changed: the question staffing.capacity");
+    // Corrected digests don't help without the key.
+    let with_new_digests = with_valid_digests(&altered);
+    assert_eq!(
+        signed_json::check_report(with_new_digests.as_bytes()),
+        Err(ReportCheckError::Signature)
+    );
+    for at in (0..signed_report.len()).step_by(211) {
+        let mut flipped = signed_report.clone();
+        flipped[at] ^= 1;
+        assert!(signed_json::check_report(&flipped).is_err(), "a change of byte {at} isn't found");
+    }
+}
+
+/// Returns a report with digests that match its body, and with its old signature.
+fn with_valid_digests(text: &str) -> String {
+    let mut file: serde_json::Value = serde_json::from_str(text).unwrap();
+    let mut digests = file["digests"].clone();
+    let questions = file["body"]["questions"].as_array().unwrap();
+    for (index, question) in questions.iter().enumerate() {
+        let text = serde_json::to_string(question).unwrap();
+        let digest =
+            blake3::Hash::from(blake3::derive_key("muster report part v1", text.as_bytes()));
+        digests[format!("questions/{index:05}")] = digest.to_hex().to_string().into();
+    }
+    file["digests"] = digests;
+    serde_json::to_string(&file).unwrap()
+}

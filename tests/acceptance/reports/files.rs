@@ -1,0 +1,170 @@
+//! Files of reports: the same review gives the same bytes, and no text can damage them.
+
+use std::{
+    io::{Cursor, Read as _},
+    sync::Arc,
+};
+
+use muster_formats::sheet;
+use muster_model::{control::op::Secrecy, edit::Edit, time::Timestamp};
+use muster_report::{
+    PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions, ReportSection,
+    ReportSource,
+    actions::{self, PlanFormat},
+};
+use muster_view::text::i18n::Locale;
+use muster_world::World;
+
+use super::{
+    FOUNDER, answer, full_review, level, make_report, node_id, readable_text, report_text,
+};
+
+#[test]
+fn every_format_can_hold_a_text_of_any_length() {
+    let mut sample = full_review();
+    let mut snapshot = sample.snapshot(FOUNDER);
+    let review = Arc::make_mut(snapshot.reviews.get_mut(&sample.review).unwrap());
+    // Commands refuse a text this long, so it is put into the snapshot directly.
+    let long = format!("{} the end", "ä".repeat(40_000));
+    review.board.comments.push((node_id("staffing.capacity"), None, Timestamp(0), long));
+    for format in ReportFormat::available() {
+        let report_file = make_report(&snapshot, sample.review, &ReportOptions::default(), format);
+        let text = readable_text(&report_file, format);
+        let is_handled = match format {
+            ReportFormat::Xlsx => text.contains("truncated: the text has 40008 characters"),
+            ReportFormat::Pdf => report_file.counts.pages > Some(10),
+            ReportFormat::Html
+            | ReportFormat::Json
+            | ReportFormat::Markdown
+            | ReportFormat::Docx => text.contains("ä the end"),
+            // These formats have no comments.
+            ReportFormat::Csv | ReportFormat::Pptx => true,
+        };
+        assert!(is_handled, "{}", format.name());
+    }
+}
+
+#[test]
+fn the_same_review_gives_the_same_bytes() {
+    let mut sample = full_review();
+    for format in ReportFormat::available() {
+        let first = sample.report_by(FOUNDER, PeopleNaming::Names, format);
+        let again = sample.report_by(FOUNDER, PeopleNaming::Names, format);
+        assert!(first == again, "{} differs", format.name());
+    }
+}
+
+#[test]
+fn a_report_of_one_section_has_nothing_else_in_any_format() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let review = &snapshot.reviews[&sample.review];
+    let framework = snapshot.framework_of(review).unwrap();
+    let source = ReportSource { workspace: &snapshot, review, framework };
+    let summary = ReportOptions { extent: ReportExtent::Summary, ..ReportOptions::default() };
+    let people =
+        ReportOptions { sections: [ReportSection::People].into(), ..ReportOptions::default() };
+    for options in [&summary, &people] {
+        for format in [ReportFormat::Csv, ReportFormat::Json, ReportFormat::Pptx] {
+            let refused = muster_report::make_report(source, options, format).unwrap_err();
+            assert!(matches!(refused, ReportError::NoSections(_)), "{refused}");
+        }
+    }
+    let sheets = |options: &ReportOptions| {
+        let report_file = make_report(&snapshot, sample.review, options, ReportFormat::Xlsx);
+        assert_eq!(report_file.counts.answers, Some(0));
+        sheet::count_rows(&report_file.bytes).unwrap().into_keys().collect::<Vec<_>>()
+    };
+    assert_eq!(
+        (sheets(&summary), sheets(&people)),
+        (vec!["Summary".into()], vec!["People".into()])
+    );
+    // A CSV file can contain only answers.
+    let answers = ReportOptions { sections: [ReportSection::Answers].into(), ..summary.clone() };
+    let answers = ReportOptions { extent: ReportExtent::Full, ..answers };
+    make_report(&snapshot, sample.review, &answers, ReportFormat::Csv);
+}
+
+#[test]
+fn a_plan_file_contains_every_action_and_no_formulas() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let review = &snapshot.reviews[&sample.review];
+    let framework = snapshot.framework_of(review).unwrap();
+    let source = ReportSource { workspace: &snapshot, review, framework };
+    let today = "2026-12-25".parse().unwrap();
+    for format in PlanFormat::ALL {
+        let report = actions::make_plan_file(source, format, today).unwrap();
+        assert_eq!(report.actions, 2, "{}", format.name());
+        let again = actions::make_plan_file(source, format, today).unwrap();
+        assert_eq!(again, report, "{} differs", format.name());
+        let text = match format {
+            PlanFormat::Xlsx => {
+                let mut archive = zip::ZipArchive::new(Cursor::new(&report.bytes)).unwrap();
+                let mut text = String::new();
+                archive.by_name("xl/sharedStrings.xml").unwrap().read_to_string(&mut text).unwrap();
+                text
+            }
+            PlanFormat::Csv | PlanFormat::Ics | PlanFormat::Poam => {
+                String::from_utf8(report.bytes.clone()).unwrap().replace("\r\n ", "")
+            }
+        };
+        for needle in ["Fill the =vacant= posts", "Elmwick Crewing", "Rehearse the radio silence"] {
+            assert!(text.contains(needle), "{} lacks {needle}: {text}", format.name());
+        }
+    }
+    let csv = actions::make_plan_file(source, PlanFormat::Csv, today).unwrap().bytes;
+    let csv = String::from_utf8(csv).unwrap();
+    assert!(csv.contains(",in progress,,Elmwick Crewing,2026-12-24,low,high,"), "{csv}");
+    assert!(csv.contains(",yes,"), "one is overdue: {csv}");
+}
+
+#[test]
+fn texts_of_people_become_neither_formulas_nor_scripts() {
+    let name = "=cmd|'/c calc'!A1";
+    let mut world = World::new(name);
+    let review = world.open_review(Secrecy::Open);
+    let note = "=1+1\n<script>alert(1)</script>";
+    let answers = vec![(node_id("staffing.capacity"), Some(answer(level("level1"), note)))];
+    drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
+    let snapshot = world.snapshot(name);
+    let sheet = make_report(&snapshot, review, &ReportOptions::default(), ReportFormat::Csv);
+    let text = readable_text(&sheet, ReportFormat::Csv);
+    assert!(text.contains("'=1+1") && text.contains("'=cmd"), "{text}");
+    assert!(!text.contains(",=") && !text.contains("\"=") && !text.contains("\n="), "{text}");
+    let book = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Xlsx);
+    assert!(!book.contains("<f>") && book.contains(">=1+1"), "{book}");
+    let page = report_text(&snapshot, review, &ReportOptions::default(), ReportFormat::Html);
+    assert!(!page.contains("<script") && page.contains("&lt;script&gt;"));
+}
+
+#[test]
+fn a_name_with_characters_that_the_font_lacks_is_accepted() {
+    let name = "李娜 🦀 عمر";
+    let mut world = World::new(name);
+    let review = world.open_review(Secrecy::Open);
+    let answers = vec![(node_id("staffing.capacity"), Some(answer(level("level1"), "")))];
+    drop(world.edit(name, Edit::Answer { review, answers }).unwrap());
+    let snapshot = world.snapshot(name);
+    for format in ReportFormat::available() {
+        let report = make_report(&snapshot, review, &ReportOptions::default(), format);
+        assert!(!report.bytes.is_empty());
+    }
+    let options = ReportOptions { naming: PeopleNaming::Anonymous, ..ReportOptions::default() };
+    let text = report_text(&snapshot, review, &options, ReportFormat::Html);
+    assert!(!text.contains("李娜"));
+}
+
+#[test]
+#[ignore = "needs the program muster-pdf: run .ci/pdf"]
+fn as_pdf_the_summary_is_one_page_in_every_language() {
+    let mut sample = full_review();
+    let snapshot = sample.snapshot(FOUNDER);
+    let pages = |language: Locale, extent: ReportExtent| {
+        let options = ReportOptions { language, extent, ..ReportOptions::default() };
+        make_report(&snapshot, sample.review, &options, ReportFormat::Pdf).counts.pages
+    };
+    assert!(pages(Locale::German, ReportExtent::Full) > Some(1));
+    assert_eq!(pages(Locale::German, ReportExtent::Summary), Some(1));
+    assert_eq!(pages(Locale::English, ReportExtent::Summary), Some(1));
+}

@@ -1,0 +1,95 @@
+//! Tests of accepting late answers, taking answers out, the question about the clock, and the names of a closed review.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use egui_kittest::Harness;
+use muster_model::{
+    control::op::Secrecy,
+    time::Timestamp,
+    workspace::{
+        ReviewState,
+        fixed_names::{FixedNames, FixedPerson},
+    },
+};
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    fake_node::{FakeNode, NO_REQUESTS, NOW},
+    go_to, open, open_workspace_on, press, press_anywhere, shows, shows_text,
+    test_review::{JONAS, MARA, TestReview, level, node_id, person},
+};
+
+const QUESTION: &str = "leadership.ownership";
+
+fn open_on(test_review: TestReview, screen: Screen) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open(test_review.node_state());
+    open_workspace_on(&mut window, screen);
+    (window, fake_node)
+}
+
+fn assert_requested(fake_node: &FakeNode, edit: &str) {
+    let requested = fake_node.requested();
+    assert!(requested.len() == 1 && requested[0].contains(edit), "{requested:?}");
+}
+
+#[test]
+fn a_facilitator_accepts_a_late_submission_on_overview() {
+    let mut test_review = TestReview::with_disagreements();
+    test_review.review.late_submissions.insert(person(&test_review.workspace, JONAS));
+    let (mut window, fake_node) = open_on(test_review, Screen::Overview);
+    press(&mut window, "Accept late answers of Jonas Weber");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "Accept");
+    assert_requested(&fake_node, "AcceptLate");
+}
+
+#[test]
+fn late_answers_can_be_submitted() {
+    let mut test_review =
+        TestReview::begin(Secrecy::Blind, ReviewState::Revealed).answer(MARA, QUESTION, level(2));
+    let mara = person(&test_review.workspace, MARA);
+    test_review.review.lanes.get_mut(&mara).unwrap().late.insert(node_id(QUESTION));
+    let (mut window, fake_node) = open_on(test_review, Screen::Answer);
+    press(&mut window, "Submit");
+    press(&mut window, "Submit now");
+    assert_requested(&fake_node, "Submit(");
+}
+
+#[test]
+fn a_member_can_be_removed_with_their_answers() {
+    let (mut window, fake_node) = open_on(TestReview::with_disagreements(), Screen::People);
+    press(&mut window, "Show more about Jonas Weber");
+    press_anywhere(&mut window, "Remove with answers: Jonas Weber");
+    assert!(
+        shows_text(&window, "will no longer count in") && !shows_text(&window, "stay and count")
+    );
+    press(&mut window, "Remove with answers");
+    assert_requested(&fake_node, "RemoveWithAnswers");
+}
+
+#[test]
+fn closing_asks_about_a_clock_that_is_behind_the_records() {
+    let mut test_review = TestReview::with_disagreements();
+    test_review.review.revealed = Some(Timestamp(NOW.0 + 400 * 86_400_000));
+    let (mut window, fake_node) = open_on(test_review, Screen::Overview);
+    press(&mut window, "Close review");
+    press(&mut window, "Close now");
+    assert!(shows_text(&window, "This device’s clock says"));
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "The date is right");
+    assert_requested(&fake_node, "CloseReview");
+}
+
+#[test]
+fn pages_of_a_closed_review_have_its_names_and_people_has_current_ones() {
+    let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Closed);
+    let fixed = FixedPerson { name: "Jonas Earlier".to_owned(), team: None };
+    let people = BTreeMap::from([(person(&test_review.workspace, JONAS), fixed)]);
+    test_review.review.fixed_names =
+        Some(Arc::new(FixedNames { people, titles: Default::default() }));
+    let (mut window, _) = open_on(test_review, Screen::Overview);
+    assert!(shows_text(&window, "Jonas Earlier") && !shows_text(&window, "Jonas Weber"));
+    go_to(&mut window, Screen::People);
+    assert!(shows(&window, "Show more about Jonas Weber"));
+}

@@ -1,0 +1,293 @@
+//! Tests of the page Answer: from the first question to submitting.
+//!
+//! Keys on this page: digits choose a level, Enter goes to the next question, `N` is “not applicable”, `C` focuses the
+//! comment, F4 opens the details.
+
+use egui::{Event, Key, Modifiers, accesskit::Role};
+use egui_kittest::{
+    Harness,
+    kittest::{By, NodeT as _, Queryable as _},
+};
+use muster_model::{
+    answer::PastAnswer,
+    control::op::Secrecy,
+    time::Timestamp,
+    workspace::{QuestionHistory, ReviewState},
+};
+use muster_sync::node::{command::CommandReply, state::NodeState};
+use muster_view::text::screen::Screen;
+use muster_window::{app::App, state::requests::RequestPurpose, theme};
+
+use super::{
+    fake_node::{self, FakeNode, NO_REQUESTS},
+    guests, open, open_sized, open_workspace_on, press, press_key, press_shortcut, reply, shows,
+    shows_text,
+    test_review::{MARA, TestReview, framework, level, node_id},
+};
+
+fn open_answer_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, Screen::Answer);
+    (window, fake_node)
+}
+
+fn open_blind_review() -> (Harness<'static, App>, FakeNode) {
+    open_answer_page(TestReview::begin(Secrecy::Blind, ReviewState::Open).node_state())
+}
+
+#[test]
+fn nine_questions_are_answered_without_touching_the_mouse() {
+    let (mut window, fake_node) = open_blind_review();
+    for level in [Key::Num3, Key::Num1, Key::Num5, Key::Num2, Key::Num4] {
+        press_key(&mut window, level);
+        press_key(&mut window, Key::Enter);
+    }
+    for _ in 0..4 {
+        // 0 means “don't know”.
+        press_key(&mut window, Key::Num0);
+        press_key(&mut window, Key::Enter);
+    }
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 9, "{requested:#?}");
+    let expected = [
+        ("leadership.ownership", "level3"),
+        ("leadership.plan", "level1"),
+        ("leadership.budget", "level5"),
+        ("leadership.risk-acceptance", "level2"),
+        ("leadership.agenda", "level4"),
+        ("leadership.line-managers", "DontKnow"),
+        ("leadership.speaking-up", "DontKnow"),
+        ("leadership.crisis-decisions", "DontKnow"),
+        ("leadership.outside-view", "DontKnow"),
+    ];
+    for (request, (question, answer)) in requested.iter().zip(expected) {
+        assert!(request.contains(question) && request.contains(answer), "{request}");
+    }
+    assert!(shows(&window, "My questions answered: 9 of 20"));
+}
+
+#[test]
+fn the_levels_of_the_current_question_are_always_visible() {
+    let (window, _) = open_blind_review();
+    let framework = framework();
+    let question = framework.node(&node_id("leadership.ownership")).unwrap();
+    for anchor in question.anchors.values() {
+        let sentence = framework.localized(anchor);
+        assert!(shows_text(&window, sentence), "{sentence}");
+    }
+    assert!(shows(&window, "2026 H2 · For: Whole organisation"));
+}
+
+#[test]
+fn digit_keys_choose_levels_on_every_keyboard_layout() {
+    let (mut window, fake_node) = open_blind_review();
+    // On a French keyboard the key of the digit 2 prints é.
+    window.event(Event::Key {
+        key: Key::F35,
+        physical_key: Some(Key::Num2),
+        pressed: true,
+        repeat: false,
+        modifiers: Modifiers::NONE,
+    });
+    window.run();
+    assert!(fake_node.requested()[0].contains("level2"));
+}
+
+#[test]
+fn not_applicable_is_saved_only_with_a_reason() {
+    let (mut window, fake_node) = open_blind_review();
+    press_key(&mut window, Key::N);
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    assert!(shows(&window, "Not saved yet: “not applicable” needs a reason"));
+    window.get_by_label("Why it does not apply (required)").type_text("We have no board");
+    window.run();
+    press_key(&mut window, Key::Tab);
+    let requested = fake_node.requested();
+    assert!(
+        requested[0].contains(r#"NotApplicable { reason: "We have no board" }"#),
+        "{requested:?}"
+    );
+}
+
+#[test]
+fn typing_a_comment_never_changes_the_answer() {
+    let (mut window, fake_node) = open_blind_review();
+    press_key(&mut window, Key::Num3);
+    press_key(&mut window, Key::C);
+    window.event(Event::Text("No, 1 is wrong".to_owned()));
+    for typed in [Key::Num1, Key::N] {
+        window.key_press(typed);
+        window.step();
+    }
+    assert_eq!(fake_node.requested().len(), 1);
+    press_key(&mut window, Key::Tab);
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 2, "{requested:?}");
+    assert!(requested[1].contains(r#"note: "No, 1 is wrong""#), "{requested:?}");
+    assert!(requested[1].contains("level3"), "{requested:?}");
+}
+
+#[test]
+fn a_comment_is_saved_after_a_pause_in_typing() {
+    let (mut window, fake_node) = open_blind_review();
+    press_key(&mut window, Key::Num3);
+    press_key(&mut window, Key::C);
+    window.event(Event::Text("Because".to_owned()));
+    window.step();
+    assert_eq!(fake_node.requested().len(), 1);
+    // Frames without input are a pause.
+    for _ in 0..9 {
+        window.step();
+    }
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 2, "{requested:?}");
+    assert!(requested[1].contains(r#"note: "Because""#), "{requested:?}");
+}
+
+#[test]
+fn a_comment_is_saved_when_another_page_is_opened() {
+    let (mut window, fake_node) = open_blind_review();
+    press_key(&mut window, Key::Num3);
+    press_key(&mut window, Key::C);
+    window.event(Event::Text("Because".to_owned()));
+    window.step();
+    press_shortcut(&mut window, Modifiers::COMMAND, Key::Comma);
+    assert_eq!(window.state().state().screen, Screen::Settings);
+    assert!(fake_node.requested()[1].contains(r#"note: "Because""#));
+}
+
+#[test]
+fn a_conflict_between_own_devices_is_shown_and_resolved() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Open)
+        .answer(MARA, "leadership.ownership", level(4))
+        .conflicting_answer("leadership.ownership", level(2));
+    let (mut window, fake_node) = open_answer_page(test_review.node_state());
+    window.state_mut().state_mut().question = Some(node_id("leadership.ownership"));
+    window.run();
+    assert!(shows(&window, "2 values: two of your devices answered at the same time"));
+    press(&mut window, "Keep that: level 2, Partial");
+    assert!(fake_node.requested()[0].contains("level2"));
+    assert!(!shows(&window, "2 values: two of your devices answered at the same time"));
+}
+
+#[test]
+fn submitting_shows_the_number_of_unanswered_questions_and_is_still_possible() {
+    let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
+        MARA,
+        "leadership.ownership",
+        level(4),
+    );
+    let (mut window, fake_node) = open_answer_page(test_review.node_state());
+    press(&mut window, "Submit");
+    assert!(shows(&window, "1 answered"));
+    assert!(shows(&window, "19 not answered"));
+    press(&mut window, "Submit now");
+    let requested = fake_node.requested();
+    assert!(requested[0].contains("Submit("), "{requested:?}");
+}
+
+#[test]
+fn submitting_is_offered_only_while_there_is_something_to_submit() {
+    let question = "leadership.ownership";
+    let open_page = |state: ReviewState, submitted_minutes_ago: u64, late: &[&str]| {
+        let mut test_review =
+            TestReview::begin(Secrecy::Blind, state).answer(MARA, question, level(4));
+        let me = test_review.workspace.me.unwrap();
+        let lane = test_review.review.lanes.get_mut(&me).unwrap();
+        let submitted_at = Timestamp(fake_node::NOW.0 - 60_000 * submitted_minutes_ago);
+        lane.submitted = Some((submitted_at, Vec::new()));
+        lane.late = late.iter().map(|it| node_id(it)).collect();
+        open_answer_page(test_review.node_state()).0
+    };
+    let offered =
+        |window: &Harness<'_, App>| shows(window, "Submit again") || shows(window, "Submit");
+    // The answer and the submission are both one minute old: nothing has changed since submitting.
+    let window = open_page(ReviewState::Open, 1, &[]);
+    assert!(shows(&window, "Submitted") && !offered(&window));
+    // The submission is two minutes old, so the answer was written after it.
+    let window = open_page(ReviewState::Open, 2, &[]);
+    assert!(shows(&window, "Submitted · 1 changed since") && shows(&window, "Submit again"));
+    // After the reveal, only answers that the lane lists as late are reported as changed.
+    for state in [ReviewState::Revealed, ReviewState::Closed] {
+        let window = open_page(state, 2, &[]);
+        assert!(shows(&window, "Submitted") && !offered(&window), "changed back: {state:?}");
+        let window = open_page(state, 2, &[question]);
+        assert!(shows(&window, "Submitted · 1 changed since"), "{state:?}");
+        // A facilitator can accept a late submission until the review is closed.
+        assert_eq!(offered(&window), state == ReviewState::Revealed, "{state:?}");
+    }
+    let test_review =
+        TestReview::begin(Secrecy::Blind, ReviewState::Revealed).answer(MARA, question, level(4));
+    let (window, _) = open_answer_page(test_review.node_state());
+    let button = window.get_by_label("Submit").accesskit_node();
+    let reason = "Answering has ended: answers given now are kept, but not counted";
+    assert!(button.is_disabled() && button.description().as_deref() == Some(reason));
+}
+
+#[test]
+fn a_closed_review_can_be_read_and_not_changed() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Closed);
+    let (mut window, fake_node) = open_answer_page(test_review.node_state());
+    assert!(shows(&window, "Nothing can be changed here"));
+    press_key(&mut window, Key::Num3);
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn answering_fits_a_narrow_window() {
+    let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+    let (mut window, fake_node) = open_sized(test_review.node_state(), egui::vec2(640.0, 480.0));
+    open_workspace_on(&mut window, Screen::Answer);
+    press_key(&mut window, Key::Num3);
+    assert_eq!(fake_node.requested().len(), 1);
+}
+
+#[test]
+fn the_details_request_earlier_answers_once_and_show_them() {
+    let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
+        MARA,
+        "leadership.ownership",
+        level(4),
+    );
+    let (mut window, fake_node) = open_answer_page(test_review.node_state());
+    window.state_mut().state_mut().question = Some(node_id("leadership.ownership"));
+    window.run();
+    press_key(&mut window, Key::F4);
+    window.run();
+    assert_eq!(fake_node.requested().len(), 1, "{:?}", fake_node.requested());
+    assert!(fake_node.requested()[0].starts_with("History {"));
+    let workspace = fake_node.state().node_state.workspaces[&fake_node::workspace_id(1)].clone();
+    let review = workspace.workspace.current_review().unwrap();
+    let (me, lane) = review.lanes.iter().find(|it| Some(*it.0) == workspace.workspace.me).unwrap();
+    let value = lane.answers[&node_id("leadership.ownership")].now.clone();
+    let past = vec![PastAnswer { value, counts: true, is_late: false }];
+    let history = QuestionHistory { lanes: vec![(*me, past)], agreed: Vec::new() };
+    reply(&mut window, &fake_node, RequestPurpose::History, Ok(CommandReply::History(history)));
+    assert!(shows(&window, "Level 4, Managed"));
+    assert_eq!(fake_node.requested().len(), 1);
+}
+
+#[test]
+fn titles_of_questions_use_the_space_of_a_wide_window() {
+    let node_state = TestReview::begin(Secrecy::Blind, ReviewState::Open).node_state();
+    let (mut window, _) = open_sized(node_state, egui::vec2(2560.0, 1440.0));
+    open_workspace_on(&mut window, Screen::Answer);
+    let row = window.query_all_by_label_contains(": not answered").next().unwrap();
+    assert!(row.rect().width() > 580.0, "as wide as the longest title: {:?}", row.rect());
+}
+
+#[test]
+fn two_levels_are_visible_at_the_largest_text() {
+    let (mut window, _) = open(guests::with_guest(Secrecy::Blind).node_state());
+    window.state_mut().state_mut().settings.text_percent = 200;
+    open_workspace_on(&mut window, Screen::Answer);
+    let status_line = window.ctx.content_rect().bottom() - theme::STATUS;
+    // The label of a level is “number · name · description”. Other radio buttons have no dots.
+    let level_centers: Vec<f32> = window
+        .query_all(By::new().predicate(|it| it.role() == Role::RadioButton))
+        .filter(|it| it.accesskit_node().label().is_some_and(|it| it.contains(" · ")))
+        .map(|it| it.rect().center().y)
+        .collect();
+    let visible = level_centers.iter().filter(|it| **it <= status_line).count();
+    assert!(visible >= 2, "{level_centers:?} above {status_line}");
+}

@@ -1,0 +1,134 @@
+//! Tests of attached files on the page Answer, and of unlocking a workspace on Home.
+
+use std::sync::Arc;
+
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{By, Queryable as _},
+};
+use muster_model::{
+    answer::Answer,
+    control::op::Secrecy,
+    evidence::{Evidence, FileRef},
+    ids::FileId,
+    workspace::ReviewState,
+};
+use muster_sync::{
+    files::FileStatus,
+    node::state::{FileAvailability, UnopenedWorkspace},
+};
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    drop_file,
+    fake_node::{self, FakeNode},
+    go_to, happens, open, press, press_anywhere, shows,
+    test_review::{MARA, TestReview, level, node_id},
+    type_into,
+};
+
+const FILE_ID: FileId = FileId::from_bytes([0xab; 32]);
+/// Name and size of the file as the window shows them.
+const FILE_LABEL: &str = "minutes.pdf (2.2 MiB)";
+
+/// Returns an answer with a typed remark, a file and a link as evidence.
+fn answer_with_evidence() -> Answer {
+    let (size, name) = (2_345_678, "minutes.pdf".to_owned());
+    let file = FileRef { id: FILE_ID, key: [7; 32], size, name };
+    let link = Evidence::of_text("https://example.org/runs", "log", None);
+    Answer {
+        evidence: vec!["in the safe".into(), Evidence::of_file(file, "", None), link],
+        ..level(3)
+    }
+}
+
+/// Opens Answer with an attached file of this status. Another device, which is online, has the file too.
+fn open_answer_page(status: FileStatus) -> (Harness<'static, App>, FakeNode) {
+    let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open);
+    let mut node_state =
+        test_review.answer(MARA, "leadership.ownership", answer_with_evidence()).node_state();
+    for synced_workspace in node_state.workspaces.values_mut() {
+        let sync = &mut Arc::make_mut(synced_workspace).sync;
+        let online_holders = sync.peers.keys().next().copied().into_iter().collect();
+        sync.files = Arc::new([(FILE_ID, FileAvailability { status, online_holders })].into());
+    }
+    let (mut window, fake_node) = open(node_state);
+    window.state_mut().state_mut().open(fake_node::workspace_id(1));
+    window.state_mut().state_mut().go(Screen::Answer);
+    window.state_mut().state_mut().question = Some(node_id("leadership.ownership"));
+    window.run();
+    (window, fake_node)
+}
+
+#[test]
+fn an_attached_file_can_be_saved_or_removed_without_losing_typed_evidence() {
+    let (mut window, fake_node) = open_answer_page(FileStatus::Here);
+    assert!(shows(&window, FILE_LABEL));
+    assert!(shows(&window, "https://example.org/runs (log)"));
+    press_anywhere(&mut window, &format!("Save a copy of {FILE_LABEL}"));
+    let requested = fake_node.requested();
+    assert!(requested.last().unwrap().contains("OpenFile"), "{requested:?}");
+    let remove = format!("Remove {FILE_LABEL} from my answer");
+    press_anywhere(&mut window, &remove);
+    let requested = fake_node.requested();
+    let last = requested.last().unwrap();
+    assert!(last.contains("in the safe") && last.contains("runs (log)"), "{last}");
+    assert!(!last.contains("minutes.pdf"), "{last}");
+}
+
+#[test]
+fn a_missing_file_shows_its_status_and_the_members_who_have_it() {
+    for (status, text) in [
+        (FileStatus::Missing, "not here yet;"),
+        (FileStatus::Damaged, "damaged on this device;"),
+        (FileStatus::Downloading(3, 12), "downloading: 25 %"),
+        (FileStatus::OverQuota, "not downloaded:"),
+    ] {
+        let (window, _) = open_answer_page(status);
+        let found = window.query_all_by_label_contains(text).count();
+        assert_eq!(found, 1, "{text}");
+        assert!(!shows(&window, &format!("Save a copy of {FILE_LABEL}")));
+    }
+    let (window, _) = open_answer_page(FileStatus::Missing);
+    assert!(window.query_all_by_label_contains(" has it").count() > 0);
+}
+
+#[test]
+fn a_file_dropped_on_an_answer_is_attached_to_it() {
+    let (mut window, fake_node) = open_answer_page(FileStatus::Here);
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("log.txt");
+    std::fs::write(&path, "what happened").unwrap();
+    drop_file(&mut window, &path);
+    let request = "Attached(\"log.txt\", 13 bytes)";
+    let is_requested =
+        happens(&mut window, |_| fake_node.requested().iter().any(|it| it.contains(request)));
+    assert!(is_requested, "{:?}", fake_node.requested());
+    assert!(shows(&window, "Encrypting the file"));
+}
+
+#[test]
+fn a_workspace_under_a_passphrase_is_unlocked_on_home() {
+    let mut node_state = fake_node::several_workspaces();
+    node_state.unopened.push(UnopenedWorkspace {
+        path: "/home/mara/muster/0707".into(),
+        sentence: "its key file is under a passphrase".to_owned(),
+        locked: Some(fake_node::workspace_id(7)),
+    });
+    let (mut window, fake_node) = open(node_state);
+    go_to(&mut window, Screen::Home);
+    press(&mut window, "Unlock");
+    type_into(&mut window, "Passphrase", "four kettles on a hill");
+    let unlock_buttons: Vec<_> = window
+        .query_all(By::new().label("Unlock").predicate(|it| it.role() == Role::Button))
+        .collect();
+    unlock_buttons.last().unwrap().click_accesskit();
+    drop(unlock_buttons);
+    window.run();
+    let requested = fake_node.requested();
+    let last = requested.last().unwrap();
+    assert!(last.contains("Unlock") && last.contains("Passphrase(…)"), "{last}");
+    assert!(!last.contains("kettles"), "{last}");
+}

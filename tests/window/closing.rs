@@ -1,0 +1,62 @@
+//! Tests of closing the window while it holds typed text.
+
+use egui::{ViewportCommand, ViewportEvent, ViewportId};
+use egui_kittest::Harness;
+use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::app::{App, close_without_asking};
+
+use super::{
+    open, open_workspace_on, press, shows,
+    test_review::TestReview,
+    type_into,
+    typing::{blind_review, field_value},
+};
+
+/// Requests to close the window, as the desktop does. Returns whether it closes.
+fn closes(window: &mut Harness<'_, App>) -> bool {
+    let viewport = window.input_mut().viewports.entry(ViewportId::ROOT).or_default();
+    viewport.events.push(ViewportEvent::Close);
+    window.step();
+    let commands = &window.output().viewport_output[&ViewportId::ROOT].commands;
+    let is_cancelled = commands.contains(&ViewportCommand::CancelClose);
+    window.run();
+    !is_cancelled
+}
+
+#[test]
+fn closing_the_window_asks_before_it_discards_the_text_of_a_dialog() {
+    let (mut window, _) = open(blind_review().node_state());
+    press(&mut window, "Edit review");
+    assert!(closes(&mut window), "nothing is typed yet");
+    type_into(&mut window, "Title", " draft");
+    let typed = field_value(&window, "Title");
+    assert!(!closes(&mut window));
+    press(&mut window, "Keep writing");
+    assert_eq!(field_value(&window, "Title"), typed);
+    assert!(!closes(&mut window));
+    press(&mut window, "Discard and quit");
+    assert!(closes(&mut window));
+}
+
+#[test]
+fn the_text_of_a_form_stops_the_user_from_closing_but_not_the_system() {
+    let (mut window, _) = open(NodeState::default());
+    window.event(egui::Event::Text("Northwind".to_owned()));
+    window.run();
+    assert!(!closes(&mut window));
+    assert!(shows(&window, "Discard and quit"));
+    close_without_asking(&window.ctx);
+    assert!(closes(&mut window));
+}
+
+#[test]
+fn text_that_is_stored_as_a_draft_needs_no_question() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
+    let (mut window, _) = open(test_review.priya_disagrees(4).node_state());
+    open_workspace_on(&mut window, Screen::Plan);
+    press(&mut window, "Add an action");
+    type_into(&mut window, "What to do", "Test the backups");
+    assert!(closes(&mut window));
+}

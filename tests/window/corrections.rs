@@ -1,0 +1,128 @@
+//! Tests of corrections: names, titles, due dates, answers taken back and removed reviews.
+
+use std::sync::Arc;
+
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{By, Queryable as _},
+};
+use muster_model::{
+    control::op::{self, Secrecy},
+    ids::ReviewId,
+    workspace::{Review, ReviewState},
+};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    fake_node::{self, FakeNode, NO_REQUESTS, set_own_role},
+    open, open_workspace_on, press, press_key, press_shortcut, shows,
+    test_review::{JONAS, MARA, TestReview, level, person},
+    type_into,
+};
+
+fn open_page(node_state: NodeState, screen: Screen) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open(node_state);
+    open_workspace_on(&mut window, screen);
+    (window, fake_node)
+}
+
+fn test_review() -> TestReview {
+    TestReview::begin(Secrecy::Open, ReviewState::Open)
+}
+
+/// Replaces the content of the field called `name` with `text`.
+fn replace_text(window: &mut Harness<'_, App>, name: &str, text: &str) {
+    window.get(By::new().label(name).predicate(|it| it.role() == Role::TextInput)).focus();
+    window.run();
+    press_shortcut(window, egui::Modifiers::COMMAND, egui::Key::A);
+    type_into(window, name, text);
+}
+
+#[test]
+fn members_can_correct_their_own_name() {
+    let (mut window, fake_node) = open_page(test_review().node_state(), Screen::People);
+    press(&mut window, "Correct name");
+    replace_text(&mut window, "Name", "Jonas Weber");
+    assert!(shows(&window, "This name is already taken."));
+    replace_text(&mut window, "Name", "Mara Okafor-Lind");
+    press(&mut window, "Save");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:?}");
+    assert!(requested[0].contains("to: \"Mara Okafor-Lind\""), "{requested:?}");
+    assert_eq!(window.state().state().settings.me, "Mara Okafor-Lind");
+}
+
+#[test]
+fn a_respondent_can_not_edit_a_review() {
+    let mut test_review = test_review();
+    set_own_role(&mut test_review.workspace, op::Role::Respondent);
+    let (window, _) = open_page(test_review.node_state(), Screen::Overview);
+    assert!(!shows(&window, "Edit review"));
+}
+
+#[test]
+fn title_and_due_date_are_corrected_in_one_dialog() {
+    let (mut window, fake_node) = open_page(test_review().node_state(), Screen::Overview);
+    press(&mut window, "Edit review");
+    replace_text(&mut window, "Due date (optional)", "soon");
+    assert!(shows(&window, "Enter a due date, or leave the field empty."));
+    replace_text(&mut window, "Due date (optional)", "2030-06-30");
+    replace_text(&mut window, "Title", "2030 H1");
+    press(&mut window, "Save");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 2, "{requested:?}");
+    assert!(requested[0].contains("Rename") && requested[1].contains("SetDue"), "{requested:?}");
+}
+
+#[test]
+fn removing_a_review_names_members_whose_answers_would_be_lost() {
+    let test_review = test_review().answer(JONAS, "leadership.ownership", level(5));
+    let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Overview);
+    press(&mut window, "Edit review");
+    press(&mut window, "Remove review…");
+    assert!(shows(&window, "It has answers: Jonas Weber (1)."));
+    press(&mut window, "Cancel");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "Edit review");
+    press(&mut window, "Remove review…");
+    press(&mut window, "Remove");
+    assert!(fake_node.requested()[0].contains("RemoveReview("));
+}
+
+#[test]
+fn all_of_my_answers_can_be_taken_back() {
+    let mut test_review = test_review().answer(MARA, "leadership.ownership", level(5));
+    let me = person(&test_review.workspace, MARA);
+    test_review.review.lanes.get_mut(&me).unwrap().submitted = Some((fake_node::NOW, Vec::new()));
+    let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Overview);
+    press(&mut window, "Withdraw all my answers");
+    assert!(shows(&window, "Withdraw your answer in this review?"));
+    press(&mut window, "Withdraw");
+    let requested = fake_node.requested();
+    assert!(requested.len() == 1 && requested[0].contains("Answer {"), "{requested:?}");
+}
+
+#[test]
+fn an_owner_renames_a_workspace_on_home() {
+    let (mut window, fake_node) = open_page(test_review().node_state(), Screen::Home);
+    press(&mut window, "Rename Northwind Hospitals");
+    replace_text(&mut window, "Name", "Northwind Clinics");
+    press_key(&mut window, egui::Key::Enter);
+    assert!(fake_node.requested()[0].contains("Northwind Clinics"), "{:?}", fake_node.requested());
+}
+
+#[test]
+fn two_reviews_of_one_title_can_be_told_apart() {
+    let mut test_review = test_review();
+    let mut same_title = Review::clone(&test_review.review);
+    (same_title.id, same_title.ordinal) = (ReviewId::from_bytes([0x7e; 16]), 1);
+    test_review.workspace.reviews.insert(same_title.id, Arc::new(same_title));
+    let (window, _) = open_page(test_review.node_state(), Screen::Overview);
+    assert!(
+        shows(&window, "Show review 2026 H2 (7e7e7e7e)")
+            && shows(&window, "Show review 2026 H2 (03030303)")
+    );
+}

@@ -1,0 +1,444 @@
+//! A fake node for tests of the window: a fixed node state, and a list of the requests it received.
+
+use std::{
+    cell::{Ref, RefCell, RefMut},
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+    sync::Arc,
+};
+
+use muster_model::{
+    answer::{AnswerState, AnswerVersion},
+    control::{
+        history_event::EventKind,
+        op::{DeviceCard, Role, Secrecy},
+    },
+    derived::DerivedValue,
+    edit::Edit,
+    ids::{
+        AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, MemberId, ReviewId, WorkspaceId,
+    },
+    time::{Date, Timestamp},
+    workspace::{
+        Assessment, BoardView, HistoryLine, LaneAccess, LaneView, Member, Review, ReviewState,
+        Workspace,
+    },
+};
+use muster_sync::{
+    answer_opener::AnswerOpener,
+    identity::{Identity, SignedStatement},
+    node::{
+        command::{CommandReply, NetworkMode, NodeCommand},
+        state::{NodeEvent, NodeState, PeerDevice, SyncState, SyncedWorkspace, UnopenedWorkspace},
+    },
+    request_book::{RequestBook, RequestExposure, SentRequest},
+};
+use muster_view::text::advice::Advice;
+use muster_window::{
+    bridge::{FinalExportRequest, NodeBridge, NodeReply},
+    state::requests::RequestPurpose,
+};
+
+/// State of the fake node, and the requests it received.
+#[derive(Debug, Default)]
+pub(super) struct FakeNodeState {
+    /// State that the window shows.
+    pub(super) node_state: Arc<NodeState>,
+    /// Received requests, in order.
+    pub(super) requested: Vec<(String, RequestPurpose)>,
+    /// Replies that the window hasn't received yet.
+    pub(super) replies: Vec<NodeReply>,
+    /// Events that the window hasn't received yet.
+    pub(super) events: Vec<NodeEvent>,
+    /// Unsaved text of each workspace, as the window last stored it.
+    pub(super) drafts: BTreeMap<WorkspaceId, Vec<u8>>,
+    /// Requests to guests that the window has recorded.
+    sent_requests: Vec<SentRequest>,
+    /// Whether the node has crashed, so that `is_alive` returns `false`.
+    pub(super) broken: bool,
+    /// Changes that were requested, in order.
+    pub(super) edits: Vec<(Edit, RequestPurpose)>,
+    /// Number of `edits`, from the first, that were applied to the node's state.
+    saved: usize,
+    /// Number of `edits`, from the first, that were reported to the window as saved.
+    reported: usize,
+    /// Whether every change is applied and reported immediately.
+    pub(super) saves_immediately: bool,
+}
+
+impl FakeNodeState {
+    /// Applies the next requested change to the node's state. It must be an answer.
+    pub(super) fn save_next(&mut self) {
+        let Some((edit, _)) = self.edits.get(self.saved) else { return };
+        let Edit::Answer { review, answers } = edit else { panic!("not an answer: {edit:?}") };
+        self.saved += 1;
+        let node_state = Arc::make_mut(&mut self.node_state);
+        let synced_workspace = node_state.workspaces.get_mut(&workspace_id(1)).unwrap();
+        let workspace = Arc::make_mut(&mut Arc::make_mut(synced_workspace).workspace);
+        let review = Arc::make_mut(workspace.reviews.get_mut(review).unwrap());
+        let lane = review.lanes.get_mut(&workspace.me.unwrap()).unwrap();
+        for (question, answer) in answers {
+            let answer = answer.clone().map(Into::into);
+            let now = AnswerVersion {
+                answer,
+                device: None,
+                at: NOW,
+                change: EditId::from_bytes([1; 32]),
+            };
+            let answer_state = AnswerState { now, conflicting_values: Vec::new() };
+            Arc::make_mut(&mut lane.answers).insert(question.clone(), answer_state);
+        }
+        lane.counted = Arc::clone(&lane.answers);
+    }
+
+    /// Reports the next applied change to the window as saved.
+    pub(super) fn report_next(&mut self) {
+        if self.reported < self.saved {
+            let purpose = self.edits[self.reported].1.clone();
+            self.replies.push((purpose, Ok(CommandReply::Saved { envelopes: Vec::new() })));
+            self.reported += 1;
+        }
+    }
+
+    /// Applies and reports all requested changes.
+    pub(super) fn save_all(&mut self) {
+        while self.reported < self.edits.len() {
+            self.save_next();
+            self.report_next();
+        }
+    }
+}
+
+/// Expected value of [`FakeNode::requested`] if the window has sent no request.
+pub(super) const NO_REQUESTS: [&str; 0] = [];
+
+/// A bridge that the window and the test share: the window sends requests, the test reads and answers them.
+#[derive(Debug, Clone, Default)]
+pub(super) struct FakeNode(Rc<RefCell<FakeNodeState>>);
+
+impl FakeNode {
+    pub(super) fn new(node_state: NodeState) -> Self {
+        let node = FakeNodeState { node_state: Arc::new(node_state), ..FakeNodeState::default() };
+        Self(Rc::new(RefCell::new(node)))
+    }
+
+    pub(super) fn state(&self) -> Ref<'_, FakeNodeState> {
+        self.0.borrow()
+    }
+
+    pub(super) fn state_mut(&self) -> RefMut<'_, FakeNodeState> {
+        self.0.borrow_mut()
+    }
+
+    /// Replaces the state that the window shows, as if changes of other devices had arrived.
+    pub(super) fn set_node_state(&self, node_state: NodeState) {
+        self.state_mut().node_state = Arc::new(node_state);
+    }
+
+    /// Answers a request of the window. The window receives the reply before its next frame.
+    pub(super) fn reply(&self, purpose: RequestPurpose, reply: Result<CommandReply, Advice>) {
+        self.state_mut().replies.push((purpose, reply));
+    }
+
+    /// Returns all requests so far as debug text, such as `Edit { workspace: …, edit: Submit(…) }`.
+    pub(super) fn requested(&self) -> Vec<String> {
+        self.0.borrow().requested.iter().map(|(it, _)| it.clone()).collect()
+    }
+}
+
+impl NodeBridge for FakeNode {
+    fn node_state(&self) -> Arc<NodeState> {
+        Arc::clone(&self.0.borrow().node_state)
+    }
+
+    /// Replies immediately to `AnswerOpener`, `Sign`, `GuestHistory` and those about requests to guests. Lists all
+    /// other requests in `requested`, for the test to answer.
+    fn send(&mut self, command: NodeCommand, purpose: RequestPurpose) {
+        let mut node = self.0.borrow_mut();
+        if let NodeCommand::AnswerOpener { workspace } = command {
+            let opener = AnswerOpener::new(&identity());
+            let reply = CommandReply::AnswerOpener { workspace, opener };
+            return node.replies.push((purpose, Ok(reply)));
+        }
+        if let NodeCommand::RecordRequests { review, asked, .. } = &command {
+            node.sent_requests.extend(asked.iter().zip(1..).map(|(it, number)| SentRequest {
+                review: *review,
+                member: Some(it.member),
+                address: it.address.clone().unwrap_or_default(),
+                secret: [number; 32],
+                exposure: RequestExposure::None,
+            }));
+        }
+        if let NodeCommand::RequestBook { .. } | NodeCommand::RecordRequests { .. } = command {
+            let book = RequestBook::new(node.sent_requests.clone(), AnswerOpener::new(&identity()));
+            return node.replies.push((purpose, Ok(CommandReply::RequestBook(Arc::new(book)))));
+        }
+        if let NodeCommand::Sign { bytes, .. } = &command {
+            let statement = SignedStatement::sign(identity().signer(), bytes);
+            return node.replies.push((purpose, Ok(CommandReply::Signed(statement))));
+        }
+        if let NodeCommand::GuestHistory { .. } = command {
+            return node.replies.push((purpose, Ok(CommandReply::GuestHistory(Arc::default()))));
+        }
+        let NodeCommand::Commit { workspace, plan } = command else {
+            return node.requested.push((format!("{command:?}"), purpose));
+        };
+        for edit in plan.into_edits() {
+            let text = format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
+            node.requested.push((text, purpose.clone()));
+            node.edits.push((edit, purpose.clone()));
+            if node.saves_immediately {
+                node.save_all();
+            }
+        }
+    }
+
+    fn create_example(&mut self) {
+        self.0.borrow_mut().requested.push(("the example".to_owned(), RequestPurpose::Example));
+    }
+
+    fn export_assessment(&mut self, request: FinalExportRequest) {
+        self.0.borrow_mut().requested.push((format!("{request:?}"), RequestPurpose::FinalExport));
+    }
+
+    fn read_draft(&mut self, workspace: WorkspaceId) {
+        let mut node = self.0.borrow_mut();
+        let draft = node.drafts.get(&workspace).cloned().unwrap_or_default();
+        node.replies.push((RequestPurpose::Draft, Ok(CommandReply::Draft { workspace, draft })));
+    }
+
+    fn store_draft(&mut self, workspace: WorkspaceId, draft: Vec<u8>) {
+        self.0.borrow_mut().drafts.insert(workspace, draft);
+    }
+
+    fn progress(&self) -> String {
+        "Mara Okonjo meets Priya Nair".to_owned()
+    }
+
+    fn poll(&mut self) -> Vec<NodeReply> {
+        std::mem::take(&mut self.0.borrow_mut().replies)
+    }
+
+    fn events(&mut self) -> Vec<NodeEvent> {
+        std::mem::take(&mut self.0.borrow_mut().events)
+    }
+
+    fn is_alive(&self) -> bool {
+        !self.0.borrow().broken
+    }
+
+    fn now(&self) -> Timestamp {
+        NOW
+    }
+
+    fn stop(&mut self) {}
+}
+
+/// Identity of the user's device, which opens site cards and signs.
+pub(super) fn identity() -> Identity {
+    Identity::from_seed([7; 32])
+}
+
+/// Time of the fake node: 2026-11-21 09:00 UTC.
+pub(super) const NOW: Timestamp = Timestamp(1_795_251_600_000);
+
+/// Returns the id of workspace number `number`.
+pub(super) fn workspace_id(number: u8) -> WorkspaceId {
+    WorkspaceId::from_bytes([number; 32])
+}
+
+/// Returns the device of the member at `position` in workspace number `workspace`.
+pub(super) fn device_id(workspace: u8, position: usize) -> DeviceId {
+    DeviceId::from_bytes([workspace * 16 + u8::try_from(position).unwrap(); 32])
+}
+
+fn members(number: u8, people: &[&str]) -> BTreeMap<MemberId, Member> {
+    people
+        .iter()
+        .enumerate()
+        .map(|(position, name)| {
+            let device = device_id(number, position);
+            let card = DeviceCard {
+                device,
+                recipient: String::new(),
+                endpoint: *device.as_bytes(),
+                name: "Laptop".to_owned(),
+                recorder: None,
+            };
+            let member = Member {
+                id: MemberId::of_first_device(device),
+                name: (*name).to_owned(),
+                role: if position == 0 { Role::Owner } else { Role::Respondent },
+                devices: vec![card],
+                guest: false,
+                joined: NOW,
+                demoted: None,
+                seniority: position,
+                teams: Vec::new(),
+                removed: None,
+            };
+            (member.id, member)
+        })
+        .collect()
+}
+
+/// Returns workspace number `number` with members of these names. The first one is the user and its owner.
+pub(super) fn workspace(number: u8, name: &str, people: &[&str]) -> Workspace {
+    let members = members(number, people);
+    Workspace {
+        id: workspace_id(number),
+        name: name.to_owned(),
+        marks: BTreeMap::new(),
+        waiting_recoveries: Vec::new(),
+        names_over_time: BTreeMap::new(),
+        me: Some(MemberId::of_first_device(device_id(number, 0))),
+        device: device_id(number, 0),
+        members,
+        invites: BTreeMap::new(),
+        requests: BTreeMap::new(),
+        frameworks: BTreeMap::new(),
+        assessments: BTreeMap::new(),
+        destroyed: BTreeMap::new(),
+        settings: BTreeMap::new(),
+        plans: BTreeMap::new(),
+        reviews: BTreeMap::new(),
+        removed_reviews: BTreeMap::new(),
+        own_sealed_answers: BTreeMap::new(),
+        answers_only_on_old_device: BTreeMap::new(),
+        sign_offs: BTreeMap::new(),
+        events: vec![HistoryLine {
+            op: EnvelopeId::from_bytes([9; 32]),
+            // Each workspace was founded two hours before the previous one.
+            at: Timestamp(NOW.0 - u64::from(number) * 7_200_000),
+            by: None,
+            device: DeviceId::from_bytes([9; 32]),
+            what: muster_model::control::history_event::HistoryEvent {
+                who: None,
+                kind: EventKind::Founded("Northwind".to_owned()),
+            },
+            reject_reason: None,
+        }],
+        warnings: Vec::new(),
+        expired: Vec::new(),
+        device_exit: None,
+    }
+}
+
+/// Gives the user `role`.
+pub(super) fn set_own_role(workspace: &mut Workspace, role: Role) {
+    let me = workspace.me.unwrap();
+    workspace.members.get_mut(&me).unwrap().role = role;
+}
+
+/// Opens a review `title` in `workspace`, with a lane for each member.
+pub(super) fn open_review(
+    workspace: &mut Workspace,
+    title: &str,
+    secrecy: Secrecy,
+    state: ReviewState,
+) {
+    let assessment = AssessmentId::from_bytes([7; 16]);
+    workspace.assessments.insert(
+        assessment,
+        Assessment {
+            id: assessment,
+            framework: FrameworkHash::from_bytes([9; 32]),
+            title: "Security programme".to_owned(),
+            scope: "Whole organisation".to_owned(),
+            created: NOW,
+        },
+    );
+    let lanes = workspace.members.keys().map(|id| {
+        let access = if Some(*id) == workspace.me { LaneAccess::Mine } else { LaneAccess::Sealed };
+        let lane = LaneView {
+            member: *id,
+            access,
+            submitted: None,
+            answers: Arc::default(),
+            counted: Arc::default(),
+            late: BTreeSet::new(),
+            alarm: None,
+        };
+        (*id, lane)
+    });
+    let review = Review {
+        id: ReviewId::from_bytes([3; 16]),
+        assessment,
+        title: title.to_owned(),
+        secrecy,
+        state,
+        due: Date::new(2026, 12, 15),
+        opened: NOW,
+        revealed: (state == ReviewState::Revealed).then_some(NOW),
+        ordinal: 0,
+        as_of: NOW.date(),
+        assignments: BTreeMap::new(),
+        settings: muster_model::setting::ReviewSettings::default(),
+        sealed: true,
+        inputs_hash: String::new(),
+        fingerprint: String::new(),
+        lanes: lanes.collect(),
+        late_submissions: BTreeSet::new(),
+        opened_early: BTreeSet::new(),
+        withdrawn_on: BTreeSet::new(),
+        amendments: Vec::new(),
+        fixed_names: None,
+        board: BoardView::default(),
+        result: None,
+        inputs: None,
+        disagreements: DerivedValue::default(),
+    };
+    workspace.reviews.insert(review.id, Arc::new(review));
+}
+
+/// Returns a sync status in which two changes exist only on the user's device. The second member has all changes and is
+/// online, the third was seen an hour ago, and further ones were never connected.
+pub(super) fn sync_state(workspace: &Workspace, mode: NetworkMode) -> SyncState {
+    let mut sync = SyncState { mode, only_here: 2, ..SyncState::default() };
+    for member in workspace.members.values().filter(|it| Some(it.id) != workspace.me) {
+        let is_second = member.seniority == 1;
+        let peer = PeerDevice {
+            member: member.id,
+            online: is_second && mode != NetworkMode::Off,
+            last_seen: (member.seniority < 3).then_some(Timestamp(NOW.0 - 3_600_000)),
+            has_everything: is_second,
+            lacks: 0,
+            transport: None,
+            last_disconnect: None,
+        };
+        if let Some(card) = member.devices.first() {
+            sync.peers.insert(card.device, peer);
+        }
+    }
+    sync
+}
+
+/// Returns a node state with these workspaces and their network modes.
+pub(super) fn node_state(workspaces: Vec<(Workspace, NetworkMode)>) -> NodeState {
+    let synced_workspaces = workspaces.into_iter().map(|(workspace, mode)| {
+        let sync = sync_state(&workspace, mode);
+        (workspace.id, Arc::new(SyncedWorkspace { workspace: Arc::new(workspace), sync }))
+    });
+    NodeState { workspaces: synced_workspaces.collect(), ..NodeState::default() }
+}
+
+/// Returns three workspaces (with an open review, a closed review and none) and a damaged one.
+pub(super) fn several_workspaces() -> NodeState {
+    let people = ["Mara Okafor", "Jonas Weber", "Li Na", "Priya Raman", "Tom Brandt", "Ana Ruiz"];
+    let mut hospitals = workspace(1, "Northwind Hospitals", &people);
+    open_review(&mut hospitals, "2026 H2", Secrecy::Blind, ReviewState::Open);
+    let mut logistics = workspace(2, "Harbour Logistics", &people[..3]);
+    open_review(&mut logistics, "2026 H1", Secrecy::Open, ReviewState::Closed);
+    let library = workspace(3, "City Library", &people[..1]);
+    let mut node_state = node_state(vec![
+        (hospitals, NetworkMode::Lan),
+        (logistics, NetworkMode::Off),
+        (library, NetworkMode::Off),
+    ]);
+    node_state.unopened.push(UnopenedWorkspace {
+        path: "/home/mara/muster/old".into(),
+        sentence: "its database ends in the middle of a page".to_owned(),
+        locked: None,
+    });
+    node_state
+}

@@ -1,0 +1,324 @@
+//! Tests of the page Frameworks: shipped frameworks, their questions, and imports.
+//!
+//! A *crosswalk* is a file that relates the questions of one framework to those of another.
+
+use std::{fs, path::Path, sync::Arc};
+
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::framework::{Framework, shipped_framework, shipped_frameworks};
+use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_view::{library, text::screen::Screen};
+use muster_window::app::App;
+use tempfile::TempDir;
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, drop_file,
+    fake_node::{self, FakeNode, NO_REQUESTS},
+    go_to, open, open_sized, open_workspace_on, press, press_anywhere, shows, shows_text,
+    test_review::{PEOPLE, TestReview},
+    type_into, wait_for, wait_until,
+};
+
+/// A list of controls that isn't a framework yet.
+const LIST: &str = "Ref,Area,Control,Notes\n\
+                    A1,Access,Accounts of leavers are closed the same day,Ask the help desk\n\
+                    A2,Access,Administrators use a second factor,\n\
+                    B1,Backup,Backups are restored once a year,\n";
+
+/// Opens the page Frameworks with a new data directory.
+fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode, TempDir) {
+    open_page_sized(node_state, DEFAULT_SIZE)
+}
+
+fn open_page_sized(
+    node_state: NodeState,
+    size: egui::Vec2,
+) -> (Harness<'static, App>, FakeNode, TempDir) {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut window, fake_node) = open_sized(node_state, size);
+    let state = window.state_mut().state_mut();
+    state.data_dir = Some(folder.path().to_owned());
+    state.go(Screen::Frameworks);
+    window.run();
+    (window, fake_node, folder)
+}
+
+fn empty_workspace() -> NodeState {
+    let workspace = fake_node::workspace(1, "Northwind Hospitals", &PEOPLE);
+    fake_node::node_state(vec![(workspace, NetworkMode::Off)])
+}
+
+fn title(framework: &Framework) -> String {
+    framework.localized(&framework.pack().title).to_owned()
+}
+
+/// Returns the frameworks that were imported for the device or for its first workspace.
+fn imported_frameworks(data_dir: &Path) -> Vec<Arc<Framework>> {
+    let workspace_folder =
+        muster_sync::node::workspace_folder(data_dir, fake_node::workspace_id(1));
+    library::read_library(&[data_dir.to_owned(), workspace_folder]).frameworks
+}
+
+/// Drops a file on the window, and waits until the window shows `expected`. Returns the folder of the file.
+fn drop_file_and_wait(
+    window: &mut Harness<'_, App>,
+    (name, content): (&str, &str),
+    expected: &str,
+) -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join(name);
+    fs::write(&path, content).unwrap();
+    drop_file(window, &path);
+    wait_for(window, expected);
+    folder
+}
+
+#[test]
+fn every_shipped_framework_has_a_card_with_tiers_licence_and_time() {
+    let (window, _, _folder) = open_page(empty_workspace());
+    for framework in shipped_frameworks() {
+        assert!(shows(&window, &title(&framework)), "{}", title(&framework));
+    }
+    assert!(shows(&window, "Tiers: Early-Stage, Strategic, Optimized"));
+    let licences = window.query_all_by_label_contains("Licence: ").count();
+    assert_eq!(licences, shipped_frameworks().len());
+    let time_estimates = window.query_all_by_label_contains("for one person to answer all").count();
+    assert_eq!(time_estimates, shipped_frameworks().len());
+}
+
+#[test]
+fn imported_frameworks_and_those_in_use_are_listed() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut pack = shipped_framework("cisa-secure-by-design").unwrap().pack().clone();
+    pack.title.insert("en".to_owned(), "Our own goals".to_owned());
+    let bytes = serde_json::to_vec(&pack).unwrap();
+    let ours = Framework::parse(&bytes, "ours.json").unwrap();
+    library::save_framework(folder.path(), &ours).unwrap();
+    fs::write(folder.path().join("frameworks/bad.json"), "{").unwrap();
+    let node_state = TestReview::begin(
+        muster_model::control::op::Secrecy::Open,
+        muster_model::workspace::ReviewState::Open,
+    )
+    .node_state();
+    let (mut window, _) = open(node_state);
+    window.state_mut().state_mut().data_dir = Some(folder.path().to_owned());
+    window.state_mut().state_mut().go(Screen::Frameworks);
+    wait_for(&mut window, "Our own goals");
+    assert!(shows(&window, "Imported on this device"));
+    assert!(shows(&window, "Used in Northwind Hospitals"));
+    assert!(shows_text(&window, "bad.json"), "a bad file is named");
+    go_to(&mut window, Screen::NewReview);
+    let choice = window.query_all_by_label_contains("Our own goals: Version").next();
+    assert!(choice.is_some(), "it can be chosen for a review");
+}
+
+#[test]
+fn the_questions_of_a_framework_can_be_read_with_their_levels() {
+    let (mut window, fake_node, _folder) = open_page(empty_workspace());
+    let framework = shipped_frameworks().remove(0);
+    press(&mut window, &format!("View questions of {}", title(&framework)));
+    let first = framework.questions()[0];
+    let question_title = muster_view::text::labels::question_title(&framework, first);
+    assert!(shows(&window, &question_title), "the first dimension is unfolded");
+    let (option, anchor) = first.anchors.first_key_value().unwrap();
+    let label =
+        framework.localized(&framework.scale_of(first).unwrap().option(option).unwrap().label);
+    let level = format!("{label}: {}", framework.localized(anchor));
+    assert!(!shows(&window, &level));
+    let row = window
+        .get_all_by_label(&question_title)
+        .find(|it| it.accesskit_node().role() == egui::accesskit::Role::Button)
+        .unwrap();
+    row.click();
+    window.run();
+    assert!(shows(&window, &level), "{level}");
+    assert_eq!(fake_node.requested(), NO_REQUESTS, "reading changes nothing");
+    press(&mut window, "All frameworks");
+    assert!(shows(&window, "Import file"));
+}
+
+#[test]
+fn using_a_framework_opens_the_page_new_review_with_it() {
+    let (mut window, _, _folder) = open_page(empty_workspace());
+    open_workspace_on(&mut window, Screen::NewReview);
+    press(&mut window, "Browse all frameworks");
+    assert_eq!(window.state().state().screen, Screen::Frameworks);
+    let framework = shipped_frameworks().remove(1);
+    press(&mut window, &format!("Use {}", title(&framework)));
+    assert_eq!(window.state().state().screen, Screen::NewReview);
+    type_into(&mut window, "Name", "Product security");
+    type_into(&mut window, "Title", "2026 H2");
+    press(&mut window, "Next");
+    window.get_by_label_contains("Open: Everyone sees").click();
+    window.run();
+    press(&mut window, "Next");
+    assert!(shows(&window, &title(&framework)), "the last step names the framework");
+}
+
+#[test]
+fn without_a_workspace_frameworks_can_be_read_but_not_used() {
+    let (window, _, _folder) = open_page(fake_node::several_workspaces());
+    let name = format!("Use {}", title(&shipped_frameworks()[0]));
+    assert!(window.get_by_label(&name).accesskit_node().is_disabled());
+}
+
+#[test]
+fn frameworks_can_be_searched() {
+    let (mut window, _, _folder) = open_page(empty_workspace());
+    type_into(&mut window, "Find a framework", "samm");
+    assert!(shows(&window, &title(&shipped_framework("owasp-samm-2").unwrap())));
+    assert!(!shows(&window, &title(&shipped_framework("c2m2-2").unwrap())));
+}
+
+#[test]
+fn a_dropped_list_is_previewed_before_it_is_saved() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
+    assert!(shows(&window, "Column mapping: 3 rows"));
+    assert!(shows(&window, "Purpose of Control"));
+    assert!(shows_text(&window, "Administrators use a second"));
+    assert!(imported_frameworks(data_folder.path()).is_empty(), "the preview stores nothing");
+    press(&mut window, "Keep on this device");
+    wait_for(&mut window, "Imported on this device");
+    let imported = imported_frameworks(data_folder.path());
+    assert_eq!(imported.len(), 1);
+    assert_eq!(imported[0].questions().len(), 3);
+}
+
+#[test]
+fn a_dropped_crosswalk_is_saved_on_this_device() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let crosswalk = "muster_crosswalk: 1\nfrom: owasp-samm-2\nto: five-dimensions\n\
+                     rows: [{node: G-SM, other: leadership.ownership, relation: superset}]\n";
+    let _source = drop_file_and_wait(&mut window, ("ours.yaml", crosswalk), "Found: Crosswalk");
+    assert!(shows(&window, "From owasp-samm-2 to five-dimensions"));
+    press(&mut window, "Keep on this device");
+    let own = muster_sync::node::workspace_folder(data_folder.path(), fake_node::workspace_id(1));
+    let places = [data_folder.path().to_owned(), own];
+    wait_until(&mut window, |_| library::read_library(&places).crosswalks.len() == 1);
+    assert!(imported_frameworks(data_folder.path()).is_empty(), "a crosswalk is not a framework");
+}
+
+#[test]
+fn a_column_is_given_another_role_and_the_list_is_read_again() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
+    let column_role = |window: &Harness<'_, App>| {
+        window.get_by_label("Purpose of Notes").accesskit_node().value()
+    };
+    assert_eq!(column_role(&window).as_deref(), Some("Extra data"));
+    press(&mut window, "Purpose of Notes");
+    // A worker thread reads the list again and then wakes the window.
+    window.get_by_label("Guidance").click();
+    window.run_steps(4);
+    assert_eq!(column_role(&window).as_deref(), Some("Guidance"));
+    wait_for(&mut window, "Keep on this device");
+    wait_until(&mut window, |it| !shows(it, "Reading the source"));
+    press(&mut window, "Keep on this device");
+    wait_for(&mut window, "Imported on this device");
+    let imported = imported_frameworks(data_folder.path());
+    let with_guidance =
+        imported[0].questions().into_iter().filter(|it| !it.guidance.is_empty()).count();
+    assert_eq!(with_guidance, 1, "the help desk is named in the guidance");
+}
+
+#[test]
+fn texts_of_a_source_can_be_added_to_the_questions_of_a_shipped_framework() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let official = "Ref,Question\nS2,Official words about time\nZ9,Something else\n";
+    let _source = drop_file_and_wait(&mut window, ("official.csv", official), "Found: list");
+    press(&mut window, "Choose: Use its text as");
+    press(&mut window, "Wording for the questions of Five dimensions, three tiers");
+    wait_for(&mut window, "1 part gets the source text alongside its own");
+    assert!(shows(&window, "Unused in the source: 1 (Z9)"));
+    press(&mut window, "Keep on this device");
+    wait_for(&mut window, "Imported on this device");
+    let imported = imported_frameworks(data_folder.path());
+    assert_eq!(imported[0].pack().id.as_str(), "five-dimensions");
+    let has_source_text = |it: &&&muster_model::framework::Node| it.extra.contains_key("official");
+    assert_eq!(imported[0].questions().iter().filter(has_source_text).count(), 1);
+}
+
+#[test]
+fn the_user_decides_whether_groups_of_a_library_include_earlier_ones() {
+    let library = "urn: u\nref_id: R\nname: N\nobjects:\n  framework:\n    urn: f\n    \
+                   implementation_groups_definition:\n    - {ref_id: L1, name: Low}\n    - {ref_id: L2, name: High}\n    \
+                   requirement_nodes:\n    - {urn: a, assessable: true, name: A, implementation_groups: [L1]}\n    \
+                   - {urn: b, assessable: true, name: B, implementation_groups: [L2]}\n";
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let _source =
+        drop_file_and_wait(&mut window, ("library.yaml", library), "Found: CISO Assistant library");
+    press(&mut window, "Choose: How groups combine");
+    press(&mut window, "Each group includes all earlier groups");
+    wait_until(&mut window, |it| !shows(it, "Reading the source"));
+    press(&mut window, "Keep on this device");
+    wait_for(&mut window, "Imported on this device");
+    let imported = imported_frameworks(data_folder.path());
+    // Each group becomes a baseline, which includes the questions of its tags.
+    let tags: Vec<usize> =
+        imported[0].pack().baselines.values().map(|baseline| baseline.tags.len()).collect();
+    assert_eq!(tags, [1, 2], "the second group includes the first");
+}
+
+#[test]
+fn a_pack_with_mistakes_is_refused_with_line_and_hint_for_each() {
+    // Both nodes have the same id, and their scale doesn't exist.
+    let pack = "muster_pack: 1\nid: ours\nversion: '1'\ntitle: Ours\nnodes:\n  - id: a\n    \
+                text: One\n    assessable: true\n    scale: gone\n  - id: a\n    text: Two\n    \
+                assessable: true\n    scale: gone\n";
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let _source = drop_file_and_wait(&mut window, ("ours.yaml", pack), "Nothing was stored.");
+    let problems = window.query_all_by_label_contains("ours.yaml, line ").count();
+    assert!(problems > 1, "{problems} problems are listed");
+    assert!(!shows(&window, "Keep on this device"));
+    assert!(imported_frameworks(data_folder.path()).is_empty());
+    press(&mut window, "All frameworks");
+    assert!(shows(&window, "Import file"));
+}
+
+#[test]
+fn a_file_without_a_framework_is_refused_with_an_explanation() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    let _source =
+        drop_file_and_wait(&mut window, ("plan.pdf", "%PDF-1.7 …"), "Nothing was stored.");
+    assert!(shows_text(&window, "PDF"));
+    assert!(imported_frameworks(data_folder.path()).is_empty());
+    let empty = tempfile::tempdir().unwrap();
+    drop_file(&mut window, empty.path());
+    wait_for(&mut window, "It contains no files");
+}
+
+#[test]
+fn a_framework_dropped_on_home_opens_the_page_frameworks() {
+    let (mut window, _, _folder) = open_page(empty_workspace());
+    go_to(&mut window, Screen::Home);
+    let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
+    assert_eq!(window.state().state().screen, Screen::Frameworks);
+}
+
+#[test]
+fn a_read_only_window_saves_no_framework() {
+    let (mut window, _, data_folder) = open_page(empty_workspace());
+    window.state_mut().state_mut().read_only = Some("another window is open".to_owned());
+    window.run();
+    assert!(window.get_by_label("Import file").accesskit_node().is_disabled());
+    drop_file(&mut window, data_folder.path());
+    assert!(shows(&window, "Import file"), "a dropped folder is ignored too");
+}
+
+#[test]
+fn frameworks_fit_a_small_window() {
+    for size in SMALL_SIZES {
+        let (mut window, _, _folder) = open_page_sized(empty_workspace(), size);
+        assert_fits(&window);
+        let first = title(&shipped_frameworks()[0]);
+        press_anywhere(&mut window, &format!("View questions of {first}"));
+        assert_fits(&window);
+        press(&mut window, "All frameworks");
+        let _source = drop_file_and_wait(&mut window, ("controls.csv", LIST), "Found: list");
+        assert_fits(&window);
+    }
+}

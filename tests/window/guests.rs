@@ -1,0 +1,213 @@
+//! Tests of guests, members without Muster: they are added on People, their answers are recorded on Answer, and their
+//! replies by mail are imported.
+
+use std::fs;
+
+use egui::{Key, accesskit::Role};
+use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_model::{
+    answer::{Answer, AnswerRoute, Recording},
+    control::op::Secrecy,
+    ids::ReviewId,
+    workspace::{Review, ReviewState},
+};
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    drop_file, fake_node, open, open_workspace_on, press, press_anywhere, press_key, shows,
+    shows_text,
+    test_review::{JONAS, MARA, TestReview, level, person},
+    type_into, wait_for,
+};
+
+/// Returns a review in which Jonas Weber is a guest whose answers the user records.
+pub(super) fn with_guest(secrecy: Secrecy) -> TestReview {
+    let mut test_review = TestReview::begin(secrecy, ReviewState::Open);
+    let (recorder, jonas) = (test_review.workspace.device, person(&test_review.workspace, JONAS));
+    let guest = test_review.workspace.members.get_mut(&jonas).unwrap();
+    guest.guest = true;
+    // The guest's device is a stand-in, which the device `recorder` holds.
+    guest.devices[0].recorder = Some(recorder);
+    test_review
+}
+
+/// Answers the question whose answers the reply from `origin` contains.
+fn give_to_jonas(window: &mut Harness<'_, App>, origin: &str) {
+    let question = format!("Whose answers are in {origin}?");
+    wait_for(window, &question);
+    press(window, &question);
+    window.get_by_role_and_label(Role::Button, "Jonas Weber").click();
+    window.run();
+}
+
+#[test]
+fn a_person_without_muster_is_added_by_name() {
+    let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::People);
+    assert!(shows(&window, "Respondent · recorded by Mara Okafor"));
+    press(&mut window, "Add someone without Muster");
+    type_into(&mut window, "Name", "Jana Novak");
+    press(&mut window, "Add");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:#?}");
+    assert!(requested[0].contains(r#"Add { name: "Jana Novak", dimensions: [Name("leadership")"#));
+}
+
+#[test]
+fn answers_of_a_guest_are_recorded_by_keyboard_and_marked_as_theirs() {
+    let test_review = with_guest(Secrecy::Blind).answer(MARA, "leadership.ownership", level(4));
+    let (mut window, fake_node) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Answer);
+    assert!(!shows(&window, "Answers for Jonas Weber"));
+    press(&mut window, "Whose answers are shown");
+    press(&mut window, "Jonas Weber");
+    assert!(shows(&window, "Answers for Jonas Weber"));
+    press_key(&mut window, Key::Num2);
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:#?}");
+    assert!(
+        requested[0].contains("Guest(Answer {") && requested[0].contains("level2"),
+        "{requested:#?}"
+    );
+    assert!(requested[0].contains("route: Interview"), "{requested:#?}");
+}
+
+#[test]
+fn a_strict_review_offers_no_guests() {
+    let (mut window, _) = open(with_guest(Secrecy::Strict).node_state());
+    open_workspace_on(&mut window, Screen::Answer);
+    assert!(!shows(&window, "Whose answers are shown"));
+}
+
+#[test]
+fn mail_drafts_are_written_for_all_who_have_not_answered_and_a_reply_is_recognised() {
+    let data_folder = tempfile::tempdir().unwrap();
+    let folder =
+        muster_sync::node::workspace_folder(data_folder.path(), fake_node::workspace_id(1));
+    fs::create_dir_all(&folder).unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Open).node_state());
+    window.state_mut().state_mut().data_dir = Some(data_folder.path().to_owned());
+    open_workspace_on(&mut window, Screen::People);
+    press_anywhere(&mut window, "Ask by mail");
+    wait_for(&mut window, "E-mail address of Jonas Weber");
+    type_into(&mut window, "E-mail address of Jonas Weber", "jonas@example.com");
+    press(&mut window, "Write drafts");
+    wait_for(&mut window, "The drafts are ready");
+    let draft = fs::read_to_string(folder.join("requests/Jonas Weber.eml")).unwrap();
+    assert!(draft.contains("To: \"Jonas Weber\" <jonas@example.com>"), "{draft}");
+    assert!(shows(&window, "Open Li Na.eml"), "members with Muster are reminded");
+    press(&mut window, "Close");
+
+    let code = draft.split(['[', ']']).nth(1).unwrap();
+    let reply = data_folder.path().join("reply.eml");
+    fs::write(&reply, format!("From: jonas@example.com\nSubject: Re: {code}\n\nS1 3\n")).unwrap();
+    drop_file(&mut window, &reply);
+    wait_for(&mut window, "1 answer from Jonas Weber");
+    assert!(shows(&window, "reply.eml, sent from jonas@example.com"));
+}
+
+#[test]
+fn dropped_replies_are_shown_before_they_are_recorded() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("Jonas Weber.txt");
+    fs::write(&reply, "Hi Mara,\n\nS1 3 two vacancies\nS2 2 or 3\n").unwrap();
+    let (mut window, fake_node) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    drop_file(&mut window, &reply);
+    wait_for(&mut window, "It has no code of a request, so anyone could have written it");
+    assert!(!shows(&window, "Import 1 answer"), "the name of the file proves nothing");
+    give_to_jonas(&mut window, "Jonas Weber.txt");
+    wait_for(&mut window, "1 answer from Jonas Weber, 1 line not understood, for “2026 H2”");
+    assert!(shows(&window, "S2 2 or 3 (unclear)"));
+    assert!(shows_text(&window, ": level 3, Defined, “two vacancies”"));
+    assert_eq!(fake_node.requested().len(), 0, "the preview records nothing");
+    press(&mut window, "Import 1 answer");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:#?}");
+    assert!(
+        requested[0].contains("two vacancies") && requested[0].contains("route: Mail"),
+        "{requested:#?}"
+    );
+}
+
+#[test]
+fn a_recorded_answer_that_may_be_newer_is_only_replaced_if_the_user_ticks_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("Jonas Weber.csv");
+    fs::write(&reply, "ID,Level,My remarks\nS1,3,ask Tom\n").unwrap();
+    let mut test_review = with_guest(Secrecy::Blind);
+    let mara = person(&test_review.workspace, MARA);
+    let date = "2026-01-05".parse().unwrap();
+    let recording = Some(Recording { route: AnswerRoute::Interview, by: mara, date, sent: None });
+    test_review = test_review.answer(JONAS, "staffing.roles", Answer { recording, ..level(5) });
+    let (mut window, fake_node) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    drop_file(&mut window, &reply);
+    give_to_jonas(&mut window, "Jonas Weber.csv");
+    let summary =
+        "1 answer from Jonas Weber, 1 line not understood, 1 kept as recorded, for “2026 H2”";
+    wait_for(&mut window, summary);
+    assert!(shows(&window, "My remarks (this column wasn’t read)"));
+    press(&mut window, "Also replace the recorded answer that may be newer");
+    press(&mut window, "Import 1 answer");
+    let requested = fake_node.requested();
+    assert!(requested.len() == 1 && requested[0].contains("level3"), "{requested:#?}");
+}
+
+#[test]
+fn a_reply_that_names_no_review_is_read_after_the_user_chooses_one() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("Jonas Weber.txt");
+    fs::write(&reply, "S1 3\n\nIt was a pleasure to meet you.\n").unwrap();
+    let mut test_review = with_guest(Secrecy::Blind);
+    let id = ReviewId::from_bytes([4; 16]);
+    let plants = Review { id, title: "Plants".to_owned(), ..test_review.review.clone() };
+    test_review.workspace.reviews.insert(id, plants.into());
+    let (mut window, fake_node) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    drop_file(&mut window, &reply);
+    wait_for(&mut window, "Which review do they answer?");
+    window.get_by_role_and_label(Role::RadioButton, "2026 H2").click();
+    window.run();
+    wait_for(&mut window, "1 answer from an unconfirmed sender, for “2026 H2”");
+    give_to_jonas(&mut window, "Jonas Weber.txt");
+    wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
+    press(&mut window, "1 line without an answer");
+    assert!(shows(&window, "It was a pleasure to meet you."));
+    press(&mut window, "Import 1 answer");
+    assert_eq!(fake_node.requested().len(), 1, "{:#?}", fake_node.requested());
+}
+
+#[test]
+fn compare_and_agree_say_how_the_answer_of_a_guest_came() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let (by, date) = (person(&test_review.workspace, MARA), "2026-01-05".parse().unwrap());
+    let recording = Some(Recording { route: AnswerRoute::Mail, by, date, sent: None });
+    let test_review = test_review.answer(MARA, "leadership.ownership", level(1)).answer(
+        JONAS,
+        "leadership.ownership",
+        Answer { recording, ..level(4) },
+    );
+    let (mut window, _) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Compare);
+    let in_panel = "Jonas Weber · mail, recorded by Mara Okafor on ";
+    assert!(shows_text(&window, "Jonas Weber (mail, recorded by Mara Okafor on "), "the cell");
+    assert!(shows_text(&window, in_panel));
+    open_workspace_on(&mut window, Screen::Agree);
+    assert!(shows_text(&window, in_panel));
+}
+
+#[test]
+fn a_mail_that_is_opened_with_muster_is_previewed_as_a_reply() {
+    let folder = tempfile::tempdir().unwrap();
+    let reply = folder.path().join("reply.eml");
+    fs::write(&reply, "From: Jonas Weber <jonas@example.com>\nSubject: Re\n\nS1 3\n").unwrap();
+    let (mut window, _) = open(with_guest(Secrecy::Blind).node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    let (sender, files) = std::sync::mpsc::sync_channel(1);
+    sender.send(reply).unwrap();
+    window.state_mut().open_files(files);
+    give_to_jonas(&mut window, "reply.eml, sent from jonas@example.com (“Jonas Weber”)");
+    wait_for(&mut window, "1 answer from Jonas Weber, for “2026 H2”");
+}

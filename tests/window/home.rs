@@ -1,0 +1,126 @@
+//! Tests of the page Home: the workspaces on this device.
+
+use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_view::text::screen::Screen;
+
+use super::{
+    fake_node::{self, NO_REQUESTS},
+    go_to, open, open_sized, press, press_key, shows,
+};
+
+#[test]
+fn every_workspace_is_listed_with_its_state_and_people() {
+    let (window, _) = open(fake_node::several_workspaces());
+    for expected in [
+        "Open Northwind Hospitals",
+        "Blind round",
+        "2026 H2",
+        "Mara Okafor, Jonas Weber, Li Na, Priya Raman, Tom Brandt, Ana Ruiz",
+        "Closed",
+        "No review yet",
+    ] {
+        assert!(shows(&window, expected), "{expected}");
+    }
+}
+
+#[test]
+fn a_damaged_workspace_stays_listed_with_what_is_wrong() {
+    let (window, _) = open(fake_node::several_workspaces());
+    let message = "A workspace can't be opened: its database ends in the middle of a page";
+    assert!(shows(&window, message));
+}
+
+#[test]
+fn the_only_workspace_is_opened_once_its_log_is_read() {
+    let reading = NodeState { loading_count: 1, ..NodeState::default() };
+    let (mut window, fake_node) = open(reading);
+    assert!(shows(&window, "Reading a workspace…"));
+    assert_eq!(window.state().state().screen, Screen::Home, "Welcome is not shown while loading");
+    let only = fake_node::workspace(1, "Northwind Hospitals", &["Mara Okafor"]);
+    fake_node.set_node_state(fake_node::node_state(vec![(only, NetworkMode::Off)]));
+    window.run();
+    let state = window.state().state();
+    assert_eq!(
+        (state.screen, state.workspace),
+        (Screen::Overview, Some(fake_node::workspace_id(1)))
+    );
+}
+
+#[test]
+fn no_workspace_is_opened_automatically_while_another_is_loading() {
+    let one = fake_node::workspace(1, "Northwind Hospitals", &["Mara Okafor"]);
+    let (window, _) = open(NodeState {
+        loading_count: 1,
+        ..fake_node::node_state(vec![(one, NetworkMode::Off)])
+    });
+    let state = window.state().state();
+    assert_eq!((state.screen, state.workspace), (Screen::Home, None));
+    assert!(shows(&window, "Open Northwind Hospitals") && shows(&window, "Reading a workspace…"));
+}
+
+#[test]
+fn a_damaged_sole_workspace_is_reported_after_loading() {
+    let (mut window, fake_node) = open(NodeState { loading_count: 1, ..NodeState::default() });
+    let unopened = fake_node::several_workspaces().unopened;
+    fake_node.set_node_state(NodeState { unopened, ..NodeState::default() });
+    window.run();
+    assert!(shows(
+        &window,
+        "A workspace can't be opened: its database ends in the middle of a page"
+    ));
+}
+
+#[test]
+fn pressing_a_workspace_opens_its_overview() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press(&mut window, "Open Northwind Hospitals");
+    let state = window.state().state();
+    assert_eq!(state.workspace, Some(fake_node::workspace_id(1)));
+    assert_eq!(state.screen, Screen::Overview);
+}
+
+#[test]
+fn home_fits_a_narrow_window() {
+    let (window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(640.0, 480.0));
+    assert!(shows(&window, "Open Northwind Hospitals"));
+}
+
+#[test]
+fn removing_a_workspace_first_shows_what_would_be_lost() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    press(&mut window, "Remove City Library from this device");
+    assert!(shows(&window, "2 changes of yours exist only here and would be lost permanently."));
+    press_key(&mut window, egui::Key::Tab);
+    assert!(
+        window.get_by_label("Cancel").accesskit_node().is_focused(),
+        "the harmless button has the focus first"
+    );
+    press(&mut window, "Cancel");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "Remove City Library from this device");
+    press(&mut window, "Remove");
+    let id = fake_node::workspace_id(3);
+    assert_eq!(fake_node.requested(), [format!("RemoveWorkspace {{ workspace: {id:?} }}")]);
+}
+
+#[test]
+fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press(&mut window, "Remove Harbour Logistics from this device");
+    let reason = "Make another member an owner first: without an owner, only the recovery code can restore control";
+    assert!(shows(&window, reason));
+    assert!(window.get_by_label("Remove").accesskit_node().is_disabled());
+}
+
+#[test]
+fn the_example_is_marked_and_can_be_removed_without_a_loss() {
+    let people = ["Mara Okafor", "Jonas Weber"];
+    let example = fake_node::workspace(1, "Example: Saltmere Ferries", &people);
+    let mode = NetworkMode::Off;
+    let (mut window, _) = open(fake_node::node_state(vec![(example, mode)]));
+    go_to(&mut window, Screen::Home);
+    assert!(shows(&window, "Example"));
+    press(&mut window, "Remove Example: Saltmere Ferries from this device");
+    assert!(shows(&window, "This is the example. It contains none of your data."));
+}

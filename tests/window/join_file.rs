@@ -1,0 +1,96 @@
+//! Tests of joining by file: the request on one device, the decision on the other.
+
+use std::fs;
+
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::ids::{DeviceId, WorkspaceId};
+use muster_sync::{
+    node::{
+        command::{CommandError, CommandReply, JoinFile, NetworkMode},
+        state::NodeState,
+    },
+    ticket::{self, Ticket},
+};
+use muster_view::text::{advice::Advice, screen::Screen};
+use muster_window::{
+    app::App,
+    state::requests::{RequestPurpose, window_advice},
+};
+
+use super::{
+    drop_file,
+    fake_node::{self, FakeNode},
+    go_to, open, press, reply, shows,
+    test_review::PEOPLE,
+    type_into, wait_for,
+};
+
+/// Device that asks to join.
+const JOINING_DEVICE: DeviceId = DeviceId::from_bytes([5; 32]);
+
+/// Returns the node's reply about Tom's request. `bytes` are the file to send, if there is one.
+fn join_file(workspace: WorkspaceId, bytes: Option<Vec<u8>>) -> CommandReply {
+    let name = "Tom Brandt".to_owned();
+    CommandReply::JoinFile(JoinFile { workspace, device: JOINING_DEVICE, name, bytes })
+}
+
+fn reply_with(
+    window: &mut Harness<'_, App>,
+    fake_node: &FakeNode,
+    result: Result<CommandReply, Advice>,
+) {
+    reply(window, fake_node, RequestPurpose::JoinFile, result);
+}
+
+#[test]
+fn a_ticket_that_names_no_device_leads_to_a_request_file() {
+    let (mut window, fake_node) = open(NodeState::default());
+    go_to(&mut window, Screen::Join);
+    let workspace = WorkspaceId::from_bytes([77; 32]);
+    let ticket =
+        Ticket { workspace, secret: [2; 16], hosts: Vec::new(), relay: None, expires: None };
+    type_into(&mut window, "Ticket", &ticket.to_string());
+    assert!(window.get_by_label("Save request file").accesskit_node().is_disabled());
+    type_into(&mut window, "Your name", "Tom Brandt");
+    press(&mut window, "Save request file");
+    let requested = fake_node.requested();
+    assert!(requested[0].starts_with("JoinByFile(Request"), "{requested:?}");
+    reply_with(&mut window, &fake_node, Ok(join_file(workspace, Some(vec![0; 500]))));
+    assert!(shows(&window, "Your request is ready"));
+    assert!(shows(&window, &ticket::verification_words(workspace, &JOINING_DEVICE)));
+    assert!(shows(&window, "Save file"));
+}
+
+#[test]
+fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
+    let workspace = fake_node::workspace(1, "Northwind Hospitals", &PEOPLE);
+    let id = workspace.id;
+    let (mut window, fake_node) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
+    window.state_mut().state_mut().open(id);
+    go_to(&mut window, Screen::Invite);
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("tom.request");
+    fs::write(&path, b"sealed").unwrap();
+    drop_file(&mut window, &path);
+    wait_for(&mut window, "Preparing the file");
+    reply_with(&mut window, &fake_node, Ok(join_file(id, None)));
+    assert!(shows(&window, "Tom Brandt asks to join"));
+    assert!(shows(&window, &ticket::verification_words(id, &JOINING_DEVICE)));
+    press(&mut window, "Accept");
+    let requested = fake_node.requested();
+    assert!(requested[0].ends_with("decision: AsTicketAllows })"), "{requested:?}");
+    assert!(requested[1].ends_with("decision: Admit })"), "{requested:?}");
+    reply_with(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
+    assert!(shows(&window, "Tom Brandt is admitted"));
+    assert!(shows(&window, "Save file"));
+
+    press(&mut window, "Close");
+    drop_file(&mut window, &path);
+    wait_for(&mut window, "Preparing the file");
+    let used = CommandError::Request("it was already used".to_owned());
+    reply_with(&mut window, &fake_node, Err(window_advice(&used)));
+    assert!(shows(&window, "The request to join was not accepted: it was already used"));
+}

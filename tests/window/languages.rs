@@ -1,0 +1,289 @@
+//! Tests of translations in the window: switching, longer texts, and leftovers in English.
+
+use std::sync::Arc;
+
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{By, NodeT as _, Queryable as _},
+};
+use muster_model::{
+    control::{
+        fold::RejectReason,
+        history_event::{EventKind, HistoryEvent},
+        op::Secrecy,
+    },
+    framework::shipped_frameworks,
+    ids::EnvelopeId,
+    time::Timestamp,
+    workspace::{HistoryLine, ReviewState},
+};
+use muster_view::text::{
+    i18n::{self, LanguageSetting, Locale, SystemLocale},
+    screen::Screen,
+};
+use muster_window::{
+    app::App,
+    command::{Effect, WindowCommand},
+    state::settings::{SettingChange, WindowSettings},
+};
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, draw_app,
+    fake_node::{self, FakeNode},
+    go_to, open, open_sized, open_workspace, press, shows,
+    test_review::TestReview,
+};
+
+#[test]
+fn the_language_is_switched_immediately_and_saved() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("window.json");
+    let fake_node = FakeNode::new(fake_node::several_workspaces());
+    let app = App::new(Box::new(fake_node), Some(file.clone()));
+    let mut window = draw_app(app, DEFAULT_SIZE);
+    go_to(&mut window, Screen::Settings);
+    press(&mut window, "Deutsch");
+    assert!(shows(&window, "Einstellungen"));
+    assert!(shows(&window, "Hoch"));
+    let line = "Hier gespeichert · Jonas Weber hat alles · 2 Änderungen gehen später hinaus · 2 von 5 anderen heute gesehen";
+    open_workspace(&mut window, 1);
+    assert!(shows(&window, line));
+    assert_eq!(WindowSettings::read(&file).0.language, LanguageSetting::German);
+    go_to(&mut window, Screen::Settings);
+    press(&mut window, "English");
+    assert!(shows(&window, "Settings"));
+}
+
+#[test]
+fn frameworks_and_results_follow_the_language_of_the_window() {
+    let test_review =
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).priya_disagrees(5);
+    let english = Arc::clone(&test_review.framework);
+    let german = english.in_language("de");
+    let (mut window, _) = open_sized(test_review.node_state(), egui::vec2(1280.0, 3000.0));
+    window.state_mut().state_mut().open(fake_node::workspace_id(1));
+    let question = &english.questions()[0].text;
+    let dimension = &english.dimensions()[0].text;
+    let tier = &english.pack().ladders[0].rungs[1].name;
+    for (language, shown_framework) in [
+        (LanguageSetting::German, &german),
+        (LanguageSetting::English, &english),
+        (LanguageSetting::German, &german),
+    ] {
+        window.state_mut().push_effect(Effect::ChangeSetting(SettingChange::Language(language)));
+        for (screen, text) in [
+            (Screen::Answer, question),
+            (Screen::Compare, question),
+            (Screen::Targets, dimension),
+            (Screen::Results, dimension),
+            (Screen::Results, tier),
+        ] {
+            go_to(&mut window, screen);
+            for framework in [&english, &german] {
+                let found: Vec<_> =
+                    window.query_all_by_label_contains(framework.localized(text)).collect();
+                let shown = !found.is_empty();
+                let expected = Arc::ptr_eq(framework, shown_framework);
+                assert_eq!(
+                    shown,
+                    expected,
+                    "{language:?} {screen:?}: {} in {found:?}",
+                    framework.localized(text)
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn keys_are_written_as_on_the_keyboard_of_the_language() {
+    let keys = || WindowCommand::Undo.label().keys.unwrap().text();
+    assert_eq!(keys(), "Ctrl+Z");
+    assert_eq!(i18n::with_locale(Locale::German, keys), "Strg+Z");
+}
+
+#[test]
+fn no_two_commands_share_a_title_in_any_language() {
+    for locale in [Locale::German, Locale::Pseudo] {
+        let titles =
+            || WindowCommand::all().into_iter().map(|it| it.label().title).collect::<Vec<_>>();
+        let mut titles = i18n::with_locale(locale, titles);
+        let count = titles.len();
+        titles.sort_unstable();
+        titles.dedup();
+        assert_eq!(titles.len(), count, "{locale:?}");
+    }
+}
+
+/// Opens a workspace on `screen` with the window in `locale`.
+fn open_in_locale(locale: Locale, screen: Screen, size: egui::Vec2) -> Harness<'static, App> {
+    let (mut window, _) = open_sized(fake_node::several_workspaces(), size);
+    let state = window.state_mut().state_mut();
+    state.system_locale = SystemLocale { forced: Some(locale), ..SystemLocale::default() };
+    state.open(fake_node::workspace_id(1));
+    state.go(screen);
+    window.run();
+    window
+}
+
+/// Pages that are translated.
+const PAGES: &[Screen] = &[
+    Screen::Welcome,
+    Screen::Home,
+    Screen::Settings,
+    Screen::Answer,
+    Screen::Plan,
+    Screen::NewReview,
+    Screen::Compare,
+    Screen::Agree,
+    Screen::Targets,
+    Screen::Join,
+    Screen::Invite,
+    Screen::People,
+    Screen::Results,
+    Screen::Frameworks,
+    Screen::Overview,
+    Screen::History,
+    Screen::Report,
+    Screen::Conflicts,
+    Screen::Assign,
+    Screen::Room,
+    Screen::Exercise,
+    Screen::Sites,
+];
+
+#[test]
+fn longer_translations_fit_a_small_window_on_every_page() {
+    for size in SMALL_SIZES {
+        for locale in [Locale::German, Locale::Pseudo] {
+            for screen in PAGES {
+                assert_fits(&open_in_locale(locale, *screen, size));
+            }
+        }
+    }
+}
+
+#[test]
+fn every_button_of_a_page_is_translated() {
+    // Buttons that are named after content of the user.
+    const USER_CONTENT: [&str; 2] = ["Northwind", "Harbour"];
+    for screen in PAGES {
+        let window = open_in_locale(Locale::Pseudo, *screen, DEFAULT_SIZE);
+        let buttons = window.query_all(By::new().predicate(|it| it.role() == Role::Button));
+        for button in buttons {
+            let name = button.accesskit_node().label().unwrap_or_default();
+            let is_user_content = USER_CONTENT.iter().any(|it| name.starts_with(it));
+            // The pseudo-language puts translated texts in brackets.
+            assert!(is_user_content || name.contains('['), "{screen:?}: {name}");
+        }
+    }
+}
+
+/// Phrases of English sentences that `muster_model` generates. Users and frameworks don't use them.
+const MODEL_PHRASES: &[&str] = &[
+    " at least 2",
+    " at least 3",
+    " at least “",
+    "nothing here applies",
+    "not answered",
+    "not met:",
+    "can't be judged",
+    " of the questions",
+    "missing answers count",
+    "no value",
+    "ean of ",
+    "edian of ",
+    "lowest of ",
+    "below:",
+    "everywhere",
+    "rounded ",
+    "nothing is answered yet",
+    "not even the first rung",
+    "this framework has no tiers",
+    "created the workspace",
+    "opened the review",
+    "submitted their",
+    "revealed “",
+    "joined",
+    "asked to sign",
+    "the review is already revealed",
+    "no effect",
+];
+
+#[test]
+fn no_page_in_german_shows_a_sentence_of_the_model_in_english() {
+    // Phrases that occur in English framework texts can't be checked.
+    let framework_texts: String = shipped_frameworks()
+        .iter()
+        .map(|it| String::from_utf8(it.canonical_bytes()).unwrap())
+        .collect();
+    let phrases: Vec<&str> =
+        MODEL_PHRASES.iter().copied().filter(|it| !framework_texts.contains(it)).collect();
+    assert!(phrases.len() > 16, "{phrases:?}");
+    let mut checked = 0;
+    for state in [ReviewState::Open, ReviewState::Revealed, ReviewState::Closed] {
+        let mut test_review = TestReview::begin(Secrecy::Open, state)
+            .answer_all(3)
+            .priya_disagrees(5)
+            .target("staffing", 4, &[]);
+        let event = |name: &str, kind| HistoryEvent { who: Some(name.to_owned()), kind };
+        let review = || Some("2026 H2".to_owned());
+        let reject_reason = Some(RejectReason::AlreadyRevealed);
+        for (what, reject_reason) in [
+            (event("Mara Okafor", EventKind::OpenedReview("2026 H2".to_owned())), None),
+            (event("Jonas Weber", EventKind::Submitted(review())), None),
+            (event("Mara Okafor", EventKind::Revealed(review())), reject_reason),
+        ] {
+            let at = Timestamp(fake_node::NOW.0 - 120_000);
+            test_review.workspace.events.push(HistoryLine {
+                op: EnvelopeId::from_bytes([9; 32]),
+                device: test_review.workspace.device,
+                at,
+                by: test_review.workspace.me,
+                what,
+                reject_reason,
+            });
+        }
+        let node_state = test_review.node_state();
+        for screen in PAGES {
+            let (mut window, _) = open_sized(node_state.clone(), egui::vec2(1280.0, 3000.0));
+            let state = window.state_mut().state_mut();
+            state.system_locale =
+                SystemLocale { forced: Some(Locale::German), ..SystemLocale::default() };
+            state.open(fake_node::workspace_id(1));
+            state.go(*screen);
+            window.run_steps(4);
+            window.key_press(egui::Key::F4);
+            window.run_steps(4);
+            for it in window.query_all(By::new().predicate(|_| true)) {
+                let text = it.accesskit_node().label().or_else(|| it.accesskit_node().value());
+                let text = text.unwrap_or_default();
+                checked += 1;
+                let found = phrases.iter().find(|it| text.contains(**it));
+                assert_eq!(found, None, "{screen:?}: {text}");
+            }
+        }
+    }
+    assert!(checked > 2_000, "the pages have content");
+}
+
+#[test]
+fn the_default_language_is_english() {
+    let (window, _) = open(fake_node::several_workspaces());
+    assert!(shows(&window, "Workspaces"));
+}
+
+#[test]
+fn a_long_title_does_not_overlap_the_buttons_beside_it() {
+    let (mut window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(640.0, 480.0));
+    window.state_mut().state_mut().settings.language = LanguageSetting::German;
+    go_to(&mut window, Screen::Home);
+    // The sidebar has the same word in smaller letters.
+    let rects = window.query_all_by_label("Arbeitsbereiche").map(|it| it.rect());
+    let title = rects.max_by(|a, b| a.height().total_cmp(&b.height())).unwrap();
+    for button in ["Neuer Arbeitsbereich", "Beitreten", "Rahmenwerke"] {
+        let button_rect = window.query_all_by_label(button).last().unwrap().rect();
+        assert!(!title.intersects(button_rect), "{button}: {button_rect:?} overlaps {title:?}");
+    }
+}

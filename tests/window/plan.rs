@@ -1,0 +1,542 @@
+//! Tests of the page Plan: actions from gaps and disagreements, rights, conflicting edits, and undo.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{By, NodeT as _, Queryable as _},
+};
+use muster_model::{
+    answer::Answer,
+    control::op::{self, Secrecy},
+    edit::Edit,
+    framework::shipped_frameworks,
+    ids::{ActionId, AssessmentId},
+    plan::{
+        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionOrigin, ActionPlan,
+        ActionState, ActionStep, AuthoredEntry, Grade,
+    },
+    setting::{Setting, TargetLevel},
+    time::Timestamp,
+    workspace::{Review, ReviewState},
+};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::{
+    app::App,
+    command::{Effect, WindowCommand},
+};
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
+    fake_node::{FakeNode, NO_REQUESTS, NOW, set_own_role},
+    go_to, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere, press_key,
+    press_shortcut, shows, shows_text,
+    test_review::{JONAS, MARA, TestReview, level, node_id, person},
+    type_into, wait_until,
+};
+
+fn action_id(n: u8) -> ActionId {
+    ActionId::from_bytes([n; 16])
+}
+
+/// Adds action number `n`. If a field has several entries, they conflict, and the first one counts.
+fn add_action(test_review: &mut TestReview, n: u8, entries: &[ActionEntry]) {
+    let by = Some(person(&test_review.workspace, MARA));
+    let authored = |it: &ActionEntry| AuthoredEntry {
+        entry: it.clone(),
+        by,
+        at: Timestamp(NOW.0 - 86_400_000),
+    };
+    let mut current: BTreeMap<ActionField, Vec<AuthoredEntry>> = BTreeMap::new();
+    for it in entries {
+        current.entry(it.field()).or_default().push(authored(it));
+    }
+    let step = |it: &ActionEntry| ActionStep {
+        written: authored(it),
+        before: Vec::new(),
+        is_current: true,
+    };
+    let action =
+        Action::from_entries(action_id(n), current, entries.iter().map(step).collect()).unwrap();
+    let assessment = AssessmentId::from_bytes([7; 16]);
+    let plan = test_review.workspace.plans.entry(assessment).or_default();
+    Arc::make_mut(plan).actions.insert(action_id(n), action);
+}
+
+fn title(text: &str) -> ActionEntry {
+    ActionEntry::Title(text.to_owned())
+}
+
+fn due(text: &str) -> ActionEntry {
+    ActionEntry::Due(Some(text.parse().unwrap()))
+}
+
+/// Returns a review with three actions: an overdue one of the user, one of a third party, and a closed one.
+fn test_review() -> TestReview {
+    let mut test_review =
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2).priya_disagrees(4);
+    let me = test_review.workspace.me.unwrap();
+    let overdue = [
+        title("Name an owner"),
+        ActionEntry::Node(Some(node_id("leadership.ownership"))),
+        ActionEntry::Owner(Some(ActionAssignee::Member(me))),
+        due("2020-01-01"),
+        ActionEntry::Effort(Some(Grade::Low)),
+        ActionEntry::Impact(Some(Grade::High)),
+    ];
+    add_action(&mut test_review, 1, &overdue);
+    let of_third_party = [
+        title("Rehearse the alarm"),
+        ActionEntry::Owner(Some(ActionAssignee::Named("The port".to_owned()))),
+        ActionEntry::Status(ActionState::InProgress),
+    ];
+    add_action(&mut test_review, 2, &of_third_party);
+    let done = ActionEntry::Status(ActionState::Done("2026-01-31".parse().unwrap()));
+    add_action(&mut test_review, 3, &[title("Buy a second lock"), done]);
+    test_review
+}
+
+fn open_page_sized(node_state: NodeState, size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open_sized(node_state, size);
+    open_workspace_on(&mut window, Screen::Plan);
+    (window, fake_node)
+}
+
+fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
+    open_page_sized(node_state, DEFAULT_SIZE)
+}
+
+#[test]
+fn an_empty_plan_suggests_one_next_step() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
+    let (mut window, _) = open_page(test_review.node_state());
+    assert!(shows(&window, "0 actions to do, 0 closed."));
+    press(&mut window, "View gaps");
+    assert_eq!(window.state().state().screen, Screen::Targets);
+}
+
+#[test]
+fn actions_are_filtered_to_mine_overdue_and_closed() {
+    let (mut window, _) = open_page(test_review().node_state());
+    assert!(shows(&window, "2 actions to do, 1 overdue, 1 closed."));
+    assert!(
+        shows(&window, "Name an owner: Open") && shows(&window, "Rehearse the alarm: In progress")
+    );
+    assert!(!shows(&window, "Buy a second lock: Done on 2026-01-31"));
+    press(&mut window, "Mine");
+    assert!(!shows(&window, "Rehearse the alarm: In progress"));
+    press(&mut window, "Closed");
+    assert!(shows(&window, "No action matches this filter."));
+    press(&mut window, "Show all actions");
+    assert!(shows(&window, "Buy a second lock: Done on 2026-01-31"));
+    press(&mut window, "Overdue");
+    assert!(
+        shows(&window, "Name an owner: Open") && !shows(&window, "Rehearse the alarm: In progress")
+    );
+    let chart_label = "high impact for low effort: 1 Name an owner";
+    assert!(shows_text(&window, chart_label));
+}
+
+#[test]
+fn actions_are_sorted_by_a_click_on_a_heading() {
+    let (mut window, _) = open_page(test_review().node_state());
+    let is_first = |window: &Harness<'_, App>, name: &str| {
+        let top = |name: &str| window.get_by_label(name).rect().top();
+        let all = ["Name an owner: Open", "Rehearse the alarm: In progress"];
+        all.iter().all(|it| top(name) <= top(it))
+    };
+    // Mara owns the first action. “The port”, a third party, owns the second, which has no due date.
+    press(&mut window, "Sort by “Owner”");
+    assert!(is_first(&window, "Name an owner: Open"));
+    press(&mut window, "Sort by “Owner”");
+    assert!(is_first(&window, "Rehearse the alarm: In progress"));
+    press(&mut window, "Sort by “Due”");
+    assert!(is_first(&window, "Name an owner: Open"));
+    press(&mut window, "Sort by “Due”");
+    assert!(is_first(&window, "Name an owner: Open"), "actions without a date come last");
+}
+
+#[test]
+fn an_action_is_written_with_the_keyboard_alone() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press_key(&mut window, egui::Key::N);
+    // `N` opens the dialog for a new action, with the focus in its title.
+    let field = By::new().label("What to do").predicate(|it| it.role() == Role::TextInput);
+    window.get(field).type_text("Test the backups");
+    window.run();
+    type_into(&mut window, "Due", "2027-02-01");
+    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:?}");
+    for part in ["Title(\"Test the backups\")", "Due(Some(Date { year: 2027", "Review(Some("] {
+        assert!(requested[0].contains(part), "{requested:?}");
+    }
+    assert!(!requested[0].contains("Effort"), "empty fields are not written: {requested:?}");
+}
+
+#[test]
+fn an_invalid_due_date_is_not_saved() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press_anywhere(&mut window, "Rehearse the alarm: In progress");
+    type_into(&mut window, "Due", "next week");
+    let save = By::new().label("Save").predicate(|it| it.role() == Role::Button);
+    assert!(window.get(save).accesskit_node().is_disabled());
+    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Enter);
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn closing_an_action_suggests_updating_the_answer() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press(&mut window, "Board");
+    press_anywhere(&mut window, "Done: Name an owner");
+    assert!(fake_node.requested()[0].contains("Status(Done("), "{:?}", fake_node.requested());
+    assert!(shows(&window, "Does this change the answer?"));
+    press(&mut window, "Go to the question");
+    assert_eq!(window.state().state().screen, Screen::Answer);
+    assert_eq!(window.state().state().question, Some(node_id("leadership.ownership")));
+}
+
+#[test]
+fn a_card_is_dragged_to_another_column() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press(&mut window, "Board");
+    let card = window.get_by_label_contains("Name an owner: Open").rect().center();
+    let column = window.get_by_label_contains("In progress (").rect().center();
+    window.hover_at(card);
+    window.run();
+    window.drag_at(card);
+    window.run();
+    for to in [card + egui::vec2(20.0, 0.0), column] {
+        window.hover_at(to);
+        window.run();
+    }
+    window.event(egui::Event::PointerButton {
+        pos: column,
+        button: egui::PointerButton::Primary,
+        pressed: false,
+        modifiers: egui::Modifiers::NONE,
+    });
+    window.run();
+    assert!(fake_node.requested()[0].contains("Status(InProgress)"), "{:?}", fake_node.requested());
+}
+
+#[test]
+fn concurrently_set_values_are_shown_with_both_authors() {
+    let mut test_review = test_review();
+    add_action(
+        &mut test_review,
+        4,
+        &[title("Count the keys"), due("2027-01-01"), due("2027-03-01")],
+    );
+    let (mut window, fake_node) = open_page(test_review.node_state());
+    let both =
+        "Due date of “Count the keys”: 2027-01-01 by Mara Okafor, 2027-03-01 by Mara Okafor.";
+    assert!(shows_text(&window, both));
+    press_anywhere(&mut window, "Count the keys: Open");
+    assert!(shows(&window, "Due date has conflicting values"));
+    // Saving without a change writes nothing.
+    press(&mut window, "Save");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press_anywhere(&mut window, "Count the keys: Open");
+    press_anywhere(&mut window, "Keep 2027-01-01 by Mara Okafor");
+    assert!(fake_node.requested()[0].contains("Due(Some(Date { year: 2027, month: 1"));
+}
+
+#[test]
+fn a_respondent_can_read_but_not_change_the_plan() {
+    let mut test_review = test_review();
+    set_own_role(&mut test_review.workspace, op::Role::Respondent);
+    let (mut window, fake_node) = open_page(test_review.node_state());
+    assert!(shows(
+        &window,
+        "Only facilitators and owners can edit the plan. You can set the status of your own actions"
+    ));
+    let add = window.get_by_label("Add an action");
+    assert!(add.accesskit_node().is_disabled());
+    press_anywhere(&mut window, "Rehearse the alarm: In progress");
+    assert!(shows(&window, "History"));
+    assert!(window.get_by_label("Save").accesskit_node().is_disabled());
+    press(&mut window, "Cancel");
+    press_key(&mut window, egui::Key::N);
+    assert!(!shows(&window, "New action"));
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+
+    // A respondent can set the status of an action that they own.
+    press_anywhere(&mut window, "Name an owner: Open");
+    assert!(shows(&window, "Your action: you can set its status"));
+    assert!(!shows(&window, "Dropped"));
+    let choice = By::new().label("In progress").predicate(|it| it.role() == Role::RadioButton);
+    window.get(choice).click_accesskit();
+    window.run();
+    press(&mut window, "Save");
+    press(&mut window, "Board");
+    assert!(window.get_by_label("Done: Rehearse the alarm").accesskit_node().is_disabled());
+    press_anywhere(&mut window, "Done: Name an owner");
+    let requested = fake_node.requested();
+    assert!(requested.len() == 2, "{requested:?}");
+    assert!(requested[0].contains("entries: [(") && requested[0].contains("Status(InProgress))]"));
+    assert!(requested[1].contains("Status(Done("), "{requested:?}");
+}
+
+#[test]
+fn every_member_can_comment_on_an_action() {
+    for role in [op::Role::Respondent, op::Role::Facilitator] {
+        let mut test_review = test_review();
+        let (me, by) =
+            (test_review.workspace.me.unwrap(), Some(person(&test_review.workspace, JONAS)));
+        test_review.workspace.members.get_mut(&me).unwrap().role = role;
+        let plan = test_review.workspace.plans.values_mut().next().unwrap();
+        let action = Arc::make_mut(plan).actions.get_mut(&action_id(1)).unwrap();
+        let text = "who pays for it?".to_owned();
+        action.comments.push(ActionComment { text, by, at: NOW });
+        let (mut window, fake_node) = open_page(test_review.node_state());
+        press_anywhere(&mut window, "Name an owner: Open");
+        assert!(shows_text(&window, "who pays for it?"));
+        assert!(window.get_by_label("Add comment").accesskit_node().is_disabled());
+        type_into(&mut window, "Comment", "the port does");
+        press_anywhere(&mut window, "Add comment");
+        let requested = fake_node.requested();
+        assert_eq!(requested.len(), 1, "{requested:?}");
+        assert!(requested[0].contains("CommentAction {"), "{requested:?}");
+        assert!(requested[0].contains("the port does"), "{requested:?}");
+        // The dialog of the action stays open.
+        assert!(shows(&window, "History"));
+    }
+}
+
+#[test]
+fn conflicting_values_of_an_action_are_listed_on_the_page_conflicts() {
+    for role in [op::Role::Respondent, op::Role::Facilitator] {
+        let mut test_review = test_review();
+        set_own_role(&mut test_review.workspace, role);
+        add_action(
+            &mut test_review,
+            4,
+            &[title("Count the keys"), due("2027-01-01"), due("2027-03-01")],
+        );
+        let (mut window, fake_node) = open_page(test_review.node_state());
+        press(&mut window, "Conflicts");
+        assert!(shows(&window, "Due date of “Count the keys”"));
+        let keep = window.get_by_label_contains("Keep that: 2027-03-01");
+        if role == op::Role::Respondent {
+            assert!(keep.accesskit_node().is_disabled());
+            assert!(shows(&window, "A facilitator or owner chooses for the group"));
+            continue;
+        }
+        press_anywhere(&mut window, "Keep that: 2027-03-01");
+        assert!(fake_node.requested()[0].contains("Due(Some(Date { year: 2027, month: 3"));
+        press_anywhere(&mut window, "Rewrite: Due date");
+        assert_eq!(window.state().state().screen, Screen::Plan);
+        assert!(shows(&window, "History"));
+    }
+}
+
+#[test]
+fn a_disagreement_becomes_an_action() {
+    for screen in [Screen::Compare, Screen::Agree] {
+        let (mut window, fake_node) = open_page(test_review().node_state());
+        go_to(&mut window, screen);
+        press_anywhere(&mut window, "Action from this disagreement");
+        assert_eq!(window.state().state().screen, screen, "the page stays");
+        press(&mut window, "Save");
+        let requested = fake_node.requested();
+        assert!(
+            requested[0].contains("Disagreement(Name(\"leadership.ownership\"))"),
+            "{requested:?}"
+        );
+        assert!(requested[0].contains("Settle the disagreement: "), "{requested:?}");
+    }
+}
+
+#[test]
+fn the_page_and_its_dialog_fit_a_small_window() {
+    for size in SMALL_SIZES {
+        let (mut window, _) = open_page_sized(test_review().node_state(), size);
+        assert_fits(&window);
+        press(&mut window, "Board");
+        assert_fits(&window);
+        press_anywhere(&mut window, "Name an owner: Open");
+        assert_fits(&window);
+        press(&mut window, "Cancel");
+    }
+}
+
+fn stored_review(window: &Harness<'_, App>) -> Arc<Review> {
+    let node_state = window.state().node_state();
+    let workspace = &node_state.workspaces.values().next().unwrap().workspace;
+    Arc::clone(workspace.reviews.values().next().unwrap())
+}
+
+fn stored_plan(window: &Harness<'_, App>) -> ActionPlan {
+    let app = window.state();
+    let node_state = app.node_state();
+    let found =
+        node_state.workspaces.values().next().and_then(|it| it.workspace.plans.values().next());
+    found.map(|it| ActionPlan::clone(it)).unwrap_or_default()
+}
+
+/// Opens a window over a real node, in a review with one answer below its target.
+fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
+    let mut window = open_new_workspace(&folder.path().join("data"));
+    let pack = shipped_frameworks().remove(0).canonical_bytes();
+    let create =
+        Edit::CreateAssessment { pack, title: "Security".to_owned(), scope: String::new() };
+    window.state_mut().push_effect(Effect::Edit(create));
+    let first = |it: &Harness<'_, App>| {
+        let node_state = it.state().node_state();
+        node_state
+            .workspaces
+            .values()
+            .next()
+            .and_then(|it| it.workspace.assessments.keys().next().copied())
+    };
+    wait_until(&mut window, |it| first(it).is_some());
+    let assessment = first(&window).unwrap();
+    let title = "2026 H2".to_owned();
+    let open = Edit::OpenReview {
+        assessment,
+        title,
+        secrecy: Secrecy::Open,
+        due: None,
+        assignments: Vec::new(),
+    };
+    window.state_mut().push_effect(Effect::Edit(open));
+    let review = |it: &Harness<'_, App>| {
+        let node_state = it.state().node_state();
+        node_state
+            .workspaces
+            .values()
+            .next()
+            .and_then(|it| it.workspace.reviews.keys().next().copied())
+    };
+    wait_until(&mut window, |it| review(it).is_some());
+    let review = review(&window).unwrap();
+    let answers = vec![(node_id("leadership.ownership"), Some(level(2)))];
+    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    let target_level = Some(TargetLevel::Option("level4".parse().unwrap()));
+    let settings = vec![Setting::Target { node: node_id("leadership.ownership"), target_level }];
+    window.state_mut().push_effect(Effect::Edit(Edit::Set {
+        assessment,
+        review: Some(review),
+        settings,
+    }));
+    window
+}
+
+#[test]
+fn an_action_made_from_a_gap_is_stored_completed_and_undone() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    // From the result to the gap, and from there to an action.
+    go_to(&mut window, Screen::Results);
+    window.state_mut().state_mut().go(Screen::Targets);
+    wait_until(&mut window, |it| shows_text(it, "Create an action: "));
+    press_anywhere(&mut window, "Create an action: ");
+    assert_eq!(window.state().state().screen, Screen::Targets, "the list of gaps stays");
+    assert!(shows(&window, "New action"));
+    type_into(&mut window, "Due", "2027-02-01");
+    press(&mut window, "Save");
+    wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
+    let stored = stored_plan(&window).actions.into_values().next().unwrap();
+    let framework = shipped_frameworks().remove(0);
+    let question = framework.node(&node_id("leadership.ownership")).unwrap();
+    let chosen: muster_model::ids::OptionId = "level2".parse().unwrap();
+    let advice = framework.localized(&question.recommendation[&chosen]);
+    let title = stored.title.trim_end_matches('…');
+    assert!(!title.is_empty() && advice.starts_with(title), "{title}");
+    assert_eq!(stored.origin, Some(ActionOrigin::Gap(node_id("leadership.ownership"))));
+    assert_eq!(stored.node, Some(node_id("leadership.ownership")));
+    assert_eq!(stored.due, Some("2027-02-01".parse().unwrap()));
+    assert_eq!((stored.status, stored.owner.clone()), (ActionState::Open, None));
+    assert!(stored.review.is_some());
+    // Title, origin, question, due date and review.
+    assert_eq!(stored.history.len(), 5, "only filled fields: {:?}", stored.history);
+
+    go_to(&mut window, Screen::Plan);
+    let name = format!("{}: Open", stored.title);
+    press_anywhere(&mut window, &name);
+    press(&mut window, "Done");
+    press(&mut window, "Save");
+    wait_until(&mut window, |it| stored_plan(it).actions.values().all(Action::is_closed));
+    // Declines the prompt “Does this change the answer?”.
+    press(&mut window, "No change");
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+    wait_until(&mut window, |it| {
+        stored_plan(it).actions.values().all(|it| it.status == ActionState::Open)
+    });
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+    wait_until(&mut window, |it| stored_plan(it).actions.is_empty());
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
+    wait_until(&mut window, |it| {
+        stored_plan(it).actions.values().any(|it| it.title == stored.title)
+    });
+}
+
+#[test]
+fn undo_right_after_an_edit_reverts_only_that_edit() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    let question = node_id("leadership.ownership");
+    let has_target =
+        |it: &Harness<'_, App>| stored_review(it).settings.targets().contains_key(&question);
+    wait_until(&mut window, has_target);
+    wait_until(&mut window, |it| it.state().state().undo.undo_subject().is_some());
+    // Undo follows immediately, before the change is saved.
+    let answers = vec![(question.clone(), Some(level(4)))];
+    let review = stored_review(&window).id;
+    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
+    let has_answer = |it: &Harness<'_, App>, expected: Answer| {
+        let review = stored_review(it);
+        let mut answers = review.lanes.values().filter_map(|it| it.answers.get(&question));
+        answers.any(|it| it.now.answer.as_deref() == Some(&expected))
+    };
+    wait_until(&mut window, |it| {
+        it.state().state().undo.redo_subject().is_none() && has_answer(it, level(4))
+    });
+    assert!(has_target(&window), "the target is not undone");
+    window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+    wait_until(&mut window, |it| has_answer(it, level(2)));
+    assert!(has_target(&window), "the target is not undone");
+}
+
+#[test]
+fn a_step_to_the_next_tier_becomes_a_stored_action() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_review_with_gap(&folder);
+    let framework = shipped_frameworks().remove(0);
+    let questions = framework.questions();
+    let with_levels = questions.iter().filter(|it| framework.scale_of(it).is_some());
+    let answers: Vec<_> = with_levels.map(|it| (it.id.clone(), Some(level(2)))).collect();
+    let (all, review) = (answers.len(), stored_review(&window).id);
+    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    wait_until(&mut window, |it| {
+        stored_review(it).lanes.values().map(|it| it.counted.len()).sum::<usize>() == all
+    });
+    window.state_mut().state_mut().go(Screen::Results);
+    wait_until(&mut window, |it| shows_text(it, "Create an action: "));
+    let first_step = window
+        .query_all_by_label_contains("Create an action: ")
+        .find_map(|it| it.accesskit_node().label())
+        .unwrap();
+    press_anywhere(&mut window, &first_step);
+    type_into(&mut window, "Description", "first **one** thing");
+    assert!(shows(&window, "Preview"), "a preview of the formatted text");
+    press(&mut window, "Save");
+    wait_until(&mut window, |it| stored_plan(it).actions.len() == 1);
+    let stored = stored_plan(&window).actions.into_values().next().unwrap();
+    let node = stored.node.clone().unwrap();
+    assert_eq!(stored.origin, Some(ActionOrigin::Gap(node.clone())));
+    assert_eq!(stored.description, "first **one** thing");
+    let review = stored_review(&window);
+    let lift =
+        muster_model::scoring::find_lift(&framework, review.inputs.as_ref().unwrap()).unwrap();
+    assert!(
+        lift.steps.iter().any(|it| it.change.question == node),
+        "the action is one of the steps to the next tier"
+    );
+}

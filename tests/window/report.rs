@@ -1,0 +1,89 @@
+//! Tests of the page Report: content, format, language and names.
+
+use egui::accesskit::Toggled;
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::{control::op::Secrecy, workspace::ReviewState};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
+    fake_node::{self, FakeNode, NO_REQUESTS},
+    open_sized, press, press_anywhere, shows, shows_text,
+    test_review::TestReview,
+    wait_for,
+};
+
+fn open_page(node_state: NodeState, size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open_sized(node_state, size);
+    window.state_mut().state_mut().open(fake_node::workspace_id(1));
+    window.state_mut().state_mut().go(Screen::Report);
+    window.run_steps(2);
+    (window, fake_node)
+}
+
+fn revealed() -> NodeState {
+    TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).node_state()
+}
+
+#[test]
+fn the_content_of_a_report_is_listed_before_it_is_written() {
+    let (mut window, fake_node) = open_page(revealed(), DEFAULT_SIZE);
+    wait_for(&mut window, "All answers");
+    assert!(shows(&window, "The review is not signed off yet"));
+    let answers = window.get_by_label("All answers");
+    assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::True));
+    press_anywhere(&mut window, "All answers");
+    let answers = window.get_by_label("All answers");
+    assert_eq!(answers.accesskit_node().toggled(), Some(Toggled::False));
+    press(&mut window, "One page for the board");
+    assert!(!shows(&window, "All answers"));
+    press(&mut window, "CSV");
+    assert!(shows(&window, "One sheet with every answer. It can be imported again."));
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn before_a_blind_reveal_the_page_says_that_the_report_has_own_answers_only() {
+    let node_state =
+        TestReview::begin(Secrecy::Blind, ReviewState::Open).answer_all(3).node_state();
+    let (mut window, _) = open_page(node_state, DEFAULT_SIZE);
+    wait_for(&mut window, "This review is blind and not revealed yet");
+    wait_for(&mut window, "All answers");
+    assert!(!shows(&window, "Since last time"));
+}
+
+#[test]
+fn the_report_can_have_another_language_than_the_window() {
+    let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
+    let is_chosen = |window: &Harness<'_, App>, language: &str| {
+        window.get_by_label(language).accesskit_node().toggled() == Some(Toggled::True)
+    };
+    assert!(is_chosen(&window, "English") && !is_chosen(&window, "Deutsch"));
+    press(&mut window, "Deutsch");
+    assert!(is_chosen(&window, "Deutsch"));
+    assert!(shows(&window, "Save report"), "the window stays in English");
+    press(&mut window, "JSON");
+    assert!(shows(&window, "This format is for other programs and is the same in every language."));
+}
+
+#[test]
+fn names_can_be_left_out() {
+    let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
+    press(&mut window, "Anonymous");
+    assert!(shows_text(&window, "Names are removed"));
+    wait_for(&mut window, "All answers");
+}
+
+#[test]
+fn the_report_page_fits_a_small_window() {
+    for size in SMALL_SIZES {
+        let (mut window, _) = open_page(revealed(), size);
+        wait_for(&mut window, "All answers");
+        assert_fits(&window);
+    }
+}

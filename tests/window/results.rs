@@ -1,0 +1,267 @@
+//! Tests of the page Results: the tier, its rules, and steps to the next tier.
+
+use egui::accesskit::Role;
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::{
+    control::op::{self, Secrecy},
+    workspace::{LaneAccess, ReviewState},
+};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::app::App;
+
+use super::{
+    SMALL_SIZES, assert_fits,
+    fake_node::{self, set_own_role},
+    go_to, open, open_sized, open_workspace, open_workspace_on, press_anywhere, press_key, shows,
+    shows_text,
+    test_review::{FINGERPRINT, JONAS, MARA, TestReview, framework, level},
+    wait_for, wait_until,
+};
+
+fn open_page(node_state: NodeState) -> Harness<'static, App> {
+    let (mut window, _) = open(node_state);
+    open_workspace_on(&mut window, Screen::Results);
+    window
+}
+
+/// Presses the first question in the list “due again”. It lists practices that have to be repeated regularly, and
+/// whose answers lack the date of the last test.
+fn open_due_question(window: &mut Harness<'_, App>) {
+    let row = window
+        .query_all_by_label_contains("When was this last ")
+        .find(|it| it.accesskit_node().role() == Role::Button);
+    row.unwrap().click_accesskit();
+    window.run();
+}
+
+#[test]
+fn the_tier_is_shown_with_the_rules_that_made_it() {
+    let window = open_page(
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).node_state(),
+    );
+    assert!(shows(&window, "Strategic, tier 2 of 3"));
+    assert!(shows_text(&window, "2.6"), "the threshold of the tier");
+    assert!(shows_text(&window, FINGERPRINT));
+    assert!(shows(&window, "stops here"));
+}
+
+#[test]
+fn before_the_reveal_there_is_neither_a_result_nor_a_fingerprint() {
+    let test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
+        MARA,
+        "leadership.ownership",
+        level(4),
+    );
+    let window = open_page(test_review.node_state());
+    assert!(shows(&window, "Sealed until the reveal"));
+    assert!(!shows(&window, FINGERPRINT));
+    assert!(!shows(&window, "Not determined yet"), "the own answers are not the result");
+}
+
+#[test]
+fn respondents_without_answers_confirm_before_they_see_those_of_others() {
+    let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
+        JONAS,
+        "leadership.ownership",
+        level(4),
+    );
+    for lane in test_review.review.lanes.values_mut().filter(|it| it.access == LaneAccess::Sealed) {
+        lane.access = LaneAccess::Readable;
+    }
+    test_review.review.sealed = false;
+    let mut window = open_page(test_review.node_state());
+    assert!(shows(&window, "Answer first?"));
+    assert!(!shows(&window, "Not revealed yet"));
+    press_anywhere(&mut window, "Show other people's answers");
+    window.run();
+    assert!(shows(&window, "Not revealed yet") && !shows(&window, "Answer first?"));
+}
+
+#[test]
+fn each_step_to_the_next_tier_leads_to_its_question() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2);
+    let framework = std::sync::Arc::clone(&test_review.framework);
+    let mut window = open_page(test_review.node_state());
+    wait_for(&mut window, "How to move up");
+    wait_until(&mut window, |it| shows_text(it, "answers away"));
+    window.run();
+    assert!(shows_text(&window, "Strategic is "));
+    let step = ": From level 2, ";
+    let steps: Vec<String> = window
+        .query_all_by_label_contains(step)
+        .filter_map(|it| it.accesskit_node().label())
+        .collect();
+    // Each step can become an action.
+    let actions = window.query_all_by_label_contains("Create an action: ").count();
+    assert_eq!(actions, steps.len());
+    let first_step = steps.first().expect("no answer to change is named");
+    press_anywhere(&mut window, first_step);
+    let state = window.state().state();
+    assert_eq!(state.screen, Screen::Answer);
+    let id = state.question.clone().unwrap();
+    let question =
+        muster_view::text::labels::question_title(&framework, framework.node(&id).unwrap());
+    assert!(first_step.starts_with(&question), "{first_step} leads to {question}");
+}
+
+#[test]
+fn with_all_levels_at_the_maximum_only_evidence_is_suggested() {
+    let mut window = open_page(
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(5).node_state(),
+    );
+    wait_for(&mut window, "How to move up");
+    wait_until(&mut window, |it| !shows(it, "Finding a path to the next tier"));
+    let proof = window.query_all_by_label_contains("; add evidence and a test").count();
+    assert!(proof > 0, "the highest tier needs evidence and tests");
+}
+
+#[test]
+fn questions_due_again_are_listed_on_results_and_overview() {
+    let mut window = open_page(
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).node_state(),
+    );
+    assert!(shows_text(&window, "Needs a date: "));
+    go_to(&mut window, Screen::Overview);
+    open_due_question(&mut window);
+    let state = window.state().state();
+    assert_eq!((state.screen, state.question.is_some()), (Screen::Answer, true));
+}
+
+#[test]
+fn further_ladders_show_their_rung_and_the_possible_range() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
+        .answer_all(3)
+        .clear_answer("leadership.ownership");
+    let mut window = open_page(test_review.node_state());
+    press_anywhere(&mut window, "Show other ladders");
+    assert!(shows(&window, "Leadership: Dimension tier"));
+    assert!(shows(&window, "Strategic, tier 2 of 3"));
+    let range = window.query_all_by_label_contains("Strategic to ").count()
+        + window.query_all_by_label_contains("can't change").count();
+    assert!(range > 0, "the possible range of a dimension with a missing answer");
+    assert!(shows_text(&window, "Not Optimized yet: "));
+}
+
+#[test]
+fn the_result_can_be_shown_in_the_categories_of_another_framework() {
+    let mut window = open_page(
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).node_state(),
+    );
+    press_anywhere(&mut window, "Show how this reads as another framework");
+    press_anywhere(&mut window, "Choose a framework");
+    window.get_by_label("NIST CSF 2.0").click_accesskit();
+    window.run();
+    assert!(shows(&window, "GV.RR Roles, Responsibilities, and Authorities"));
+    assert!(shows_text(&window, "Own mapping by subject"), "a source");
+    press_anywhere(&mut window, "Go to L1 Is it clear");
+    let state = window.state().state();
+    assert_eq!(state.screen, Screen::Answer);
+    assert_eq!(state.question.as_ref().unwrap().as_str(), "leadership.ownership");
+}
+
+#[test]
+fn results_fit_a_small_window() {
+    for size in SMALL_SIZES {
+        let node_state = TestReview::begin(Secrecy::Open, ReviewState::Revealed)
+            .answer_all(2)
+            .priya_disagrees(3)
+            .node_state();
+        let (mut window, _) = open_sized(node_state, size);
+        window.state_mut().state_mut().open(fake_node::workspace_id(1));
+        window.state_mut().state_mut().go(Screen::Results);
+        wait_for(&mut window, "How to move up");
+        assert_fits(&window);
+    }
+}
+
+#[test]
+fn an_answer_that_needs_a_date_links_to_the_date_field() {
+    let (mut window, fake_node) =
+        open(TestReview::begin(Secrecy::Open, ReviewState::Open).answer_all(3).node_state());
+    open_workspace(&mut window, 1);
+    assert!(shows_text(&window, ": every 6 months"));
+    open_due_question(&mut window);
+    assert_eq!(window.state().state().screen, Screen::Answer);
+    assert!(shows(&window, "last done or tested on"));
+    let field = window.get_by_label("Test date");
+    assert!(field.accesskit_node().is_focused());
+    field.type_text("2026-10-01");
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
+    let requested = fake_node.requested();
+    assert!(
+        requested[0].contains("basis: Tested(Date { year: 2026, month: 10, day: 1 }"),
+        "{requested:#?}"
+    );
+}
+
+#[test]
+fn a_future_test_date_is_not_saved_and_can_be_corrected() {
+    let (mut window, fake_node) =
+        open(TestReview::begin(Secrecy::Open, ReviewState::Open).answer_all(3).node_state());
+    open_workspace(&mut window, 1);
+    open_due_question(&mut window);
+    let question = window.state().state().question.clone();
+    window.get_by_label("Test date").type_text("2030-01-01");
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
+    assert_eq!(window.state().state().question, question);
+    assert!(shows(&window, "Not saved yet: this date is in the future"));
+    // It can still be corrected after another question was shown.
+    for shown in [Some("leadership.ownership".parse().unwrap()), question] {
+        window.state_mut().state_mut().question = shown;
+        window.run();
+    }
+    window.get_by_label("Test date").focus();
+    window.run();
+    window.key_press_modifiers(egui::Modifiers::COMMAND, egui::Key::A);
+    window.get_by_label("Test date").type_text("2026-10-01");
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
+    let requested = fake_node.requested();
+    assert!(
+        requested[0].contains("basis: Tested(Date { year: 2026, month: 10, day: 1 }"),
+        "{requested:#?}"
+    );
+}
+
+#[test]
+fn with_few_answers_the_result_is_brief() {
+    let test_review = TestReview::begin(Secrecy::Open, ReviewState::Revealed);
+    let window = open_page(test_review.answer(MARA, "leadership.ownership", level(4)).node_state());
+    let brief = "More answers are needed. “Why this tier” lists what is missing.";
+    assert!(shows(&window, "Not determined yet") && shows(&window, brief));
+    // Only one of the five dimensions has an answer, and so a possible range.
+    assert_eq!(window.query_all_by_label("Early-Stage to Optimized").count(), 1);
+}
+
+#[test]
+fn the_text_of_a_tier_mentions_the_exception_in_its_rules() {
+    let framework = framework();
+    let rungs = framework.pack().ladders.iter().flat_map(|it| &it.rungs);
+    let strategic = rungs.filter(|it| it.id.as_str() == "strategic");
+    let texts: Vec<&str> = strategic.map(|it| framework.localized(&it.text)).collect();
+    assert!(texts.iter().any(|it| it.contains("at most one dimension lags behind")), "{texts:?}");
+}
+
+#[test]
+fn before_the_reveal_a_respondent_sees_no_result_of_their_own_answers() {
+    for screen in [Screen::Compare, Screen::Results] {
+        let mut test_review = TestReview::begin(Secrecy::Blind, ReviewState::Open).answer(
+            MARA,
+            "leadership.ownership",
+            level(4),
+        );
+        set_own_role(&mut test_review.workspace, op::Role::Respondent);
+        test_review.review.sealed = false;
+        let (mut window, _) = open(test_review.node_state());
+        open_workspace_on(&mut window, screen);
+        assert!(shows(&window, "Sealed until the reveal"), "{screen:?}");
+        assert!(!shows_text(&window, "as a facilitator"));
+        assert!(!shows(&window, "Result fingerprint"));
+    }
+}

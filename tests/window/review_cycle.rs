@@ -1,0 +1,349 @@
+//! Two reviews, half a year apart, in the windows of three members with real nodes.
+
+use std::{collections::BTreeSet, fs, path::Path};
+
+use egui::Key;
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::{
+    control::op::Secrecy,
+    edit::Decision,
+    ids::WorkspaceId,
+    signing::SignOffProgress,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_report::ReportFormat;
+use muster_sync::node::command::{NetworkMode, NodeCommand};
+use muster_view::text::screen::Screen;
+use muster_window::{app::App, pages::files};
+use tempfile::TempDir;
+use tokio::join;
+
+use super::{
+    go_to,
+    journeys::{create_workspace, is_saved, open_offline, open_review, stored_workspaces},
+    press, press_anywhere, press_key, shows, shows_text,
+    two_devices::{
+        JoiningPerson, block_on, join_with, make_ticket, member_named, start_online, sync,
+        synced_workspace,
+    },
+    type_into, wait_for, wait_until,
+};
+
+const MEMBERS: [&str; 3] = ["Mara", "Jonas", "Priya"];
+const FORMATS: [&str; 8] =
+    ["PDF", "HTML", "Word", "PowerPoint", "Excel", "CSV", "JSON", "Markdown"];
+
+/// Three members with a device each.
+struct Team {
+    /// Contains a data folder for each member.
+    data_folders: TempDir,
+    workspace: WorkspaceId,
+}
+
+impl Team {
+    /// Mara creates the workspace in her window. Jonas and Priya join with a ticket each.
+    fn new() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let mut first = open_offline(&folder.path().join("Mara"));
+        create_workspace(&mut first, "Northwind");
+        drop(first);
+        let [mara, jonas, priya] = MEMBERS.map(|it| folder.path().join(it));
+        let workspace = block_on(async {
+            let (mara, jonas, priya) =
+                join!(start_online(&mara), start_online(&jonas), start_online(&priya));
+            let workspace = synced_workspace(&mara).id;
+            mara.call(NodeCommand::SetMode { workspace, mode: NetworkMode::Loopback })
+                .await
+                .unwrap();
+            let first = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
+            let second = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
+            join!(join_with(&jonas, first, "Jonas"), join_with(&priya, second, "Priya"));
+            join!(mara.stop(), jonas.stop(), priya.stop());
+            workspace
+        });
+        Self { data_folders: folder, workspace }
+    }
+
+    fn dir(&self, name: &str) -> std::path::PathBuf {
+        self.data_folders.path().join(name)
+    }
+
+    fn open_window(&self, name: &str) -> Harness<'static, App> {
+        let mut window = open_offline(&self.dir(name));
+        window.state_mut().state_mut().open(self.workspace);
+        window.run();
+        window
+    }
+
+    /// Syncs Jonas and Priya with Mara, then Jonas again to get Priya's changes.
+    fn sync(&self) {
+        block_on(async {
+            let [mara, jonas, priya] = MEMBERS.map(|it| self.dir(it));
+            let (mara, jonas, priya) =
+                join!(start_online(&mara), start_online(&jonas), start_online(&priya));
+            join!(sync(&jonas, &mara, self.workspace), sync(&priya, &mara, self.workspace));
+            sync(&jonas, &mara, self.workspace).await;
+            join!(mara.stop(), jonas.stop(), priya.stop());
+        });
+    }
+
+    /// Answers the first questions with `keys`, and submits.
+    fn answer_and_submit(&self, name: &str, keys: &[Key]) {
+        let mut window = self.open_window(name);
+        press(&mut window, "Start answering");
+        for key in keys {
+            press_key(&mut window, *key);
+            press_key(&mut window, Key::Enter);
+        }
+        wait_until(&mut window, is_saved);
+        submit(&mut window);
+    }
+
+    /// Mara requests her own signature and Jonas's. Both sign with a note.
+    fn sign_off(&self, notes: [(&str, &str); 2]) {
+        request_signatures(self);
+        for (name, note) in notes {
+            self.sign(name, note);
+            self.sync();
+        }
+    }
+
+    fn sign(&self, name: &str, note: &str) {
+        let mut window = self.open_window(name);
+        go_to(&mut window, Screen::Results);
+        press_anywhere(&mut window, "Sign off this review");
+        wait_for(&mut window, "Sign now");
+        type_into(&mut window, "A note with your signature", note);
+        press(&mut window, "Sign now");
+        wait_until(&mut window, |it| {
+            let workspace = workspace(it);
+            workspace.sign_offs.values().flat_map(|it| &it.signatures).any(|it| it.note == note)
+        });
+    }
+
+    /// Mara reveals the answers, and all devices sync.
+    fn reveal(&self) {
+        let mut window = self.open_window("Mara");
+        press(&mut window, "Reveal");
+        press(&mut window, "Reveal now");
+        wait_until(&mut window, |it| current_review(it).state == ReviewState::Revealed);
+        drop(window);
+        self.sync();
+    }
+
+    /// Saves the report in each of these formats to `folder`.
+    fn save_reports(&self, folder: &Path, formats: &[&str]) {
+        fs::create_dir(folder).unwrap();
+        let mut window = self.open_window("Mara");
+        files::save_into(&window.ctx, folder);
+        go_to(&mut window, Screen::Report);
+        wait_for(&mut window, "All answers");
+        for (saved, format) in formats.iter().enumerate() {
+            press(&mut window, format);
+            press_anywhere(&mut window, "Save report");
+            wait_until(&mut window, |it| {
+                let written = fs::read_dir(folder).unwrap().count() == saved + 1;
+                written && shows_text(it, "Saved as ")
+            });
+        }
+    }
+}
+
+fn workspace(window: &Harness<'_, App>) -> Workspace {
+    Workspace::clone(&window.state().node_state().workspaces.values().next().unwrap().workspace)
+}
+
+fn current_review(window: &Harness<'_, App>) -> Review {
+    Review::clone(workspace(window).current_review().unwrap())
+}
+
+fn submit(window: &mut Harness<'_, App>) {
+    press(window, "Submit");
+    wait_for(window, "Submit now");
+    press(window, "Submit now");
+    wait_until(window, |it| {
+        let me = workspace(it).me.unwrap();
+        is_saved(it) && current_review(it).lanes[&me].submitted.is_some()
+    });
+}
+
+/// Returns the name of the first widget whose name contains `name`.
+fn first_label(window: &Harness<'_, App>, name: &str) -> Option<String> {
+    window.query_all_by_label_contains(name).next().and_then(|it| it.accesskit_node().label())
+}
+
+/// Keys that answer the first six questions with level 3. The others stay unanswered: a few answers suffice.
+const ALL_LEVEL_3: [Key; 6] = [Key::Num3; 6];
+
+fn open_first_review(team: &Team) {
+    let mut window = team.open_window("Mara");
+    open_review(&mut window, &MEMBERS);
+    assert_eq!(current_review(&window).secrecy, Secrecy::Blind);
+}
+
+/// Mara records an agreed answer to the disputed question, with Jonas's dissent. Then she records all undisputed
+/// answers as agreed.
+fn agree_on_answers(team: &Team) {
+    let mut window = team.open_window("Mara");
+    go_to(&mut window, Screen::Overview);
+    press(&mut window, "Start agreeing");
+    // Level 3, by majority.
+    window.key_press(Key::Num3);
+    window.key_press(Key::J);
+    window.run();
+    press_anywhere(&mut window, "Jonas disagrees");
+    type_into(&mut window, "In the words of Jonas", "Nobody asked the night shift");
+    type_into(&mut window, "Reason", "Two of three saw it themselves.");
+    window.get_by_label("Record").click_accesskit();
+    wait_until(&mut window, |it| !current_review(it).board.agreed.is_empty());
+    window.run();
+    press_anywhere(&mut window, "Record them as agreed");
+    press(&mut window, "Record as agreed");
+    wait_until(&mut window, |it| current_review(it).board.agreed.len() > 1);
+}
+
+/// Mara makes an action of the first step to the next tier.
+fn plan_action(team: &Team) {
+    let mut window = team.open_window("Mara");
+    window.state_mut().state_mut().go(Screen::Results);
+    wait_until(&mut window, |it| first_label(it, "Create an action: ").is_some());
+    let action = first_label(&window, "Create an action: ").unwrap();
+    press_anywhere(&mut window, &action);
+    type_into(&mut window, "Due", "2027-03-01");
+    press(&mut window, "Save");
+    wait_until(&mut window, |it| workspace(it).plans.values().any(|it| it.actions.len() == 1));
+}
+
+fn request_signatures(team: &Team) {
+    let mut window = team.open_window("Mara");
+    go_to(&mut window, Screen::Results);
+    for (requested, name) in ["Mara", "Jonas"].iter().enumerate() {
+        let button = format!("Ask {name} to sign");
+        if !shows(&window, &button) {
+            press_anywhere(&mut window, "Ask somebody to sign");
+        }
+        press_anywhere(&mut window, &button);
+        wait_until(&mut window, |it| {
+            let asked =
+                workspace(it).sign_offs.get(&current_review(it).id).map(|it| it.asked.len());
+            asked == Some(requested + 1)
+        });
+    }
+}
+
+/// Checks that before the reveal, respondents can read only their own answers.
+fn check_answers_are_hidden(team: &Team) {
+    for name in ["Jonas", "Priya"] {
+        let [workspace] = stored_workspaces(&team.dir(name)).try_into().unwrap();
+        let lanes = workspace.current_review().unwrap().lanes.values();
+        let readable = lanes
+            .filter(|lane| Some(lane.member) != workspace.me && !lane.answers.is_empty())
+            .count();
+        assert_eq!(readable, 0, "{name} can read answers of others");
+    }
+}
+
+/// Closes the review and opens the next one with the same members and settings.
+fn open_next_review(team: &Team) {
+    let mut window = team.open_window("Mara");
+    go_to(&mut window, Screen::Overview);
+    press_anywhere(&mut window, "Close review");
+    press(&mut window, "Close now");
+    wait_until(&mut window, |it| {
+        workspace(it).reviews.values().all(|it| it.state == ReviewState::Closed)
+    });
+    go_to(&mut window, Screen::NewReview);
+    press(&mut window, "Same as last time");
+    type_into(&mut window, "Title", "2027 H1");
+    press(&mut window, "Step 4 Check");
+    press(&mut window, "Open review");
+    wait_until(&mut window, |it| workspace(it).reviews.len() == 2);
+    drop(window);
+    team.sync();
+}
+
+/// Mara confirms her answers of the first review. Without this, they don't count in the second one.
+fn confirm_answers(team: &Team) {
+    let mut window = team.open_window("Mara");
+    press(&mut window, "Start answering");
+    for _ in 0..ALL_LEVEL_3.len() {
+        let same = first_label(&window, "Same as last time: ").unwrap();
+        press_anywhere(&mut window, &same);
+        press_key(&mut window, Key::Enter);
+    }
+    wait_until(&mut window, is_saved);
+    submit(&mut window);
+    drop(window);
+}
+
+/// Checks that all three devices store the same signed results, and that the reports contain them.
+fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path) {
+    let all = MEMBERS.map(|it| stored_workspaces(&team.dir(it)).pop().unwrap());
+    for index in 0..2 {
+        let fingerprint = |it: &Workspace| {
+            let mut reviews: Vec<_> = it.reviews.values().collect();
+            reviews.sort_by_key(|it| it.ordinal);
+            reviews[index].fingerprint.clone()
+        };
+        let fingerprints: BTreeSet<String> = all.iter().map(fingerprint).collect();
+        assert_eq!(fingerprints.len(), 1, "all three show the same: {fingerprints:?}");
+    }
+    let mara = &all[0];
+    assert_eq!(mara.sign_offs.len(), 2);
+    assert!(mara.sign_offs.values().all(|it| it.progress() == SignOffProgress::Signed));
+    let jonas = member_named(mara, "Jonas").id;
+    let first = mara.reviews.values().find(|it| it.title == "2026 H2").unwrap();
+    let outcomes = first.board.agreed.values().map(|it| &it[0].0);
+    let agreement = outcomes.into_iter().find(|it| !it.dissent.is_empty()).unwrap();
+    assert_eq!(agreement.decision, Decision::Majority);
+    assert_eq!(agreement.dissent, [(jonas, "Nobody asked the night shift".to_owned())]);
+    let markdown_report = |folder: &Path| {
+        let is_markdown = |it: &Path| it.extension().is_some_and(|it| it == "md");
+        let mut paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
+        fs::read_to_string(paths.find(|it| is_markdown(it)).unwrap()).unwrap()
+    };
+    let actions = mara.plans.values().flat_map(|it| it.actions.values());
+    let action_title: String = actions.flat_map(|it| it.title.chars().take(20)).collect();
+    for text in ["Nobody asked the night shift", "with my dissent", action_title.as_str()] {
+        assert!(markdown_report(first_reports).contains(text), "{text}");
+    }
+    assert!(markdown_report(second_reports).contains("2026 H2"), "it names the previous review");
+    assert_ne!(markdown_report(first_reports), markdown_report(second_reports));
+}
+
+#[test]
+fn three_members_complete_two_reviews_in_their_windows() {
+    let team = Team::new();
+    open_first_review(&team);
+    team.sync();
+    team.answer_and_submit("Mara", &ALL_LEVEL_3);
+    team.answer_and_submit("Jonas", &[&[Key::Num1], &ALL_LEVEL_3[1..]].concat());
+    team.answer_and_submit("Priya", &ALL_LEVEL_3);
+    team.sync();
+    check_answers_are_hidden(&team);
+    team.reveal();
+    agree_on_answers(&team);
+    plan_action(&team);
+    team.sign_off([("Mara", "read with all three"), ("Jonas", "with my dissent")]);
+    let first_reports = team.data_folders.path().join("before");
+    let is_offered = |it: &&str| *it != "PDF" || ReportFormat::Pdf.is_available();
+    team.save_reports(&first_reports, &FORMATS.into_iter().filter(is_offered).collect::<Vec<_>>());
+
+    open_next_review(&team);
+    confirm_answers(&team);
+    team.answer_and_submit("Jonas", &[Key::Num4; 6]);
+    team.answer_and_submit("Priya", &[Key::Num4; 6]);
+    team.sync();
+    team.reveal();
+    let mut window = team.open_window("Mara");
+    window.state_mut().state_mut().go(Screen::History);
+    wait_until(&mut window, |it| first_label(it, "Improved: ").is_some());
+    drop(window);
+    team.sign_off([("Mara", "better"), ("Jonas", "agreed")]);
+    let second_reports = team.data_folders.path().join("after");
+    team.save_reports(&second_reports, &["JSON", "Markdown"]);
+    check_stored_result(&team, &first_reports, &second_reports);
+}

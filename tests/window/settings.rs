@@ -1,0 +1,166 @@
+//! Tests of the page Settings and of the settings file.
+
+use std::{fs, path::Path};
+
+use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_sync::node::state::NodeState;
+use muster_view::text::screen::Screen;
+use muster_window::{
+    app::App,
+    state::settings::WindowSettings,
+    theme::{Appearance, Contrast, Motion},
+};
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, draw_app,
+    fake_node::{self, FakeNode},
+    go_to, open_sized, open_workspace, press, press_anywhere, press_key, press_shortcut, shows,
+    type_into,
+};
+
+/// Opens a window over `node_state` that keeps its settings in `file`.
+fn open_with_settings(node_state: NodeState, file: &Path) -> Harness<'static, App> {
+    let app = App::new(Box::new(FakeNode::new(node_state)), Some(file.to_owned()))
+        .with_data_dir(file.parent().unwrap().to_owned());
+    let mut window = draw_app(app, DEFAULT_SIZE);
+    window.run_steps(3);
+    window
+}
+
+fn read_settings(file: &Path) -> WindowSettings {
+    let (settings, problem) = WindowSettings::read(file);
+    assert!(problem.is_none());
+    settings
+}
+
+#[test]
+fn settings_are_saved_immediately_and_apply_after_a_restart() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("window.json");
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    press_shortcut(&mut window, egui::Modifiers::COMMAND, egui::Key::Comma);
+    assert_eq!(window.state().state().screen, Screen::Settings);
+    for name in ["Dark", "High", "Reduced"] {
+        press(&mut window, name);
+    }
+    press(&mut window, "Larger text");
+    let settings = read_settings(&file);
+    assert_eq!(settings.appearance, Appearance::Dark);
+    assert_eq!(settings.contrast, Contrast::High);
+    assert_eq!(settings.motion, Motion::Reduced);
+    assert_eq!(settings.text_percent, 110);
+    drop(window);
+    let window = open_with_settings(fake_node::several_workspaces(), &file);
+    assert_eq!(window.state().state().settings, settings);
+    assert!((window.ctx.zoom_factor() - 1.1).abs() < 0.001);
+}
+
+#[test]
+fn a_name_is_saved_when_its_field_loses_the_focus() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("window.json");
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    go_to(&mut window, Screen::Settings);
+    type_into(&mut window, "Your name", "Mara");
+    type_into(&mut window, "This device", "Laptop");
+    press_key(&mut window, egui::Key::Tab);
+    let settings = read_settings(&file);
+    assert_eq!((settings.me.as_str(), settings.device.as_str()), ("Mara", "Laptop"));
+}
+
+#[test]
+fn settings_can_be_searched() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window =
+        open_with_settings(fake_node::several_workspaces(), &folder.path().join("window.json"));
+    go_to(&mut window, Screen::Settings);
+    type_into(&mut window, "Search settings", "harbour");
+    assert!(shows(&window, "Network of Harbour Logistics"));
+    assert!(!shows(&window, "Appearance"));
+    type_into(&mut window, "Search settings", " xyz");
+    press(&mut window, "Show all settings");
+    assert!(shows(&window, "Appearance"));
+}
+
+#[test]
+fn the_network_setting_links_to_the_page_of_its_workspace() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window =
+        open_with_settings(fake_node::several_workspaces(), &folder.path().join("window.json"));
+    go_to(&mut window, Screen::Settings);
+    press_anywhere(&mut window, "Network of Harbour Logistics");
+    let state = window.state().state();
+    assert_eq!(state.workspace, Some(fake_node::workspace_id(2)));
+    assert_eq!(state.screen, Screen::People);
+}
+
+#[test]
+fn settings_are_reset_after_a_confirmation() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("window.json");
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    go_to(&mut window, Screen::Settings);
+    press(&mut window, "Dark");
+    press_anywhere(&mut window, "Reset settings");
+    press(&mut window, "Cancel");
+    assert_eq!(read_settings(&file).appearance, Appearance::Dark);
+    press_anywhere(&mut window, "Reset settings");
+    press(&mut window, "Reset all");
+    assert_eq!(read_settings(&file).appearance, Appearance::System);
+}
+
+#[test]
+fn with_a_damaged_settings_file_the_window_uses_defaults_and_says_so() {
+    for garbage in [&b"\xff\xfe\x00"[..], b"{", b"{\"motion\": 7}"] {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("window.json");
+        fs::write(&file, garbage).unwrap();
+        let window = open_with_settings(fake_node::several_workspaces(), &file);
+        assert_eq!(window.state().state().settings.appearance, Appearance::System);
+        let notices = window.query_all_by_label_contains("Muster is using its default settings");
+        assert!(notices.count() > 0, "{garbage:?}");
+        assert!(shows(&window, "Workspaces"), "the workspaces are still listed");
+    }
+}
+
+#[test]
+fn a_hint_stays_until_it_is_closed_and_does_not_come_back() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("window.json");
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    open_workspace(&mut window, 1);
+    let hint = muster_view::text::help::page_help(Screen::Overview).hint;
+    assert!(shows(&window, hint));
+    press(&mut window, "Close this hint");
+    assert!(!shows(&window, hint));
+    drop(window);
+    let mut window = open_with_settings(fake_node::several_workspaces(), &file);
+    open_workspace(&mut window, 1);
+    assert!(!shows(&window, hint));
+    go_to(&mut window, Screen::People);
+    assert!(
+        shows(&window, muster_view::text::help::page_help(Screen::People).hint),
+        "each page has its own"
+    );
+    go_to(&mut window, Screen::Settings);
+    press_anywhere(&mut window, "Show hints again");
+    assert!(read_settings(&file).hints_closed.is_empty());
+}
+
+#[test]
+fn the_settings_fit_a_small_window() {
+    for size in SMALL_SIZES {
+        let (mut window, _) = open_sized(fake_node::several_workspaces(), size);
+        go_to(&mut window, Screen::Settings);
+        assert_fits(&window);
+    }
+}
+
+#[test]
+fn after_a_crash_the_window_says_that_the_work_is_safe() {
+    let app = App::new(Box::new(FakeNode::new(fake_node::several_workspaces())), None)
+        .with_crash_notice();
+    let window = draw_app(app, DEFAULT_SIZE);
+    let notices = window.query_all_by_label_contains("Your work is safe");
+    assert!(notices.count() > 0);
+}

@@ -1,0 +1,303 @@
+//! Tests of everything around the pages: keys, palette, help, sidebar, status line, messages, and an idle window.
+
+use std::sync::Arc;
+
+use egui::{Modifiers, accesskit::Role};
+use egui_kittest::{Harness, kittest::Queryable as _};
+use muster_model::{control::op::Secrecy, refusal::Refusal, workspace::ReviewState};
+use muster_sync::node::{
+    command::{CommandError, NetworkMode},
+    state::NodeEvent,
+};
+use muster_view::text::{guide::Guide, i18n::Locale, screen::Screen};
+use muster_window::{
+    app::App,
+    command::{Effect, WindowCommand},
+    state::{
+        Overlay,
+        requests::{RequestPurpose, window_advice},
+        toasts::ToastKind,
+    },
+    theme::Appearance,
+};
+
+use super::{
+    fake_node::{self, NO_REQUESTS},
+    go_to, open, open_sized, open_workspace, open_workspace_on, press, press_key, press_shortcut,
+    shows,
+    test_review::TestReview,
+};
+
+#[test]
+fn the_status_line_names_peers_and_unsent_changes() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    open_workspace(&mut window, 1);
+    let line = "Saved here · Jonas Weber has everything · 2 changes will be sent later · 2 of 5 others seen today";
+    assert!(shows(&window, line));
+}
+
+#[test]
+fn the_network_mode_can_be_changed_in_the_status_line() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    open_workspace(&mut window, 2);
+    press(&mut window, "This network");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1);
+    assert!(requested[0].ends_with("mode: Lan }"), "{requested:?}");
+    let node_state = Arc::clone(&fake_node.state().node_state);
+    let synced_workspace = window.state().state().synced_workspace(&node_state).unwrap();
+    assert_eq!(synced_workspace.sync.mode, NetworkMode::Off, "the node decides when it changes");
+}
+
+#[test]
+fn alt_with_a_digit_opens_a_page() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    window.state_mut().state_mut().open(fake_node::workspace_id(1));
+    for (key, screen) in [
+        (egui::Key::Num5, Screen::Answer),
+        (egui::Key::Num6, Screen::Compare),
+        (egui::Key::Num7, Screen::Agree),
+        (egui::Key::Num0, Screen::People),
+        (egui::Key::Num1, Screen::Home),
+    ] {
+        press_shortcut(&mut window, Modifiers::ALT, key);
+        assert_eq!(window.state().state().screen, screen);
+    }
+}
+
+#[test]
+fn the_palette_finds_a_command_by_a_few_letters() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::K);
+    assert_eq!(window.state().state().overlay, Overlay::Palette);
+    window.get_by_label("Search").type_text("dark");
+    window.run();
+    press_key(&mut window, egui::Key::Enter);
+    let state = window.state().state();
+    assert_eq!(state.settings.appearance, Appearance::Dark);
+    assert_eq!(state.overlay, Overlay::None);
+}
+
+#[test]
+fn the_palette_says_why_a_command_is_not_possible() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::K);
+    assert!(shows(&window, "Go to Answer: Open a workspace first"));
+    press_key(&mut window, egui::Key::Escape);
+    assert_eq!(window.state().state().overlay, Overlay::None);
+}
+
+#[test]
+fn the_help_links_to_guides_and_back() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
+    press(&mut window, "Run a review");
+    assert!(shows(&window, "For everyone who prepares a review and leads the discussion."));
+    assert!(!shows(&window, "Home: help and keys"));
+    press(&mut window, "Back to keys");
+    assert!(shows(&window, "Home: help and keys"));
+    press(&mut window, "Answer your questions");
+    press(&mut window, "Close");
+    assert_eq!(window.state().state().overlay, Overlay::None);
+}
+
+#[test]
+fn every_guide_shows_its_picture() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
+    for guide in Guide::ALL {
+        press(&mut window, guide.title(Locale::English));
+        let picture =
+            window.get_by_role_and_label(Role::Image, guide.body(Locale::English).caption);
+        assert!(picture.rect().width() > 500.0, "{guide:?}");
+        press(&mut window, "Back to keys");
+    }
+}
+
+#[test]
+fn the_question_mark_key_lists_all_keys() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::SHIFT, egui::Key::Questionmark);
+    assert!(shows(&window, "Home: help and keys"));
+    assert!(shows(&window, "Ctrl+K"));
+    press(&mut window, "Close");
+    assert_eq!(window.state().state().overlay, Overlay::None);
+    assert!(!shows(&window, "Ctrl+K"));
+}
+
+#[test]
+fn text_grows_and_shrinks_with_the_keyboard() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::Plus);
+    assert_eq!(window.state().state().settings.text_percent, 110);
+    assert!((window.ctx.zoom_factor() - 1.1).abs() < 0.001);
+    press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::Num0);
+    assert_eq!(window.state().state().settings.text_percent, 100);
+}
+
+#[test]
+fn identical_refusals_show_one_message_which_stays_until_closed() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    for _ in 0..2 {
+        let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
+        fake_node.reply(RequestPurpose::Edit { undo: None }, refused);
+    }
+    window.run_steps(2);
+    window.run();
+    assert!(shows(&window, "The review is closed"));
+    assert_eq!(window.state().state().toasts.all().count(), 1);
+    press(&mut window, "Close: The review is closed");
+    assert!(!shows(&window, "The review is closed"));
+}
+
+#[test]
+fn a_join_request_shows_a_message_and_routine_sync_does_not() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    let workspace = fake_node::workspace_id(1);
+    let from = muster_model::ids::DeviceId::from_bytes([1; 32]);
+    fake_node.state_mut().events.extend([
+        NodeEvent::Received { workspace, from, envelopes: 3 },
+        NodeEvent::Peer { workspace, device: from, online: true },
+    ]);
+    window.step();
+    assert_eq!(window.state().state().toasts.all().count(), 0);
+    let (device, name) = (from, "Tom".to_owned());
+    let join_request = NodeEvent::JoinRequested { workspace, device, name, admitted: false };
+    fake_node.state_mut().events.push(join_request);
+    window.step();
+    window.step();
+    assert!(shows(&window, "Tom asks to join"));
+}
+
+#[test]
+fn if_the_node_fails_the_window_stays_open_read_only() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    open_workspace(&mut window, 1);
+    fake_node.state_mut().broken = true;
+    window.run_steps(2);
+    let safe = window.query_all_by_label_contains("Your work is safe up to the last “Saved here”");
+    assert!(safe.count() > 0);
+    let banner = "Open read-only: the part of Muster that saves has stopped";
+    assert!(shows(&window, banner));
+    press(&mut window, "Answer");
+    assert_eq!(window.state().state().screen, Screen::Answer, "what is here can be read");
+}
+
+#[test]
+fn a_message_is_an_alert_for_screen_readers() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    window.state_mut().state_mut().toasts.show(
+        ToastKind::Warning,
+        "The clock is wrong",
+        "Set it",
+        0.0,
+    );
+    window.step();
+    window.step();
+    let alert = Role::Alert;
+    window.get_by_role_and_label(alert, "The clock is wrong Set it");
+}
+
+#[test]
+fn an_idle_window_requests_no_frames() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    for screen in [Screen::Home, Screen::Overview] {
+        open_workspace_on(&mut window, screen);
+        window.step();
+        let repaint_delay = window.output().viewport_output[&egui::ViewportId::ROOT].repaint_delay;
+        let causes = window.ctx.repaint_causes();
+        assert!(
+            repaint_delay >= std::time::Duration::from_secs(30),
+            "{repaint_delay:?}: {causes:?}"
+        );
+    }
+}
+
+#[test]
+fn icons_of_a_narrow_sidebar_keep_their_accessible_names() {
+    let (mut window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(700.0, 600.0));
+    open_workspace(&mut window, 1);
+    press(&mut window, "Answer");
+    assert_eq!(window.state().state().screen, Screen::Answer);
+}
+
+#[test]
+fn without_a_workspace_no_command_sends_a_request() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    for command in WindowCommand::all().into_iter().filter(|it| *it != WindowCommand::Quit) {
+        window.state_mut().push_effect(Effect::Run(command));
+        window.run_steps(2);
+    }
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn every_page_can_be_drawn_in_a_small_window_with_large_text() {
+    let test_review =
+        TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(3).priya_disagrees(4);
+    let (mut window, _) = open_sized(test_review.node_state(), egui::vec2(640.0, 480.0));
+    window.state_mut().state_mut().open(fake_node::workspace_id(1));
+    for percent in [100, 200] {
+        window.state_mut().state_mut().settings.text_percent = percent;
+        for screen in Screen::ALL {
+            window.state_mut().state_mut().go(screen);
+            window.run_steps(3);
+            assert_eq!(window.state().state().screen, screen);
+        }
+    }
+}
+
+#[test]
+fn the_sidebar_scrolls_to_the_current_page_with_large_text() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    open_workspace_on(&mut window, Screen::Results);
+    // Only the size of the text changes, not the page.
+    for percent in [150, 200] {
+        window.state_mut().state_mut().settings.text_percent = percent;
+        window.run();
+        let item = window.get_by_role_and_label(Role::Tab, "Results").rect();
+        let below = window.get_by_role_and_label(Role::Tab, "People & sync").rect();
+        // The scroll arrow, 14 points high, lies between them.
+        assert!(item.bottom() + 14.0 <= below.top(), "{percent} %: {item:?} above {below:?}");
+    }
+}
+
+#[test]
+fn the_palette_does_not_move_during_typing() {
+    let (mut window, _) = open(fake_node::several_workspaces());
+    press_shortcut(&mut window, Modifiers::COMMAND, egui::Key::K);
+    let before = window.get_by_label("Search").rect();
+    for letters in ["da", "rk", " xyz"] {
+        window.get_by_label("Search").type_text(letters);
+        window.run();
+        assert_eq!(window.get_by_label("Search").rect(), before, "{letters}");
+    }
+}
+
+/// Text at the top of the page People & sync.
+const PEOPLE_SUBTITLE: &str =
+    "The sync status each device last reported. Working offline is normal: changes are saved here.";
+
+#[test]
+fn a_page_opens_at_its_top_in_each_workspace() {
+    let (mut window, _) = open_sized(fake_node::several_workspaces(), egui::vec2(900.0, 500.0));
+    let top = |it: &Harness<'_, App>| it.get_by_label(PEOPLE_SUBTITLE).rect().top();
+    let open_people_page = |window: &mut Harness<'static, App>, n: u8| {
+        window.state_mut().state_mut().open(fake_node::workspace_id(n));
+        go_to(window, Screen::People);
+    };
+    open_people_page(&mut window, 1);
+    let before = top(&window);
+    window.hover_at(egui::pos2(500.0, 300.0));
+    window.event(egui::Event::MouseWheel {
+        unit: egui::MouseWheelUnit::Point,
+        delta: egui::vec2(0.0, -300.0),
+        phase: egui::TouchPhase::Move,
+        source: egui::MouseWheelSource::Wheel,
+        modifiers: Modifiers::NONE,
+    });
+    window.run();
+    assert!(top(&window) < before, "it is scrolled");
+    open_people_page(&mut window, 2);
+    assert!((top(&window) - before).abs() < 40.0);
+}

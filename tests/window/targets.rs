@@ -1,0 +1,270 @@
+//! Tests of the page Targets and gaps: targets, gaps, baselines and facts. The teams on People are tested here too, because
+//! a framework can count them.
+
+use std::sync::Arc;
+
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
+use muster_model::{
+    control::op::{Role, Secrecy},
+    edit::Edit,
+    framework::{Framework, shipped_framework},
+    ids::EnvelopeId,
+    setting::{ReviewSettings, TargetLevel},
+    workspace::{Review, ReviewState, TeamMembership},
+};
+use muster_sync::node::{command::NetworkMode, state::NodeState};
+use muster_view::text::screen::Screen;
+use muster_window::{
+    app::App,
+    command::{Effect, WindowCommand},
+};
+
+use super::{
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
+    fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
+    go_to, happens, open, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
+    shows, shows_text,
+    test_review::{JONAS, LI_NA, PEOPLE, PRIYA, TestReview, framework, level, node_id, person},
+    type_into, wait_until,
+};
+
+fn test_review() -> TestReview {
+    TestReview::begin(Secrecy::Open, ReviewState::Revealed).answer_all(2)
+}
+
+fn open_page_sized(node_state: NodeState, size: egui::Vec2) -> (Harness<'static, App>, FakeNode) {
+    let (mut window, fake_node) = open_sized(node_state, size);
+    open_workspace_on(&mut window, Screen::Targets);
+    (window, fake_node)
+}
+
+fn open_page(node_state: NodeState) -> (Harness<'static, App>, FakeNode) {
+    open_page_sized(node_state, DEFAULT_SIZE)
+}
+
+/// Opens the drop-down list called `list` and chooses `level`.
+fn choose_level(window: &mut Harness<'_, App>, list: &str, level: &str) {
+    window.get_by_label(list).click_accesskit();
+    window.run();
+    // Without the mouse, because the level may be scrolled out of sight.
+    window.get_by_label(level).click_accesskit();
+    window.run();
+}
+
+#[test]
+fn a_target_is_set_for_a_whole_dimension() {
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    choose_level(&mut window, "Target of Leadership", "4 Managed");
+    let requested = fake_node.requested();
+    assert_eq!(requested.len(), 1, "{requested:?}");
+    let expected = "settings: [Target { node: Name(\"leadership\"), target_level: Some(Option(Name(\"level4\"))) }]";
+    assert!(requested[0].contains(expected), "{requested:?}");
+}
+
+#[test]
+fn a_question_can_have_another_target_than_its_dimension() {
+    let (mut window, fake_node) =
+        open_page(test_review().target("leadership", 4, &[]).node_state());
+    press_anywhere(&mut window, "Target per question: Leadership");
+    let name = format!("Target of {}", first_question());
+    window.get_by_label(&name).click_accesskit();
+    window.run();
+    press(&mut window, "5 Optimizing");
+    assert!(
+        fake_node.requested()[0].contains("Name(\"leadership.ownership\")"),
+        "{:?}",
+        fake_node.requested()
+    );
+}
+
+fn first_question() -> String {
+    let framework = framework();
+    let node = framework.node(&node_id("leadership.ownership")).unwrap();
+    muster_view::text::labels::question_title(&framework, node)
+}
+
+#[test]
+fn gaps_show_the_next_level_and_link_to_the_question() {
+    let (mut window, _) = open_page(test_review().target("leadership", 4, &[]).node_state());
+    assert!(shows(&window, "Target 4"));
+    assert!(shows(&window, "Gap 2, 9 questions short"));
+    assert!(shows(&window, "What comes next"));
+    assert!(shows(&window, "Strategic"));
+    let name = format!("{}: 2 Partial to 4 Managed", first_question());
+    press_anywhere(&mut window, &name);
+    assert_eq!(window.state().state().screen, Screen::Answer);
+}
+
+#[test]
+fn concurrently_set_targets_are_shown_with_both_authors() {
+    let (window, _) = open_page(test_review().target("staffing", 4, &[(JONAS, 3)]).node_state());
+    assert!(shows(&window, "Conflicting changes"));
+    let both = "4 Managed by Mara Okafor, 3 Defined by Jonas Weber";
+    assert!(shows_text(&window, both));
+}
+
+#[test]
+fn a_respondent_sees_targets_and_changes_none() {
+    let mut test_review = test_review().target("leadership", 4, &[]);
+    set_own_role(&mut test_review.workspace, Role::Respondent);
+    let (window, fake_node) = open_page(test_review.node_state());
+    assert!(shows(
+        &window,
+        "Only facilitators and owners can set targets, baselines and counted numbers"
+    ));
+    assert!(window.get_by_label("Target of Leadership").accesskit_node().is_disabled());
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+}
+
+#[test]
+fn a_baseline_can_be_selected_until_the_review_is_closed() {
+    let short_form = "Short form: the essentials (22 questions)";
+    let (mut window, fake_node) = open_page(test_review().node_state());
+    press_anywhere(&mut window, short_form);
+    let requested = fake_node.requested();
+    assert!(requested[0].contains("settings: [Baselines({Name(\"short\")})]"), "{requested:?}");
+    let mut closed = test_review();
+    closed.review.state = ReviewState::Closed;
+    let (window, _) = open_page(closed.node_state());
+    assert!(window.get_by_label(short_form).accesskit_node().is_disabled());
+    assert!(!window.get_by_label("Target of Leadership").accesskit_node().is_disabled());
+}
+
+#[test]
+fn the_page_fits_a_small_window() {
+    for size in SMALL_SIZES {
+        let (mut window, _) = open_page_sized(
+            test_review().target("leadership", 4, &[(JONAS, 3)]).node_state(),
+            size,
+        );
+        press_anywhere(&mut window, "Target per question: Leadership");
+        assert_fits(&window);
+    }
+}
+
+#[test]
+fn teams_of_members_are_entered_on_people() {
+    let mut workspace = fake_node::workspace(1, "Northwind", &PEOPLE);
+    let jonas = person(&workspace, JONAS);
+    let membership = |name: &str| TeamMembership {
+        name: name.to_owned(),
+        by: jonas,
+        at: NOW,
+        op: EnvelopeId::from_bytes([4; 32]),
+    };
+    workspace.members.get_mut(&jonas).unwrap().teams = vec![membership("IT"), membership("Plant")];
+    let (mut window, fake_node) = open(fake_node::node_state(vec![(workspace, NetworkMode::Off)]));
+    open_workspace_on(&mut window, Screen::People);
+    let conflicts =
+        "Conflicting values: Plant by Jonas Weber. Save the team again to resolve this.";
+    assert!(shows(&window, conflicts));
+    press(&mut window, "Save the team of Jonas Weber");
+    type_into(&mut window, "Team of Li Na", "Office");
+    press(&mut window, "Save the team of Li Na");
+    let requested = fake_node.requested();
+    assert!(requested[0].contains("team: \"IT\""), "{requested:?}");
+    assert!(requested[1].contains("team: \"Office\""), "{requested:?}");
+}
+
+/// Returns a framework whose second tier also depends on a fact, a number that a facilitator enters.
+fn framework_with_fact() -> Arc<Framework> {
+    let text =
+        String::from_utf8(shipped_framework("it-security").unwrap().canonical_bytes()).unwrap();
+    let condition = r#""measure":"overall","min":"1.5"}"#;
+    assert!(text.contains(condition), "{text}");
+    let text = text.replace(
+        condition,
+        r#""measure":"overall","min":"1.5"},{"facts":{"id":"days_lost","max":"3"}}"#,
+    );
+    Arc::new(Framework::parse(text.as_bytes(), "pack.json").unwrap())
+}
+
+fn review(window: &Harness<'_, App>) -> Option<Arc<Review>> {
+    let app = window.state();
+    let node_state = app.node_state();
+    let shown = node_state.workspaces.values().next()?;
+    shown.workspace.reviews.values().next().cloned()
+}
+
+/// Waits until the stored settings fulfil `condition`.
+fn wait_until_stored(window: &mut Harness<'_, App>, condition: impl Fn(&ReviewSettings) -> bool) {
+    if happens(window, |it| review(it).is_some_and(|it| condition(&it.settings))) {
+        return;
+    }
+    let toasts = &window.state().state().toasts;
+    panic!(
+        "the settings are not stored: {:?}, {toasts:?}",
+        review(window).map(|it| it.settings.clone())
+    );
+}
+
+#[test]
+fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut window = open_new_workspace(&folder.path().join("data"));
+    let create = Edit::CreateAssessment {
+        pack: framework_with_fact().canonical_bytes(),
+        title: "Plants".to_owned(),
+        scope: String::new(),
+    };
+    window.state_mut().push_effect(Effect::Edit(create));
+    wait_until(&mut window, |it| {
+        it.state().node_state().workspaces.values().any(|it| !it.workspace.assessments.is_empty())
+    });
+    let workspace = window.state().node_state().workspaces.values().next().unwrap().clone();
+    let assessment = *workspace.workspace.assessments.keys().next().unwrap();
+    let open = Edit::OpenReview {
+        assessment,
+        title: "2026 H2".to_owned(),
+        secrecy: Secrecy::Open,
+        due: None,
+        assignments: Vec::new(),
+    };
+    window.state_mut().push_effect(Effect::Edit(open));
+    wait_until(&mut window, |it| review(it).is_some());
+    go_to(&mut window, Screen::Targets);
+
+    choose_level(&mut window, "Target of Governance", "4 Managed");
+    let level4 = TargetLevel::Option("level4".parse().unwrap());
+    wait_until_stored(&mut window, |it| it.targets().values().eq([&level4]));
+    press_anywhere(&mut window, "Site with offices only (IT)");
+    wait_until_stored(&mut window, |it| it.baselines().len() == 1);
+    type_into(&mut window, "Days lost", "2.5");
+    press_anywhere(&mut window, "Save Days lost");
+    wait_until_stored(&mut window, |it| it.facts().values().any(|it| it.to_string() == "2.5"));
+    // Numbers of targets, baselines and facts after each undo.
+    for expected in [(1, 1, 0), (1, 0, 0), (0, 0, 0)] {
+        window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
+        wait_until_stored(&mut window, |it| {
+            (it.targets().len(), it.baselines().len(), it.facts().len()) == expected
+        });
+    }
+}
+
+#[test]
+fn without_answers_the_distance_to_a_target_is_not_known() {
+    let mut test_review = TestReview::begin(Secrecy::Open, ReviewState::Open)
+        .target("leadership", 4, &[])
+        .target("staffing", 4, &[]);
+    let staffing = test_review.review.settings.targets.get_mut(&node_id("staffing")).unwrap();
+    staffing.now.value = Some(TargetLevel::Rung("strategic".parse().unwrap()));
+    let (window, _) = open_page(test_review.node_state());
+    assert!(shows(&window, "No value yet") && shows(&window, "Target 4"));
+    for distance in ["tiers below", "tier below", "questions short"] {
+        assert!(!shows_text(&window, distance), "{distance}");
+    }
+}
+
+#[test]
+fn a_median_between_two_levels_is_shown_as_its_figure() {
+    let mut test_review = test_review().target("leadership", 4, &[]);
+    for position in [LI_NA, PRIYA] {
+        test_review = test_review.answer(position, "leadership.ownership", level(3));
+    }
+    let (window, _) = open_page(test_review.node_state());
+    assert!(shows(&window, "2.5 now, target 4 Managed · gap 1.5"));
+    assert!(shows(&window, "2 Partial now, target 4 Managed · gap 2"));
+}

@@ -1,0 +1,158 @@
+//! Tests of the page Welcome: creating the first workspace, and the example.
+
+use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use muster_sync::{
+    identity::RecoverySecret,
+    node::{
+        command::{CommandError, CommandReply, DeviceAddress},
+        state::NodeState,
+    },
+    replica::RestoreError,
+};
+use muster_view::text::screen::Screen;
+use muster_window::state::requests::{RequestPurpose, window_advice};
+
+use super::{
+    fake_node::{self, NO_REQUESTS},
+    go_to, open, press, press_anywhere, press_key, reply, shows, shows_text, type_into,
+    typing::field_value,
+};
+
+#[test]
+fn a_newcomer_is_told_that_nothing_leaves_the_computer() {
+    let (window, _) = open(NodeState::default());
+    assert!(shows(&window, "Everything stays on this computer until you invite someone."));
+    assert!(shows(&window, "Join with a ticket or file"));
+    assert!(shows(&window, "Look around"));
+}
+
+#[test]
+fn a_workspace_is_created_with_the_typed_names() {
+    let (mut window, fake_node) = open(NodeState::default());
+    for (field, text) in
+        [("Organisation", "Northwind"), ("Your name", "Mara"), ("This device", "Laptop")]
+    {
+        let role = egui::accesskit::Role::TextInput;
+        window.get_by_role_and_label(role, field).focus();
+        window.run();
+        window.get_by_role_and_label(role, field).type_text(text);
+        window.run();
+    }
+    let button = egui::accesskit::Role::Button;
+    window.get_by_role_and_label(button, "Start a review").click();
+    window.run();
+    assert_eq!(
+        fake_node.requested(),
+        [r#"CreateWorkspace { name: "Northwind", me: "Mara", device: "Laptop" }"#]
+    );
+}
+
+#[test]
+fn a_workspace_requires_a_name() {
+    let (mut window, fake_node) = open(NodeState::default());
+    let button = egui::accesskit::Role::Button;
+    let start = window.get_by_role_and_label(button, "Start a review");
+    assert!(start.accesskit_node().is_disabled());
+    start.click();
+    window.run();
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    press(&mut window, "Join with a ticket or file");
+    assert_eq!(window.state().state().screen, Screen::Join);
+}
+
+#[test]
+fn a_ticket_pasted_into_any_field_opens_join() {
+    let ticket = format!("muster1{}", "abcd".repeat(20));
+    for field in ["Organisation", "Your name", "This device"] {
+        let (mut window, fake_node) = open(NodeState::default());
+        type_into(&mut window, field, &ticket);
+        assert_eq!(window.state().state().screen, Screen::Join, "{field}");
+        assert_eq!(field_value(&window, "Ticket"), ticket);
+        assert_eq!(fake_node.requested(), NO_REQUESTS);
+    }
+}
+
+#[test]
+fn the_recovery_code_stays_until_it_is_written_down() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    let workspace = fake_node::workspace_id(1);
+    let recovery = "amber-falcon-seven".to_owned();
+    let created = Ok(CommandReply::Created { workspace, recovery });
+    reply(&mut window, &fake_node, RequestPurpose::Create, created);
+    assert_eq!(window.state().state().workspace, Some(workspace));
+    for key in [egui::Key::Escape, egui::Key::Enter, egui::Key::Enter] {
+        press_key(&mut window, key);
+        assert!(shows(&window, "amber-falcon-seven"), "{key:?}");
+    }
+    assert!(shows(&window, "Copy") && shows(&window, "Save as file"));
+    press(&mut window, "I have written it down");
+    assert!(!shows(&window, "amber-falcon-seven"));
+}
+
+#[test]
+fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
+    let (mut window, fake_node) = open(NodeState::default());
+    press(&mut window, "Restore a backup");
+    let endpoint = fake_node::identity().device_card("").endpoint;
+    let address =
+        DeviceAddress { endpoint, sockets: vec!["127.0.0.1:4000".parse().unwrap()], relay: None };
+    type_into(&mut window, "Or the address of a colleague's device", &address.to_string());
+    assert!(window.get_by_label("Restore").accesskit_node().is_disabled());
+    let code = RecoverySecret::from_bytes([7; 16]).to_text();
+    type_into(&mut window, "Recovery code", &code);
+    window.get_by_label("Restore").click();
+    window.run_steps(2);
+    assert!(fake_node.requested()[0].starts_with("Restore"), "{:?}", fake_node.requested());
+
+    let error = window_advice(&CommandError::Restore(RestoreError::Unreachable));
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Err(error));
+    assert!(shows(&window, "The device at this address doesn’t answer"));
+    assert_eq!(field_value(&window, "Recovery code"), code);
+
+    fake_node.set_node_state(fake_node::several_workspaces());
+    let workspace = fake_node::workspace_id(2);
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    assert_eq!(window.state().state().workspace, Some(workspace));
+    assert!(shows(&window, "The workspace is restored"));
+    for text in ["It holds ", "The same recovery code keeps working", "sync with your colleagues"] {
+        assert!(shows_text(&window, text), "{text}");
+    }
+}
+
+#[test]
+fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
+    let (mut window, fake_node) = open(fake_node::several_workspaces());
+    press_anywhere(&mut window, "Restore a backup");
+    assert!(shows(&window, "Choose a bundle"));
+    let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
+    let (workspace, mode) = (restored.id, muster_sync::node::command::NetworkMode::Off);
+    fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
+    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
+    assert!(shows_text(&window, "is lost, revoke it") && !shows_text(&window, "colleagues"));
+}
+
+#[test]
+fn look_around_creates_and_opens_the_example() {
+    let (mut window, fake_node) = open(NodeState::default());
+    press(&mut window, "Look around");
+    assert_eq!(fake_node.requested(), ["the example"]);
+    assert!(shows(&window, "Mara Okonjo meets Priya Nair"));
+    let node_state = fake_node::several_workspaces();
+    fake_node.set_node_state(node_state);
+    let workspace = fake_node::workspace_id(2);
+    fake_node.reply(RequestPurpose::Example, Ok(CommandReply::Joined { workspace }));
+    window.run_steps(2);
+    assert_eq!(window.state().state().workspace, Some(workspace));
+}
+
+#[test]
+fn look_around_opens_an_existing_example() {
+    let example = fake_node::workspace(4, "Example: Saltmere Ferries", &["Mara Okafor"]);
+    let mode = muster_sync::node::command::NetworkMode::Off;
+    let (mut window, fake_node) = open(fake_node::node_state(vec![(example, mode)]));
+    go_to(&mut window, Screen::Welcome);
+    press(&mut window, "Look around");
+    assert_eq!(fake_node.requested(), NO_REQUESTS);
+    assert_eq!(window.state().state().screen, Screen::Overview);
+}

@@ -1,0 +1,92 @@
+//! Tests of several workspaces in one window: nothing of one is shown or changed in another.
+
+use std::sync::Arc;
+
+use egui::{Key, Modifiers};
+use muster_sync::node::{
+    command::NodeCommand,
+    state::{NodeEvent, NodeState, UnopenedWorkspace},
+};
+use muster_view::text::{advice::Advice, screen::Screen};
+use muster_window::{command::Effect, pages::files, state::requests::RequestPurpose};
+
+use super::{
+    fake_node::workspace_id,
+    go_to, open, open_workspace, open_workspace_on, press, press_key, press_shortcut, reply, shows,
+    shows_text,
+    test_review::TestReview,
+    typing::{blind_review, open_question_on, report_all_saved},
+    wait_for,
+};
+
+/// Returns `test_review` in workspace 1, and a copy of it in workspace 2.
+fn two_workspaces(test_review: TestReview) -> NodeState {
+    let mut node_state = test_review.node_state();
+    let mut copy = Arc::clone(&node_state.workspaces[&workspace_id(1)]);
+    Arc::make_mut(&mut Arc::make_mut(&mut copy).workspace).id = workspace_id(2);
+    node_state.workspaces.insert(workspace_id(2), copy);
+    node_state
+}
+
+#[test]
+fn undo_acts_only_on_the_workspace_shown() {
+    let (mut window, fake_node) = open(two_workspaces(blind_review()));
+    open_question_on(&mut window, Screen::Answer, Some("leadership.ownership"));
+    press_key(&mut window, Key::Num3);
+    report_all_saved(&fake_node);
+    window.run();
+    for (workspace, requests) in [(2, 1), (1, 2)] {
+        open_workspace(&mut window, workspace);
+        press_shortcut(&mut window, Modifiers::COMMAND, Key::Z);
+        assert_eq!(fake_node.requested().len(), requests, "in workspace {workspace}");
+    }
+}
+
+#[test]
+fn a_saved_report_is_shown_only_in_its_workspace() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut window, _) = open(two_workspaces(TestReview::with_disagreements()));
+    files::save_into(&window.ctx, folder.path());
+    open_workspace_on(&mut window, Screen::Report);
+    wait_for(&mut window, "All answers");
+    press(&mut window, "CSV");
+    press(&mut window, "Save report");
+    wait_for(&mut window, "Show in folder");
+    for (workspace, is_shown) in [(2, false), (1, true)] {
+        open_workspace(&mut window, workspace);
+        go_to(&mut window, Screen::Report);
+        assert_eq!(shows(&window, "Show in folder"), is_shown, "in workspace {workspace}");
+    }
+}
+
+#[test]
+fn late_replies_and_messages_wait_for_their_workspace() {
+    let (mut window, fake_node) = open(two_workspaces(blind_review()));
+    open_workspace(&mut window, 1);
+    let workspace = workspace_id(1);
+    let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: 1 };
+    window.state_mut().push_effect(Effect::CallNode(command, RequestPurpose::Sync));
+    window.run();
+    open_workspace(&mut window, 2);
+    let sentence = "Harbour has a problem".to_owned();
+    fake_node.state_mut().events.push(NodeEvent::Warning { workspace, sentence });
+    reply(&mut window, &fake_node, RequestPurpose::Sync, Err(Advice::new("Harbour is away", "")));
+    assert!(!shows_text(&window, "Harbour"));
+    assert!(window.state().state().requests.sync.error().is_none());
+    open_workspace(&mut window, 1);
+    assert_eq!(window.state().state().toasts.all().count(), 2);
+    assert!(window.state().state().requests.sync.error().is_some());
+}
+
+#[test]
+fn the_window_starts_on_home_if_another_workspace_is_locked() {
+    let mut node_state = blind_review().node_state();
+    node_state.unopened.push(UnopenedWorkspace {
+        path: "/home/mara/muster/0707".into(),
+        sentence: "its key file is under a passphrase".to_owned(),
+        locked: Some(workspace_id(7)),
+    });
+    let (window, _) = open(node_state);
+    let state = window.state().state();
+    assert_eq!((state.screen, state.workspace), (Screen::Home, None));
+}
