@@ -21,6 +21,7 @@ pub use self::{
     shared_document::{DocumentKind, SharedDocument},
 };
 
+/// A value in a document, with the device and the edit that wrote it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuthoredValue<T> {
     pub value: T,
@@ -36,6 +37,7 @@ pub struct AuthoredValue<T> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PastValue<T> {
     pub written: AuthoredValue<T>,
+    /// Values that the author had seen under the key: several after a conflict, none for the first value.
     pub replaced: Vec<AuthoredValue<T>>,
 }
 

@@ -19,6 +19,7 @@ pub struct Scenario {
     pub title: LocalizedText,
     /// Events and decisions in two sentences.
     pub summary: LocalizedText,
+    /// Steps in the order in which the group plays them.
     pub steps: Vec<ScenarioStep>,
 }
 
@@ -27,6 +28,7 @@ pub struct Scenario {
 #[serde(deny_unknown_fields)]
 pub struct ScenarioStep {
     pub title: LocalizedText,
+    /// Events that the group is told about.
     pub situation: LocalizedText,
     /// Question to the group.
     pub question: LocalizedText,

@@ -118,11 +118,13 @@ pub enum ActionField {
     /// Title in one line.
     Title,
     Description,
+    /// Gap, finding or other source from which the action results.
     Origin,
     /// Review from which it results.
     Review,
     /// Question or dimension that it is for.
     Node,
+    /// Person responsible for it, whatever their role.
     Owner,
     /// Due date.
     Due,
@@ -180,11 +182,13 @@ impl fmt::Display for ActionField {
 pub enum ActionEntry {
     Title(String),
     Description(String),
+    /// Gap, finding or other source from which the action results.
     Origin(Option<ActionOrigin>),
     /// Review from which it results.
     Review(Option<ReviewId>),
     /// Question or dimension that it is for.
     Node(Option<NodeId>),
+    /// Person responsible for it; `None` leaves it unassigned.
     Owner(Option<ActionAssignee>),
     /// Due date.
     Due(Option<Date>),
@@ -300,6 +304,7 @@ pub struct AuthoredEntry {
 /// One step in the history of an action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionStep {
+    /// The new value, with its author.
     pub written: AuthoredEntry,
     /// Values that it replaced: several after a conflict, none if it was the first.
     pub before: Vec<ActionEntry>,
@@ -324,15 +329,19 @@ pub struct Action {
     pub title: String,
     /// Details; may be empty.
     pub description: String,
+    /// Gap, finding or other source from which it results.
     pub origin: Option<ActionOrigin>,
     /// Review from which it results.
     pub review: Option<ReviewId>,
     /// Question or dimension that it is for.
     pub node: Option<NodeId>,
+    /// Person responsible for it, whatever their role; `None` if it is unassigned.
     pub owner: Option<ActionAssignee>,
     /// Due date.
     pub due: Option<Date>,
+    /// Estimated cost of doing it; `None` if it wasn't estimated.
     pub effort: Option<Grade>,
+    /// Estimated benefit; `None` if it wasn't estimated.
     pub impact: Option<Grade>,
     pub status: ActionState,
     /// Fields with conflicting values. The first value counts.

@@ -40,6 +40,7 @@ pub struct SiteCard {
     pub review_ordinal: usize,
     /// Time of writing, as claimed.
     pub written: Timestamp,
+    /// Result of the review that the card describes.
     pub result: SiteResult,
     /// Result of the previous review.
     pub before: Option<SiteResult>,
@@ -78,6 +79,7 @@ pub struct SiteDimension {
     pub id: NodeId,
     /// Its title, in English.
     pub title: String,
+    /// Exact score, on the framework's own scale; `None` if the dimension has none.
     pub score: Option<Exact>,
     /// Score of the previous review, if it used the same edition of the framework.
     pub before: Option<Exact>,

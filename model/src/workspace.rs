@@ -59,8 +59,11 @@ pub struct Workspace {
     pub name: String,
     /// Member that this device belongs to; `None` before admission.
     pub me: Option<MemberId>,
+    /// The device for which the snapshot was built.
     pub device: DeviceId,
+    /// Everyone who ever joined, including guests and removed members.
     pub members: BTreeMap<MemberId, Member>,
+    /// Invitations with a ticket, including those that are used up, expired or revoked.
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices waiting for an owner's decision.
     pub requests: BTreeMap<DeviceId, JoinRequest>,
@@ -72,6 +75,7 @@ pub struct Workspace {
     pub names_over_time: BTreeMap<MemberId, Vec<String>>,
     /// Frameworks whose packs are here.
     pub frameworks: BTreeMap<FrameworkHash, Arc<Framework>>,
+    /// Assessments, except destroyed ones.
     pub assessments: BTreeMap<AssessmentId, Assessment>,
     /// Assessments whose content is destroyed. They aren't in `assessments`, nor their reviews in `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
@@ -79,6 +83,7 @@ pub struct Workspace {
     pub settings: BTreeMap<AssessmentId, ReviewSettings>,
     /// Action plans by assessment; empty plans are left out.
     pub plans: BTreeMap<AssessmentId, Arc<ActionPlan>>,
+    /// Reviews, except removed and destroyed ones. [`Review::ordinal`] gives their order; the ids don't.
     pub reviews: BTreeMap<ReviewId, Arc<Review>>,
     /// Reviews that were removed. They can be restored.
     pub removed_reviews: BTreeMap<ReviewId, RemovedReview>,
@@ -119,12 +124,14 @@ pub struct ExpiredChanges {
     pub review: Option<ReviewId>,
     /// Title of the review or assessment.
     pub title: String,
+    /// Number of changes.
     pub changes: usize,
     /// The questions they were about.
     pub questions: BTreeSet<NodeId>,
 }
 
 impl Workspace {
+    /// Returns the member this device belongs to; `None` before admission.
     pub fn own_member(&self) -> Option<&Member> {
         self.members.get(&self.me?)
     }
@@ -227,6 +234,7 @@ impl Workspace {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     pub id: MemberId,
+    /// Current display name. A signed or closed review keeps the name of that time.
     pub name: String,
     pub role: Role,
     /// Current devices, in the order of admission. They include a guest's stand-in devices; [`Self::own_devices`]
@@ -270,6 +278,7 @@ impl Member {
 pub struct TeamMembership {
     /// Name of the team; empty for none.
     pub name: String,
+    /// The member who set the team.
     pub by: MemberId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
@@ -277,9 +286,11 @@ pub struct TeamMembership {
     pub op: EnvelopeId,
 }
 
+/// Permission to join, until it is used up, expired or revoked. The secret of its ticket isn't stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Invite {
     pub id: InviteId,
+    /// Role that a new member gets.
     pub role: Role,
     /// Set for a further device of this member.
     pub member: Option<MemberId>,
@@ -290,6 +301,7 @@ pub struct Invite {
     pub expires: Timestamp,
     /// Whether any member may admit a device that presents the ticket, without asking.
     pub auto_admit: bool,
+    /// Whether it was taken back. Members who joined before stay.
     pub revoked: bool,
     /// Devices that joined with it, with the operations that admitted them.
     pub joined: Vec<(DeviceId, AuthoredOperation)>,
@@ -299,13 +311,16 @@ pub struct Invite {
     pub exceeded: bool,
     /// Note on the intended person.
     pub note: String,
+    /// The member who invited.
     pub by: MemberId,
 }
 
 /// A device waiting for an owner's decision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinRequest {
+    /// The invitation whose ticket the device presented.
     pub invite: InviteId,
+    /// Public keys and name of the device that asks.
     pub card: DeviceCard,
     /// The name they gave.
     pub name: String,
@@ -319,6 +334,7 @@ pub struct JoinRequest {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assessment {
     pub id: AssessmentId,
+    /// Content hash of the pack, which is the key in [`Workspace::frameworks`].
     pub framework: FrameworkHash,
     pub title: String,
     /// Unit of analysis.
@@ -327,15 +343,18 @@ pub struct Assessment {
     pub created: Timestamp,
 }
 
+/// A review that was removed. Its answers are kept, so it can be restored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
+    /// The member who removed it.
     pub by: MemberId,
 }
 
+/// Phase of a review. A review can be closed without a reveal, so a closed one may still be secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ReviewState {
@@ -356,6 +375,7 @@ pub struct Review {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
+    /// Due date for answers. Later answers aren't rejected.
     pub due: Option<Date>,
     /// Time of opening, as claimed.
     pub opened: Timestamp,
@@ -436,6 +456,7 @@ impl Review {
     }
 }
 
+/// Ability of this device to decrypt a lane. It doesn't say whether the user may be shown the answers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LaneAccess {
@@ -451,6 +472,7 @@ pub enum LaneAccess {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(from = "snapshot_bytes::SavedLane", into = "snapshot_bytes::SavedLane")]
 pub struct LaneView {
+    /// The respondent, also if another member recorded the answers.
     pub member: MemberId,
     pub access: LaneAccess,
     /// Time of the last submission, as claimed, and the heads at that point.
@@ -530,6 +552,7 @@ pub struct BoardView {
 /// One line of the control history, for people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryLine {
+    /// Id of the envelope that carried the operation.
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,

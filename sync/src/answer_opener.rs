@@ -39,6 +39,9 @@ impl AnswerOpener {
         self
     }
 
+    /// Decrypts an age file with the first key that fits, trying the latest first.
+    ///
+    /// Fails with [`OpenAnswersError::Damaged`] also if the file has too many recipients or too much content.
     pub fn open(&self, file: &[u8]) -> Result<Vec<u8>, OpenAnswersError> {
         if !keys::has_short_header(file, MAX_RECIPIENTS) {
             return Err(OpenAnswersError::Damaged);

@@ -54,21 +54,27 @@ const WORK_FACTOR: u8 = 17;
 /// Reason why a bundle can't be opened. Nothing was imported from it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleError {
+    /// The file doesn't begin like a file of the expected kind.
     NotABundle,
+    /// Only a newer Muster reads the format version `found`.
     Newer {
         found: u8,
     },
     Damaged,
     TooLarge,
+    /// It is encrypted for other devices.
     NotForUs,
     /// It was made for the members, and this device was removed or revoked.
     DeviceRemoved,
     /// This device isn't in the workspace yet, and the bundle holds no admission.
     NoAdmission,
+    /// It has a passphrase, and none was given.
     NeedsPassphrase,
     WrongPassphrase,
+    /// The passphrase for a new bundle is too easy to guess.
     WeakPassphrase,
     OtherWorkspace,
+    /// A new file couldn't be encoded or encrypted: the reason, in English.
     NotSealed(String),
 }
 
@@ -77,6 +83,7 @@ pub enum BundleError {
 pub enum LockKind {
     /// Encrypted for the devices that belonged to members when the bundle was made.
     Members,
+    /// Encrypted with a passphrase.
     Passphrase,
 }
 
@@ -134,12 +141,14 @@ impl fmt::Debug for Passphrase {
 pub enum BundleLock<'a> {
     /// These devices, by their age recipients (`age1…`).
     Devices(Vec<&'a str>),
+    /// Holders of the passphrase, whether they are members or not.
     Passphrase(&'a Passphrase),
 }
 
 /// Keys that open a bundle.
 #[derive(Debug, Clone, Copy)]
 pub struct BundleKeys<'a> {
+    /// Keys for a bundle that is encrypted for devices.
     pub identity: &'a Identity,
     /// Passphrase entered by the user, if the bundle has one.
     pub passphrase: Option<&'a Passphrase>,
@@ -148,6 +157,7 @@ pub struct BundleKeys<'a> {
 /// An opened bundle: records not yet verified.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct OpenedBundle {
+    /// The unencrypted part.
     pub cover: BundleCover,
     /// Records in the order of packing.
     #[serde(with = "byte_strings")]
@@ -157,8 +167,10 @@ pub struct OpenedBundle {
     pub files: Vec<Vec<u8>>,
 }
 
+/// Content of a bundle that is being written.
 #[derive(Debug, Clone, Copy, Serialize)]
 pub struct BundleContent<'a> {
+    /// Records of envelopes, as they are stored.
     #[serde(serialize_with = "byte_strings::serialize")]
     pub records: &'a [Vec<u8>],
     /// Attached files in their stored format.

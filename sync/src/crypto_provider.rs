@@ -18,6 +18,7 @@ use crate::{
 
 /// Provides randomness and expensive operations. Most are cryptographic; reading a framework pack is merely slow.
 pub trait CryptoProvider: fmt::Debug + Send + Sync {
+    /// Fills `bytes` with random numbers that are fit for keys.
     fn fill_random(&self, bytes: &mut [u8]) -> Result<(), RandomnessError> {
         randomness::fill_random(bytes)
     }
@@ -44,6 +45,7 @@ pub trait CryptoProvider: fmt::Debug + Send + Sync {
 }
 
 impl dyn CryptoProvider + '_ {
+    /// Returns random bytes that are fit for keys.
     pub fn random_bytes<const N: usize>(&self) -> Result<[u8; N], RandomnessError> {
         let mut bytes = [0; N];
         self.fill_random(&mut bytes)?;

@@ -39,19 +39,25 @@ use bytes::RecordParts;
 pub use bytes::{BARE_RECORD, MAX_PAYLOAD, MAX_RECORD, MIN_RECORD};
 pub(crate) use bytes::{is_intact, record_len};
 
+/// Kind of an envelope's payload. It is readable without a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EnvelopeKind {
+    /// An operation of the control history.
     Control,
+    /// An edit of one respondent's answers.
     Lane,
+    /// An edit of an assessment's shared decisions.
     Board,
     /// Keys sealed to devices.
     Keys,
+    /// A part of a framework pack.
     Pack,
     /// Kind of a newer version. It is stored and passed on, not interpreted.
     Other(u8),
 }
 
 impl EnvelopeKind {
+    /// Reads the kind in a header. Unknown numbers are kept as [`Self::Other`].
     pub const fn from_byte(byte: u8) -> Self {
         match byte {
             0 => Self::Control,
@@ -63,6 +69,7 @@ impl EnvelopeKind {
         }
     }
 
+    /// Returns the number in the header. These numbers are part of the format.
     pub const fn to_byte(self) -> u8 {
         match self {
             Self::Control => 0,
@@ -91,6 +98,7 @@ impl EnvelopeKind {
 /// Unencrypted header of an envelope.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct EnvelopeHeader {
+    /// The device that signed it. Its id is the public key that checks the signature.
     pub author: DeviceId,
     /// Its place among the author's envelopes, from 1.
     pub seq: u32,
@@ -111,7 +119,9 @@ pub const NO_PREV: EnvelopeId = EnvelopeId::from_bytes([0; 32]);
 /// Envelope whose format is valid and whose signature isn't verified yet.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SealedEnvelope {
+    /// Returns the header, whose claims aren't verified yet.
     header: EnvelopeHeader,
+    /// Returns the bytes from which it was parsed.
     record: Arc<[u8]>,
 }
 
@@ -202,6 +212,7 @@ impl fmt::Debug for SealedEnvelope {
 pub struct VerifiedEnvelope {
     sealed: SealedEnvelope,
     id: EnvelopeId,
+    /// Returns the workspace for which the signature was checked.
     workspace: WorkspaceId,
 }
 
@@ -214,10 +225,12 @@ impl VerifiedEnvelope {
         self.workspace
     }
 
+    /// Returns the header, which the signature covers.
     pub fn header(&self) -> &EnvelopeHeader {
         &self.sealed.header
     }
 
+    /// Returns the bytes that are stored and exchanged. The payload in them is encrypted.
     pub fn record(&self) -> &[u8] {
         &self.sealed.record
     }

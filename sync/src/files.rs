@@ -84,6 +84,7 @@ impl From<io::Error> for FileError {
     }
 }
 
+/// Status on this device of a file that an answer refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum FileStatus {
     /// The file is complete on this device.
@@ -102,12 +103,15 @@ pub enum FileStatus {
 #[derive(Debug)]
 pub enum FileTask {
     Send(FileLinkId, FileMessage),
+    /// Close the connection, because the peer broke the protocol.
     Disconnect(FileLinkId, ProtocolViolation),
     /// A file is complete on this device now.
     FileAdded(FileId),
+    /// A file couldn't be stored. Nothing is fetched until the next start.
     DiskFailed(FileError),
 }
 
+/// The attached files of one workspace on this device: their storage, their quotas and their exchange.
 #[derive(Debug)]
 pub struct WorkspaceFiles {
     file_store: FileStore,
@@ -162,6 +166,7 @@ impl WorkspaceFiles {
         self.local_files = complete;
     }
 
+    /// Returns the files that readable answers refer to, whether they are here or not.
     pub fn referenced_files(&self) -> &BTreeMap<FileId, FileReference> {
         self.references.references()
     }
@@ -171,6 +176,7 @@ impl WorkspaceFiles {
         &self.local_files
     }
 
+    /// Returns the status without reading the disk. An unknown file is [`FileStatus::Missing`].
     pub fn file_status(&self, id: FileId) -> FileStatus {
         if self.local_files.contains_key(&id) {
             return FileStatus::Here;

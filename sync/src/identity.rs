@@ -46,10 +46,12 @@ pub enum IdentityError {
     Io(#[from] std::io::Error),
 }
 
+/// The secret Ed25519 key of a device. Its public key is the device's id.
 #[derive(Clone)]
 pub struct Signer(SigningKey);
 
 impl Signer {
+    /// Uses `secret` as the Ed25519 seed, without any derivation.
     pub fn from_secret(secret: &[u8; 32]) -> Self {
         Self(SigningKey::from_bytes(secret))
     }

@@ -39,10 +39,12 @@ pub enum KeyError {
 pub struct ContentKey([u8; 32]);
 
 impl ContentKey {
+    /// Wraps a secret. A new key has to be random.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
+    /// Returns the secret itself, which must never be logged.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -101,6 +103,7 @@ impl LocalKey {
         Self(bytes)
     }
 
+    /// Returns the secret itself, which must not leave this device.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -289,6 +292,7 @@ fn same_point(point: &[u8; 32], hex: &str) -> bool {
 pub struct KeyRotationLink {
     /// The key that opens it.
     pub newer: KeyId,
+    /// The key that it contains.
     pub older: KeyId,
     /// Nonce and encrypted older key.
     pub sealed: Vec<u8>,

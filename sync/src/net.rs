@@ -46,7 +46,9 @@ use crate::{
     wire::{DisconnectReason, WireError},
 };
 
+/// Name (ALPN) of the protocol between members.
 const SYNC_PROTOCOL: &[u8] = b"muster/sync/1";
+/// Name (ALPN) of the protocol for join requests.
 const JOIN_PROTOCOL: &[u8] = b"muster/join/1";
 /// Longest request to join and longest reply.
 pub const MAX_JOIN: usize = 64 * 1024;
@@ -62,6 +64,7 @@ const CLOSE_ROUND_TRIPS: u32 = 4;
 /// Bytes that iroh buffers for one connection. The session limits record bytes by itself.
 const RECEIVE_WINDOW: u32 = 2 * 1024 * 1024;
 
+/// Failure to open an endpoint, reach a device or use a connection.
 #[derive(Debug, thiserror::Error)]
 pub enum NetError {
     #[error("no socket can be opened")]
@@ -87,6 +90,7 @@ pub enum NetError {
 #[derive(Debug)]
 pub struct NetworkEndpoint {
     endpoint: Endpoint,
+    /// Returns the network mode and relay in use.
     policy: NetworkPolicy,
     /// Relays that may be contacted.
     relays: BTreeSet<RelayUrl>,
@@ -169,6 +173,7 @@ impl NetworkEndpoint {
         self.policy.mode.uses_discovery()
     }
 
+    /// Returns a description of the current network problem, if there is one.
     pub fn network_problem(&self) -> Option<String> {
         self.problem.borrow().clone()
     }
@@ -194,6 +199,7 @@ impl NetworkEndpoint {
         self.access.send_modify(|it| it.removed = endpoints);
     }
 
+    /// Remembers addresses of a device for dialling it later. An invalid address is ignored.
     pub fn add_address(&self, address: &DeviceAddress) {
         if let Ok(target) = self.endpoint_addr(address) {
             self.addresses.add_endpoint_info(target);

@@ -14,6 +14,7 @@ pub const MAX_TOKEN: usize = 200;
 pub struct Relay {
     /// Address: `https://HOST[:PORT]`, or `http://` within a private network.
     pub url: RelayUrl,
+    /// Access token, if the relay needs one.
     pub token: Option<RelayToken>,
 }
 
@@ -30,11 +31,15 @@ pub struct RelayToken(String);
 /// Reason why a relay's address or token is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RelayError {
+    /// The address doesn't begin with `https://` or `http://`.
     Scheme,
+    /// The host or the port is malformed.
     Host,
     /// Something follows the host.
     Path,
+    /// The address is longer than [`MAX_URL`].
     TooLong,
+    /// The token is empty, is longer than [`MAX_TOKEN`], or has other than visible ASCII characters.
     Token,
 }
 
@@ -114,6 +119,7 @@ impl TryFrom<String> for RelayUrl {
 }
 
 impl RelayToken {
+    /// Returns the token in plain text, which must never be logged.
     pub fn secret(&self) -> &str {
         &self.0
     }

@@ -176,6 +176,8 @@ impl std::fmt::Debug for Replica {
 }
 
 impl Replica {
+    /// Opens a workspace by reading its whole log. Fails if the store can't be read; an invalid record only causes a
+    /// warning.
     pub fn open(
         workspace: WorkspaceId,
         identity: Identity,
@@ -227,6 +229,7 @@ impl Replica {
         &self.identity
     }
 
+    /// Returns the index of the envelopes that are here, which sync sessions compare.
     pub fn index(&self) -> &EnvelopeIndex {
         &self.state.index
     }
@@ -547,10 +550,12 @@ impl Replica {
         self.store.read_local_value(name)
     }
 
+    /// Stores a value beside the log, for this device alone. It is never sent to peers.
     pub fn set_local_value(&mut self, name: &str, value: &[u8]) -> Result<(), StoreError> {
         self.store.set_local_value(name, value)
     }
 
+    /// Discards the derived state and reads the whole log again, for example after a rollback.
     pub fn rebuild_state(&mut self) -> Result<(), StoreError> {
         self.state = DerivedState::new(self.workspace, self.identity.device_id(), &self.crypto);
         self.state.keys.recovery.clone_from(&self.recovery);

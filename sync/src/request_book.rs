@@ -30,6 +30,7 @@ pub struct SentRequest {
     pub member: Option<MemberId>,
     /// E-mail address at which the member was asked; empty if unknown.
     pub address: String,
+    /// Secret of the request, or the key of the web pages. It must never be logged.
     pub secret: [u8; 32],
     /// Derived from the control history on reading.
     #[serde(skip)]
@@ -39,6 +40,7 @@ pub struct SentRequest {
 /// Readers of a request who have since lost the right to read it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RequestExposure {
+    /// All readers still have the right.
     #[default]
     None,
     /// A revoked device of a facilitator, or a replaced recovery code. The secret isn't given out again.

@@ -37,6 +37,7 @@ pub enum StoreError {
     NotALog,
     #[error("the log is in use by another process")]
     Busy,
+    /// A call came in the wrong order, which is a bug in the caller.
     #[error("the log was asked to {0}")]
     OutOfTurn(&'static str),
     #[error("the log can't be used: {0}")]
@@ -56,10 +57,12 @@ impl From<io::Error> for StoreError {
     }
 }
 
+/// A record as it was read from the log, not verified yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredRecord {
     /// Number of the record in this store, from 1. Other stores number their records differently.
     pub row: u64,
+    /// All bytes of the envelope.
     pub record: Vec<u8>,
     /// MAC of the record under this device's local key, stored after the signature was checked. It spares checking the
     /// signature again at each start.
@@ -97,6 +100,7 @@ pub trait EnvelopeStore: Send {
     /// Commits the transaction. On return all of it is on disk; on error nothing is.
     fn commit(&mut self) -> Result<(), StoreError>;
 
+    /// Rolls the transaction back, if there is one.
     fn rollback(&mut self) -> Result<(), StoreError>;
 
     /// Appends envelopes in order, and returns whether each was new.
@@ -124,8 +128,10 @@ pub trait EnvelopeStore: Send {
     /// Returns whether another process wrote since the last call.
     fn has_changed(&mut self) -> Result<bool, StoreError>;
 
+    /// Returns a value that is kept for this device alone; `None` if it was never set.
     fn read_local_value(&mut self, key: &str) -> Result<Option<Vec<u8>>, StoreError>;
 
+    /// Stores a value for this device alone, replacing the previous one.
     fn set_local_value(&mut self, key: &str, value: &[u8]) -> Result<(), StoreError>;
 }
 

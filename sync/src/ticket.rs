@@ -32,13 +32,18 @@ pub use self::{
     words::verification_words,
 };
 
+/// Reason why a text isn't a usable ticket.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TicketError {
     Empty,
+    /// The text is a web address, which a ticket never is.
     WebAddress,
+    /// The text doesn't begin like a ticket.
     NotATicket,
     TooLong,
+    /// The text begins like a ticket, but is cut off or mistyped.
     Damaged,
+    /// Only a newer Muster reads its format.
     Newer,
 }
 
@@ -58,7 +63,9 @@ pub struct Ticket {
 }
 
 impl Ticket {
+    /// Most hosts that a ticket carries.
     pub const MAX_HOSTS: usize = 4;
+    /// Most socket addresses that a ticket carries for one host.
     pub const MAX_SOCKETS: usize = 6;
     /// Longest text that is looked at, in bytes.
     pub const MAX_TEXT: usize = 64 * 1024;
@@ -94,6 +101,7 @@ impl Ticket {
         prove_with_key(self.workspace, &self.invite_key(), card, signer, purpose)
     }
 
+    /// Returns the ticket as the text of a file, below two comment lines for the recipient. It contains the secret.
     pub fn file_text(&self) -> String {
         format!(
             "# A ticket to join a Muster workspace. Whoever has it can ask to join.\n\

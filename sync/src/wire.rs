@@ -22,6 +22,7 @@ use crate::{
 pub const MAX_FRAME: usize = MAX_RECORD + 1024;
 /// Bytes of a frame's length.
 pub const LENGTH_SIZE: usize = 4;
+/// Most ids that one message lists.
 pub const MAX_IDS: usize = 4096;
 /// Limit of a gossip message in bytes.
 pub const MAX_GOSSIP: usize = 1024;
@@ -95,13 +96,16 @@ pub struct ReplicaState {
     pub by_receiver: Option<u32>,
 }
 
+/// Digests of all buckets of one device's envelopes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BucketGroup {
+    /// First bytes of the device's key, which name the group.
     pub prefix: DevicePrefix,
     /// Buckets by number.
     pub digests: Vec<(u32, Digest)>,
 }
 
+/// Message about attached files. Lengths are in bytes, and pieces are numbered from 0.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FileMessage {
     /// Files that the sender has.
@@ -143,6 +147,7 @@ impl SyncMessage {
         [length.to_le_bytes().as_slice(), &body].concat()
     }
 
+    /// Returns the number of records that the message carries; 0 for most kinds.
     pub fn count_records(&self) -> usize {
         if let Self::Data { records, .. } | Self::Push { records, .. } = self {
             records.len()

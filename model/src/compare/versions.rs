@@ -279,6 +279,7 @@ pub struct SkippedAnswer {
     pub question: NodeId,
     /// Respondent; `None` for an agreed answer.
     pub member: Option<MemberId>,
+    /// The answer as it was given in the earlier version.
     pub answer: Answer,
     pub why: SkipReason,
 }

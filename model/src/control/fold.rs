@@ -61,6 +61,7 @@ pub use self::state::{
 pub struct JoinClaim<'a> {
     /// Public key of the secret that the device holds: that of the invitation, or of the recovery code.
     pub invite: &'a InviteId,
+    /// Public keys and name of the joining device.
     pub card: &'a DeviceCard,
     pub claimant: Claimant<'a>,
     /// Signatures by that key and by the device.
@@ -80,6 +81,10 @@ pub enum Claimant<'a> {
 /// that the result can be cached.
 pub type VerifyClaimOf<'a> = &'a dyn Fn(EnvelopeId, &JoinClaim<'_>) -> bool;
 
+/// Folds the operations of `workspace` into its state. Never fails: a forbidden operation is logged with its
+/// [`RejectReason`], and one with a missing ancestor waits.
+///
+/// `verify_claim` checks the signatures of joining devices. It may be called several times for one operation.
 pub fn fold_history(
     workspace: WorkspaceId,
     entries: &BTreeMap<EnvelopeId, ControlEntry>,
@@ -167,6 +172,7 @@ fn settle_history(
     control
 }
 
+/// Inputs of one reading of the history.
 struct FoldContext<'a> {
     workspace: WorkspaceId,
     /// Tells which operations the author of an operation had seen.

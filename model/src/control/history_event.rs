@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::op::Role;
 use crate::time::Date;
 
+/// An operation as people read it. It may have been rejected; the history line says so.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HistoryEvent {
     /// Name of the author, if known.
@@ -23,6 +24,7 @@ pub enum EventKind {
     Invited(Role, u32),
     /// Invited a further device for the member of this name; `None` if it is for the author.
     PreparedDevice(Option<String>),
+    /// Took an invitation back. Members who joined with it stay.
     RevokedInvite(InviteDescription),
     /// Made an invitation usable again.
     RenewedInvite(InviteDescription),
@@ -72,9 +74,11 @@ pub enum EventKind {
     AcceptedLate(String, Option<String>),
     /// Took a removed member's answers out of a review.
     ExcludedAnswers(String, Option<String>),
+    /// Opened the answers of a review to all members.
     Revealed(Option<String>),
     /// Published the key to their own answers in a review, after the reveal.
     OpenedAnswers(Option<String>),
+    /// Closed the review of this title.
     Closed(Option<String>),
     /// Changed the members who are asked to sign a review off.
     AskedToSign {
@@ -85,6 +89,7 @@ pub enum EventKind {
         /// Title of the review, if it is known.
         review: Option<String>,
     },
+    /// Signed off the review of this title.
     Signed(Option<String>),
     /// Set the first control key of the workspace.
     SetKey,
@@ -92,10 +97,13 @@ pub enum EventKind {
     ChangedKey,
     /// Changed a member's role.
     ChangedRole(String, Role),
+    /// Left the workspace.
     Left,
+    /// Removed the member of this name.
     Removed(String),
     /// Revoked a device: its name, and the name of its member unless that is the author.
     Revoked(String, Option<String>),
+    /// Revoked a device that the history doesn't know.
     RevokedUnknown,
     /// Revoked a stand-in device of the guest of this name.
     RevokedStandIn(String),
@@ -112,6 +120,7 @@ pub enum EventKind {
     ConfirmedChanges(NameSummary),
     /// Destroyed the content of an assessment.
     Destroyed(Option<String>),
+    /// Corrected a name or title.
     Renamed {
         what: RenamedItem,
         /// The name before.
@@ -129,19 +138,24 @@ pub enum EventKind {
     Newer,
 }
 
+/// Item whose name was corrected, from the author's point of view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RenamedItem {
     Workspace,
     /// The author.
     Oneself,
+    /// A member other than the author.
     Member,
     /// A device of the author.
     Device,
+    /// The title of an assessment.
     Assessment,
+    /// The scope of an assessment.
     Scope,
     Review,
 }
 
+/// Description of an invitation for people, who never see its id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InviteDescription {
     /// The invitation is unknown.
@@ -150,13 +164,16 @@ pub enum InviteDescription {
     Noted(String),
     /// For a further device of a member.
     DeviceOf(String),
+    /// For a new member with this role.
     Role(Role),
 }
 
 /// A shortened list of names: the `first` few, and how many `more` there are.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NameSummary {
+    /// At most three names.
     pub first: Vec<String>,
+    /// Number of names that are left out.
     pub more: usize,
 }
 

@@ -48,9 +48,11 @@ impl ControlEntry {
 /// An operation that took effect, with its author.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuthoredOperation {
+    /// Id of the envelope that carried it.
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
+    /// The member whose device signed it.
     pub by: MemberId,
 }
 
@@ -69,6 +71,7 @@ pub struct ControlBody {
 pub struct ControlBodyError;
 
 impl ControlBody {
+    /// Returns the payload of the envelope, in postcard. It is empty for [`ControlOp::Newer`], which is never written.
     pub fn encode(&self) -> Vec<u8> {
         postcard::to_stdvec(self).unwrap_or_default()
     }
@@ -91,6 +94,7 @@ impl ControlBody {
     }
 }
 
+/// Role of a member. Roles are ordered by their rights, from observer up to owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -134,6 +138,7 @@ pub struct DeviceCard {
 /// A key sealed to one device: an age file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WrappedKey {
+    /// The only device that can open it.
     pub device: DeviceId,
     /// The age file.
     pub sealed: Vec<u8>,
@@ -185,9 +190,11 @@ pub struct RevealedLane {
 pub struct SignedState {
     /// Each lane in which something was written, by member.
     pub lanes: Vec<SignedLane>,
+    /// Heads of the board.
     pub board: Vec<EditId>,
     /// Hash of everything the result depends on.
     pub inputs: [u8; 32],
+    /// Hash of the result.
     pub result: [u8; 32],
     /// The tier reached, if one was.
     pub tier: Option<RungId>,
@@ -198,9 +205,11 @@ pub struct SignedState {
 pub struct CountedHeads {
     /// Heads of each lane in which something was written; empty where a reveal fixed them before.
     pub lanes: Vec<(MemberId, Vec<EditId>)>,
+    /// Heads of the board.
     pub board: Vec<EditId>,
 }
 
+/// Heads of one lane in a signed review.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignedLane {
     pub member: MemberId,
@@ -223,6 +232,7 @@ pub enum RenameTarget {
     Review(ReviewId),
 }
 
+/// An intended change of members, keys, assessments or reviews. The fold decides whether it takes effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ControlOp {
     /// Begins a workspace; its author becomes owner.

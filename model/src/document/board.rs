@@ -30,13 +30,14 @@ use crate::{
 #[derive(Debug, Clone, Copy)]
 pub struct Board<'a>(pub &'a SharedDocument);
 
+/// An entry to write on a board. Several can travel in one edit of the document.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BoardEdit {
     /// Records what the group agreed on.
     Agree {
         review: ReviewId,
         question: NodeId,
-        /// The outcome; `None` takes it back.
+        /// The agreed answer; `None` takes it back.
         agreed: Option<Agreement>,
     },
     /// Adds a comment to a question.
@@ -248,7 +249,7 @@ impl Board<'_> {
     }
 }
 
-/// Adds the current outcomes of a question to `page`, and lists them as a conflict if they differ.
+/// Adds the agreed answers of a question to `page`, and lists them as a conflict if they differ.
 fn add_agreements(
     page: &mut BoardView,
     question: &NodeId,
@@ -274,7 +275,7 @@ fn add_agreements(
     }
 }
 
-/// Reads the current outcomes of a question. Of those that say the same, only the first is kept.
+/// Reads the current agreed answers of a question. Of those that say the same, only the first is kept.
 fn distinct_agreements(values: &[AuthoredValue<String>]) -> Vec<AuthoredValue<Option<Agreement>>> {
     let mut distinct: Vec<AuthoredValue<Option<Agreement>>> = Vec::new();
     for it in values {

@@ -1,5 +1,9 @@
 //! Edits: the changes to lanes and boards that devices send each other.
 //!
+//! A [`DocumentEdit`] is the stored form of a change to one document. The user's request, `edit::Edit`, becomes one or
+//! more of them, or an operation of the control history. [`InvalidEdit`] is the error for writing one on this device,
+//! and [`EditError`] for applying one that was received.
+//!
 //! An edit puts texts under keys; each such pair is an *entry*. Entries are numbered consecutively, like Automerge's
 //! operations. If an edit has `start` 5 and two entries, these are 5 and 6, and an edit with it as only parent has
 //! `start` 7.
@@ -15,6 +19,7 @@ use crate::{
 
 /// Longest encoded edit, in bytes.
 const MAX_BYTES: usize = 255 * 1024;
+/// Most entries in an edit.
 const MAX_ENTRIES: usize = 5_000;
 /// Longest key, in bytes.
 const MAX_KEY: usize = 1024;
@@ -60,6 +65,7 @@ pub enum EditError {
     Misplaced,
     /// Its `start` isn't one more than the highest number in its parents.
     Misnumbered,
+    /// Its device has reached the limit of edits in this document, which bounds the memory that one author can take.
     TooMany,
     /// Automerge can't apply it.
     Inapplicable,
@@ -68,9 +74,13 @@ pub enum EditError {
 /// Reason why a new edit can't be prepared on this device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InvalidEdit {
+    /// It would write nothing.
     Empty,
+    /// It has two answers, or two agreed answers, to this question.
     Twice(NodeId),
+    /// It writes one setting, or one field of an action, twice.
     SetTwice,
+    /// It exceeds a limit of the format, such as 255 KiB or 5,000 entries.
     TooLarge,
 }
 

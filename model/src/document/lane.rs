@@ -90,6 +90,7 @@ impl Lane<'_> {
         self.0.prepare_edit(at, self.0.heads(), entries)
     }
 
+    /// Returns the questions that `edit` answers or takes back.
     pub fn questions_in(edit: &DocumentEdit) -> BTreeSet<NodeId> {
         edit.written_keys().filter_map(|it| it.parse().ok()).collect()
     }

@@ -90,10 +90,12 @@ struct EditRun {
 }
 
 impl SharedDocument {
+    /// Creates a document without edits. `kind` decides which keys its edits may write.
     pub fn new(kind: DocumentKind) -> Self {
         Self { kind, automerge: Automerge::new(), edits_of_device: BTreeMap::new() }
     }
 
+    /// Returns whether nothing was ever written.
     pub fn is_empty(&self) -> bool {
         self.edits_of_device.is_empty()
     }
@@ -107,6 +109,7 @@ impl SharedDocument {
         edits
     }
 
+    /// Returns whether all of `edits` are applied, and so all their ancestors.
     pub fn has_edits(&self, edits: &[EditId]) -> bool {
         self.changes_of(edits).is_some()
     }
@@ -261,6 +264,7 @@ impl SharedDocument {
         Ok(())
     }
 
+    /// Begins a run that follows `parents`.
     fn begin_run(
         &mut self,
         batch: &mut EditBatch,

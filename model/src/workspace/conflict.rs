@@ -35,10 +35,13 @@ pub enum ConflictSubject {
     Agreed,
 }
 
+/// One of several values that were written concurrently.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ConflictingValue {
     pub content: ConflictContent,
+    /// Author, or the member who recorded a guest's answer; `None` if unknown.
     pub by: Option<MemberId>,
+    /// The device that wrote it; `None` if unknown.
     pub device: Option<DeviceId>,
     /// Time, as claimed by the author.
     pub at: Timestamp,
@@ -60,15 +63,19 @@ impl ConflictingValue {
 /// The content of a value; `None` if it removes the previous one.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum ConflictContent {
+    /// One person's answer.
     Answer(Option<Answer>),
+    /// The agreed answer of the group.
     Agreed(Option<Agreement>),
 }
 
 /// A field of an action that was set to different values concurrently.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ConflictingField {
+    /// Assessment whose plan has the action.
     pub assessment: AssessmentId,
     pub action: ActionId,
+    /// Title of the action.
     pub title: String,
     pub field: ActionField,
     /// All values. The first one counts until the conflict is resolved.

@@ -16,14 +16,14 @@ pub struct LateDecision {
     pub at: Timestamp,
 }
 
-/// An outcome that the group agreed on at some time.
+/// An answer that the group agreed on at some time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PastAgreement {
     pub review: ReviewId,
     pub question: NodeId,
-    /// The outcome; `None` takes an outcome back.
+    /// The agreed answer; `None` takes the previous one back.
     pub agreed: Option<Agreement>,
-    /// The outcomes that it replaced.
+    /// The agreed answers that it replaced: several after a conflict, none if it was the first.
     pub replaced: Vec<Option<Agreement>>,
     /// Author; `None` if unknown.
     pub by: Option<MemberId>,
@@ -32,6 +32,7 @@ pub struct PastAgreement {
     pub status: AgreementStatus,
 }
 
+/// Validity of a past agreed answer today.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum AgreementStatus {

@@ -17,12 +17,14 @@ pub struct MarkedDeviceUse<'a> {
     pub kind: MarkedUseKind,
 }
 
+/// Contribution of a marked device to a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MarkedUseKind {
     /// It wrote an answer that counts.
     Answered,
     /// It took an answer back.
     Withdrew,
+    /// It signed the review off.
     Signed,
     /// Its member commented or recorded an agreed answer since its admission. These don't name their device.
     MayHaveDecided,

@@ -67,6 +67,7 @@ impl Workspace {
         }
     }
 
+    /// Returns whether an assessment has this title, ignoring case, spacing and invisible characters.
     pub fn has_assessment(&self, title: &str) -> bool {
         self.assessments.values().any(|it| is_same_name(&it.title, title))
     }

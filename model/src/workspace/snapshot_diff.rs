@@ -21,6 +21,7 @@ pub struct SnapshotDiff {
 }
 
 impl SnapshotDiff {
+    /// Returns the additions and changes in `after`, a later snapshot of the same workspace.
     pub fn between(before: &Workspace, after: &Workspace) -> Self {
         let mut diff = Self::default();
         let new = after.members.iter().filter(|(id, _)| !before.members.contains_key(id));

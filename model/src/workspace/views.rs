@@ -60,6 +60,8 @@ pub(crate) use self::fingerprint::fingerprint_text;
 /// Returns whether the holder of the key and the device signed a claim. The cryptography lives elsewhere.
 pub type VerifyClaim = Arc<dyn Fn(&JoinClaim<'_>) -> bool + Send + Sync>;
 
+/// Decrypted content of one workspace on this device, with caches for building its snapshots. Content may be added in
+/// any order.
 pub struct WorkspaceViews {
     workspace: WorkspaceId,
     device: DeviceId,
@@ -81,6 +83,7 @@ pub struct WorkspaceViews {
     logs: LogOrder,
     documents: DocumentStore,
     cache: ReviewCache,
+    /// Checked signatures, by operation.
     checked_signatures: BTreeMap<EnvelopeId, CheckedSignature>,
 }
 
@@ -90,9 +93,11 @@ pub struct DocumentChange {
     pub envelope: EnvelopeId,
     /// The device that signed it.
     pub author: DeviceId,
+    /// The lane or board that it belongs to.
     pub stream: StreamId,
     /// The key its envelope is sealed with; `None` where nothing was sealed.
     pub sealing_key: Option<KeyId>,
+    /// The decoded edit, or the reason why the payload is none.
     pub edit: Result<Arc<DocumentEdit>, EditError>,
 }
 
@@ -202,6 +207,7 @@ impl WorkspaceViews {
         self.logs.contains(author, seq, envelope)
     }
 
+    /// Makes a framework available to the assessments that name its hash. Adding it again has no effect.
     pub fn add_framework(&mut self, framework: impl Into<Arc<Framework>>) {
         let framework = framework.into();
         self.frameworks.entry(framework.hash()).or_insert(framework);

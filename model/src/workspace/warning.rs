@@ -131,9 +131,11 @@ pub enum ChangeRefusal {
 /// Reason why this device left a workspace.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceExit {
+    /// Its member left.
     Left,
     /// Its member was removed, by the member with this name.
     Removed(Option<String>),
+    /// The device alone was revoked; its member may have others.
     Revoked,
 }
 

@@ -15,6 +15,7 @@ const CHECKSUM_LENGTH: usize = 16;
 /// Largest need file, in bytes: two million envelopes.
 const MAX_LENGTH: usize = 16 << 20;
 
+/// First bytes of an id.
 type ShortId = [u8; 8];
 
 /// Summary of the envelopes and files a replica has. It contains no names.
@@ -56,6 +57,7 @@ impl NeedFile {
         missing.into_iter().map(|(id, _)| id).collect()
     }
 
+    /// Returns the bytes of the file. They are unencrypted, and end with a checksum.
     pub fn encode(&self) -> Result<Vec<u8>, BundleError> {
         let out = [MAGIC.as_slice(), &[VERSION]].concat();
         let mut out = postcard::to_extend(self, out).map_err(not_sealed)?;

@@ -16,6 +16,7 @@ use crate::{keys::ContentKey, replica::JoinRequest};
 /// First bytes of a request file.
 const MAGIC: &[u8; 13] = b"MUSTERREQUEST";
 
+/// An encrypted join request. Only the id of the workspace is readable.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequestFile {
     /// The workspace to join. The id reveals nothing to outsiders.
@@ -27,6 +28,7 @@ impl RequestFile {
     /// Largest request file, in bytes. One with the longest names takes a quarter of it.
     pub const MAX: u64 = 8 << 10;
 
+    /// Returns whether a file with these first bytes claims to be a request file.
     pub fn is_request(first: &[u8]) -> bool {
         first.starts_with(MAGIC)
     }
@@ -44,10 +46,12 @@ impl RequestFile {
         invites.into_iter().find_map(open).and_then(|it| JoinRequest::parse(&it))
     }
 
+    /// Returns the bytes of the file: magic, version, workspace id and encrypted request.
     pub fn encode(&self) -> Vec<u8> {
         [MAGIC.as_slice(), &[VERSION], self.workspace.as_bytes(), &self.sealed].concat()
     }
 
+    /// Reads a file without decrypting it. Fails if it is no request file, or is newer, too large or cut off.
     pub fn parse(bytes: &[u8]) -> Result<Self, BundleError> {
         let rest = strip_header(bytes, MAGIC)?;
         if u64::try_from(bytes.len()).is_ok_and(|it| it > Self::MAX) {

@@ -35,8 +35,10 @@ pub const IN_FLIGHT: u32 = 4;
 pub const MAX_REQUESTS: usize = 8;
 /// Most files that one peer may announce.
 const MAX_AVAILABLE: usize = 1 << 16;
+/// Time limit for a peer's response.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
+/// An event for the [`FileExchange`]: from a connection, the disk or the clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileInput {
     Connected(FileLinkId),
@@ -50,6 +52,7 @@ pub enum FileInput {
     DownloadStarted(FileId, Option<u32>),
     /// A file was added by the user or by a bundle.
     FileAdded(FileId),
+    /// Time passed, so requests may have timed out.
     Tick,
 }
 
@@ -59,15 +62,20 @@ pub enum FileAction {
     Send(FileLinkId, FileMessage),
     /// Start or resume storing a file, and answer with [`FileInput::DownloadStarted`].
     StartDownload(FileId, PieceHashes),
+    /// Append the next piece to a started file. It has been checked against its hash.
     AppendPiece(FileId, Vec<u8>),
     /// Finish a file, all of whose pieces are stored.
     FinishFile(FileId),
+    /// Close the connection, because the peer broke the protocol.
     Disconnect(FileLinkId, ProtocolViolation),
 }
 
+/// Request of a peer, which the caller answers from the disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileRequest {
+    /// The piece hashes of a file.
     Hashes(FileId),
+    /// The piece with this number, from 0.
     Piece(FileId, u32),
 }
 
@@ -99,6 +107,7 @@ struct FileDownload {
     last_message: Duration,
 }
 
+/// State machine that fetches the missing files of one workspace from its peers, and queues their requests.
 #[derive(Debug, Default)]
 pub struct FileExchange {
     peers: BTreeMap<FileLinkId, FilePeer>,

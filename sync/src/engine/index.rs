@@ -65,6 +65,7 @@ impl DevicePrefix {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct IndexEntry {
     pub id: EnvelopeId,
+    /// The device that signed it, which decides its group.
     pub author: DeviceId,
     /// Its number in the author's log.
     pub seq: u32,
@@ -72,8 +73,10 @@ pub struct IndexEntry {
     pub is_control: bool,
 }
 
+/// Digest of one device's envelopes. Replicas compare buckets only where these differ.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupSummary {
+    /// First bytes of the device's key, which name the group.
     pub prefix: DevicePrefix,
     /// Digest of all its buckets.
     pub digest: Digest,
@@ -179,6 +182,7 @@ impl EnvelopeIndex {
         u32::try_from(count).unwrap_or(u32::MAX)
     }
 
+    /// Returns the digest of all envelopes. Replicas with the same digest have nothing to exchange.
     pub fn root_digest(&self) -> RootDigest {
         *self.root.get_or_init(|| {
             let mut hasher = blake3::Hasher::new_derive_key("muster index root v1");

@@ -15,6 +15,7 @@ use crate::wire::DisconnectReason;
 pub const MAX_OUTGOING: usize = 6;
 /// Maximum number of additional outgoing links to devices on the local network.
 pub const MAX_NEARBY: usize = 10;
+/// Maximum number of links that other devices opened. Further ones are closed.
 pub const MAX_INCOMING: usize = 32;
 /// Maximum number of outgoing links and attempts while all known devices are dialled.
 pub const MAX_DIALLING_ALL: usize = 64;
@@ -32,6 +33,7 @@ pub type EndpointKey = [u8; 32];
 /// Id of a link, assigned by the caller.
 pub type PeerLinkId = u64;
 
+/// An event for the [`PeerTable`]: from discovery, a connection, the user or the clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PeerInput {
     /// A member's device may be reachable: found on the network, or its address was typed or came with a ticket.
@@ -55,6 +57,7 @@ pub enum PeerInput {
     Tick,
 }
 
+/// Side that opened a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DialledBy {
     /// This side.
@@ -63,6 +66,7 @@ pub enum DialledBy {
     Them,
 }
 
+/// An action that the caller performs on the network for the [`PeerTable`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PeerAction {
     /// Dial the device, replacing any running attempt. Answer with [`PeerInput::Connected`] or
@@ -164,6 +168,7 @@ impl PeerTable {
         out
     }
 
+    /// Returns the known devices, whether they are connected or not.
     pub fn endpoints(&self) -> impl Iterator<Item = &EndpointKey> {
         self.known.keys()
     }

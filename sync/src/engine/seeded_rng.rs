@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+/// Generator of reproducible pseudorandom numbers. They aren't fit for keys.
 #[derive(Debug, Clone)]
 pub(crate) struct SeededRng(u64);
 

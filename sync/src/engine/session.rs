@@ -56,6 +56,7 @@ const MAX_ROUND_INTERVAL: Duration = Duration::from_mins(1);
 /// offers all their ids.
 const MAX_GROUPS: usize = 8192;
 
+/// An event for a [`SyncSession`]: from the peer, the store, the user or the clock.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SessionInput {
     Connected,
@@ -107,6 +108,7 @@ pub enum SessionAction {
     Close(ProtocolViolation),
 }
 
+/// Progress of the peer compared with this replica, from what the peer reported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PeerProgress {
     /// `true` if both replicas have exactly the same envelopes.
@@ -134,11 +136,15 @@ pub enum ProtocolViolation {
     Silent,
 }
 
+/// State machine of the sync protocol on one connection. It has no I/O: the caller performs its actions, and reports
+/// their results as inputs.
 #[derive(Debug)]
 pub struct SyncSession {
+    /// Group of this device's own envelopes.
     own_group: DevicePrefix,
     /// Group of the peer's own envelopes, once it said hello.
     peer_group: Option<DevicePrefix>,
+    /// Last reported state of the peer.
     peer_state: Option<ReplicaState>,
     /// Number of envelopes written by this device that the peer has; `None` until the peer has reported it.
     own_count_at_peer: Option<u32>,
@@ -210,6 +216,7 @@ impl SyncSession {
         matches!(self.round, SyncRound::Idle { .. })
     }
 
+    /// Returns the progress of the peer; `None` until it has reported enough.
     pub fn peer_progress(&self, index: &EnvelopeIndex) -> Option<PeerProgress> {
         let has_everything = self.peer_state?.root == index.root_digest();
         let own_count = index.count_in(self.own_group);

@@ -21,6 +21,7 @@ const SIGNATURE_LENGTH: usize = 64;
 const DIGEST_LENGTH: usize = 32;
 /// Block size of padded payloads. Padding hides their exact length.
 const PADDING_BLOCK: usize = 256;
+/// Longest padded payload, in bytes.
 const MAX_PADDED: usize = 256 * 1024;
 /// Length of everything in a record except the padded payload.
 const OVERHEAD: usize = FRAME_LENGTH + HEADER_LENGTH + TAG_LENGTH + SIGNATURE_LENGTH;
@@ -34,6 +35,7 @@ pub const MIN_RECORD: usize = OVERHEAD + PADDING_BLOCK;
 /// Longest record, in bytes.
 pub const MAX_RECORD: usize = OVERHEAD + MAX_PADDED;
 
+/// Parts of a record, apart from the frame.
 pub(super) struct RecordParts<'a> {
     pub(super) head: &'a [u8],
     /// The ciphertext, or the digest that stands for it.
@@ -49,6 +51,7 @@ impl<'a> RecordParts<'a> {
         Some(Self { head, content, signature })
     }
 
+    /// Returns the digest of the ciphertext.
     pub(super) fn content_digest(&self) -> [u8; DIGEST_LENGTH] {
         let digest = <[u8; DIGEST_LENGTH]>::try_from(self.content);
         digest.unwrap_or_else(|_| blake3::derive_key("muster envelope content v1", self.content))

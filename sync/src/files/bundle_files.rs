@@ -9,8 +9,10 @@ use crate::{
 /// Most bytes of files in one bundle; the rest goes into the next one.
 const MAX_BYTES: u64 = 256 << 20;
 
+/// Attached files for a bundle.
 #[derive(Debug, Default)]
 pub struct PackedFiles {
+    /// Each file in its stored format, still encrypted.
     pub files: Vec<Vec<u8>>,
     /// Number of files that didn't fit or could not be read.
     pub left_out: usize,
@@ -39,6 +41,7 @@ impl WorkspaceFiles {
         PackedFiles { left_out: lacking.len().saturating_sub(files.len()), files }
     }
 
+    /// Counts the new and the invalid ones among `files` in `summary`, and stores nothing.
     pub fn preview_import(&self, files: &[Vec<u8>], summary: &mut BundleSummary) {
         summary.files = files.len();
         for file in files {

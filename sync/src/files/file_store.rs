@@ -25,6 +25,7 @@ use crate::store::folder;
 /// First bytes of a stored file.
 const MAGIC: &[u8; 10] = b"MUSTERFILE";
 const VERSION: u8 = 1;
+/// Extension of damaged files.
 const DAMAGED: &str = ".damaged";
 /// Length of the header before the piece hashes.
 const HEADER_LENGTH: usize = MAGIC.len() + 1 + 8;
@@ -82,10 +83,12 @@ pub struct FileStore {
     folder: PathBuf,
 }
 
+/// Listing of the folder of attached files.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct StoredFiles {
     /// Files that have their final name, with their size on disk. Their content isn't verified.
     pub complete: BTreeMap<FileId, u64>,
+    /// Files that were set aside because their content didn't match their id.
     pub damaged: BTreeSet<FileId>,
 }
 

@@ -72,6 +72,7 @@ impl PieceHashes {
         usize::try_from(rest.min(piece)).unwrap_or(0)
     }
 
+    /// Returns whether `bytes` are piece `n`, from 0, of the file `id`.
     pub fn matches_piece(&self, id: FileId, n: u32, bytes: &[u8]) -> bool {
         if bytes.is_empty() || bytes.len() != self.piece_length(n) {
             return false;

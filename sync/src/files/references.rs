@@ -9,6 +9,7 @@ use muster_model::{
     workspace::Workspace,
 };
 
+/// A file that a readable answer refers to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileReference {
     /// The file and its key.

@@ -11,6 +11,7 @@ use crate::keys::ContentKey;
 
 const TAG_LENGTH: usize = muster_cipher::TAG_LENGTH;
 const AAD: &[u8] = b"muster file v1";
+/// Block size of the padded plaintext, in bytes.
 const PADDING_BLOCK: usize = 4096;
 /// Size of the length field before the plaintext.
 const LENGTH_SIZE: usize = 8;

@@ -12,9 +12,12 @@ use zeroize::{ZeroizeOnDrop, Zeroizing};
 use super::Identity;
 use crate::keys;
 
+/// Reason why a text isn't a recovery code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryError {
+    /// It has the wrong length, or characters that no code has.
     NotACode,
+    /// It has the form of a code, but its checksum is wrong.
     Mistyped,
 }
 
@@ -38,6 +41,7 @@ fn code_encoding() -> Encoding {
 }
 
 impl RecoverySecret {
+    /// Wraps the secret of a code, without its checksum. A new secret has to be random.
     pub const fn from_bytes(bytes: [u8; 16]) -> Self {
         Self(bytes)
     }

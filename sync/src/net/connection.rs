@@ -24,12 +24,14 @@ pub struct PeerConnection {
     receiver: ConnectionReceiver,
 }
 
+/// The sending half of a [`PeerConnection`].
 #[derive(Debug)]
 pub struct ConnectionSender {
     connection: Connection,
     stream: SendStream,
 }
 
+/// The receiving half of a [`PeerConnection`].
 #[derive(Debug)]
 pub struct ConnectionReceiver {
     connection: Connection,
@@ -64,6 +66,7 @@ impl PeerConnection {
         self.receiver.recv().await
     }
 
+    /// Closes the connection at once, and tells the peer the reason. Frames that are under way may be lost.
     pub fn close(&self, reason: &DisconnectReason) {
         self.sender.close(reason);
     }
@@ -120,15 +123,18 @@ impl ConnectionReceiver {
     }
 }
 
+/// Network path of a connection. It may change while the connection lasts, for example from a relay to a direct path.
 #[derive(Debug, Clone)]
 pub struct ConnectionPath(Connection);
 
 impl ConnectionPath {
+    /// Returns the current transport; [`Transport::Direct`] while no path is selected.
     pub fn transport(&self) -> Transport {
         let paths = self.0.paths();
         selected_path(&paths).map_or(Transport::Direct, |it| transport_of(it.remote_addr()))
     }
 
+    /// Returns the current round-trip time; zero while no path is selected.
     pub fn round_trip(&self) -> Duration {
         let paths = self.0.paths();
         selected_path(&paths).map_or(Duration::ZERO, |it| it.rtt())

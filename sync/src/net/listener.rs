@@ -25,10 +25,12 @@ const READ_TIMEOUT: Duration = Duration::from_secs(10);
 /// Time limit for answering a request.
 const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// A connection that another device opened, and that was accepted.
 #[derive(Debug)]
 pub enum IncomingConnection {
     /// A member's device.
     Sync(PeerConnection),
+    /// A device that asks to join. Its request isn't checked yet.
     Join {
         /// Verified key of the device.
         remote: [u8; 32],

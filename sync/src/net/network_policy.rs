@@ -28,6 +28,7 @@ const BIND_INTERVAL: Duration = Duration::from_millis(20);
 /// A connection ends after three of iroh's heartbeats without any packet. QUIC's default would outlast `muster sync`.
 const IDLE_TIMEOUT_MS: u32 = 15_000;
 
+/// Limits of an endpoint: the networks and the relay that it may use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NetworkPolicy {
     pub mode: NetworkMode,

@@ -4,6 +4,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use muster_model::time::Timestamp;
 
+/// Reads the wall clock, which can jump in both directions. A time before 1970 is returned as zero.
 #[expect(clippy::disallowed_methods, reason = "this is the node's clock")]
 pub fn now() -> Timestamp {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();

@@ -5,6 +5,7 @@ use std::{fs, io};
 use super::{local_values, workspace_dir::WorkspaceDir};
 use crate::{keys::LocalKey, store::folder};
 
+/// Name under which a draft is sealed.
 const NAME: &str = "draft";
 
 /// Returns the stored draft; empty if there is none or it can't be opened.

@@ -34,6 +34,7 @@ pub struct ExchangeRecord {
     pub outcome: ExchangeOutcome,
 }
 
+/// The way by which envelopes travelled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Transport {
@@ -43,10 +44,13 @@ pub enum Transport {
     SameNetwork,
     /// Straight from device to device, over the internet.
     Direct,
+    /// Through a relay, which sees addresses, times and amounts, but no content.
     Relay,
+    /// In a file.
     Bundle,
 }
 
+/// The way in which an exchange ended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExchangeOutcome {

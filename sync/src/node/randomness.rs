@@ -2,6 +2,7 @@
 
 use muster_model::ids::ActionId;
 
+/// Fills `bytes` with random numbers that are fit for keys. Fails if the operating system has none.
 pub fn fill_random(bytes: &mut [u8]) -> Result<(), RandomnessError> {
     getrandom::fill(bytes).map_err(RandomnessError)
 }

@@ -39,6 +39,7 @@ use crate::{
 
 /// First bytes of the file, ending in the format version.
 const MAGIC: &[u8] = b"muster shown \x01";
+/// Name under which the content is sealed.
 const SEAL_NAME: &str = "shown";
 /// Length of the `SQLite` file header, which contains a change counter.
 const LOG_HEADER: u64 = 100;

@@ -17,6 +17,7 @@ use crate::{files::FileStatus, wire::DisconnectReason};
 /// Everything this data directory holds.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct NodeState {
+    /// Workspaces that can be shown.
     pub workspaces: BTreeMap<WorkspaceId, Arc<SyncedWorkspace>>,
     /// Workspaces that failed to open: they are damaged, or locked with a passphrase.
     pub unopened: Vec<UnopenedWorkspace>,
@@ -38,6 +39,7 @@ impl NodeState {
 /// A workspace that can't be opened: it is damaged or locked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnopenedWorkspace {
+    /// Folder of the workspace.
     pub path: PathBuf,
     /// Error message for the user.
     pub sentence: String,
@@ -45,6 +47,7 @@ pub struct UnopenedWorkspace {
     pub locked: Option<WorkspaceId>,
 }
 
+/// The snapshot of a workspace, published together with its synchronisation state.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SyncedWorkspace {
     pub workspace: Arc<Workspace>,
@@ -84,6 +87,7 @@ pub struct SyncState {
     pub is_mode_chosen: bool,
     /// The user's own relay, whether it is in use or not.
     pub relay: Option<Relay>,
+    /// Address of this device while it is online.
     pub address: Option<DeviceAddress>,
     /// All devices of members except this one and guests' stand-in devices.
     pub peers: BTreeMap<DeviceId, PeerDevice>,
@@ -95,6 +99,7 @@ pub struct SyncState {
     pub read_only: Option<String>,
     /// Damage found when the workspace was opened, and its repair.
     pub repair_notice: Option<String>,
+    /// Description of the current problem with the network, if there is one.
     pub network_problem: Option<String>,
     /// Exchanges of the last thirty days, the latest first; at most 500.
     pub exchanges: Arc<Vec<ExchangeRecord>>,
@@ -107,8 +112,10 @@ impl SyncState {
     }
 }
 
+/// Places that have a file which an answer refers to.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct FileAvailability {
+    /// Status on this device.
     pub status: FileStatus,
     /// Devices that are connected now and have it.
     pub online_holders: Vec<DeviceId>,
@@ -118,9 +125,11 @@ pub struct FileAvailability {
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct PeerDevice {
     pub member: MemberId,
+    /// Whether it is connected to this device now.
     pub online: bool,
     /// Time of the last connection, by this device's clock.
     pub last_seen: Option<Timestamp>,
+    /// Whether it has all that this device has, as far as known.
     pub has_everything: bool,
     /// Number of envelopes written by this device that the peer lacks, as far as known.
     pub lacks: usize,
@@ -131,6 +140,7 @@ pub struct PeerDevice {
     pub last_disconnect: Option<DisconnectReason>,
 }
 
+/// An event to show or to log. Lasting facts are in [`NodeState`].
 #[derive(Debug, Clone)]
 pub enum NodeEvent {
     /// Envelopes came from a device.

@@ -41,6 +41,7 @@ pub struct BundleSummary {
     pub refused: Vec<BundleRefusal>,
 }
 
+/// Reason why one part of a bundle was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BundleRefusal {
     Envelope(EnvelopeFlaw),

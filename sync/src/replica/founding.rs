@@ -23,14 +23,17 @@ use crate::{
     keys::{ContentKey, KEYS_STREAM, KeysPayload, keys_stream_key},
 };
 
+/// A new workspace that isn't stored yet.
 #[derive(Debug)]
 pub struct WorkspaceFounding {
     pub workspace: WorkspaceId,
+    /// First envelopes of the log, in order.
     pub envelopes: Vec<VerifiedEnvelope>,
     /// The recovery code, which is shown once and stored nowhere.
     pub recovery: String,
 }
 
+/// Names given when a workspace is founded.
 #[derive(Debug, Clone, Copy)]
 pub struct FoundingNames<'a> {
     pub workspace: &'a str,

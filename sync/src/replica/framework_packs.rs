@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{crypto_provider::CryptoProvider, encoding::decode_exact};
 
+/// Largest part of a pack, in bytes.
 const MAX_PART_BYTES: usize = 192 * 1024;
 /// Most parts of one pack: 8 MiB together, as much as a pack may have.
 const MAX_PARTS: u16 = 43;

@@ -36,12 +36,15 @@ pub struct JoinRequest {
     pub workspace: WorkspaceId,
     /// Invitation of the ticket, or the id of the recovery code.
     pub invite: InviteId,
+    /// Public keys and name of the device that asks.
     pub card: DeviceCard,
+    /// Name that the person gave.
     pub name: String,
     /// With the recovery code: the owner whose device this is.
     pub owner: Option<MemberId>,
     /// Proof of possession of the ticket and of the device's key.
     pub proof: Vec<u8>,
+    /// `true` if only a preview is requested, and the device isn't to be admitted.
     pub is_preview: bool,
 }
 
@@ -125,6 +128,7 @@ impl JoinRequest {
         checked_name(given_name, NamedItem::Member).map(drop)
     }
 
+    /// Encodes the request with postcard. The bytes aren't encrypted.
     pub fn to_bytes(&self) -> Vec<u8> {
         postcard::to_stdvec(self).unwrap_or_default()
     }
@@ -135,9 +139,12 @@ impl JoinRequest {
     }
 }
 
+/// A member's response to a [`JoinRequest`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum JoinAnswer {
+    /// Description of the invitation, in reply to a request for a preview.
     Preview(InvitePreview),
+    /// The device is a member's now, and can sync.
     Admitted {
         /// The first envelope of the workspace.
         genesis: Vec<u8>,
@@ -149,12 +156,14 @@ pub enum JoinAnswer {
         /// The first envelope of the workspace.
         genesis: Vec<u8>,
     },
+    /// The request was refused, with the reason.
     Refused(String),
     /// The recovery code restores this workspace.
     Restorable(RestorePreview),
 }
 
 impl JoinAnswer {
+    /// Encodes the response with postcard. The bytes aren't encrypted.
     pub fn to_bytes(&self) -> Vec<u8> {
         postcard::to_stdvec(self).unwrap_or_default()
     }

@@ -44,6 +44,7 @@ pub type ReadRows = Arc<dyn Fn(&[u64]) -> Result<Vec<StoredRecord>, StoreError> 
 #[expect(missing_debug_implementations, reason = "a function has no useful form")]
 pub struct LazyLaneSource {
     pub read_rows: ReadRows,
+    /// Snapshot of an earlier run, from which unchanged reviews can be taken.
     pub saved: Option<SavedReviews>,
     /// Number of applied edits above which complete lanes are unloaded. An edit takes about 2 KB.
     pub max_loaded_edits: usize,

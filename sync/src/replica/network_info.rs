@@ -14,10 +14,12 @@ impl Replica {
         self.state.keys.keyring.get(first).map(|it| *it.as_bytes())
     }
 
+    /// Returns the endpoint keys of devices that were revoked, or removed with their member.
     pub fn former_endpoints(&self) -> BTreeSet<[u8; 32]> {
         self.control().former.values().map(|it| it.card.endpoint).collect()
     }
 
+    /// Returns the revoked or removed device that had this endpoint key.
     pub fn former_device(&self, endpoint: &[u8; 32]) -> Option<DeviceId> {
         let former = &self.control().former;
         former.iter().find(|(_, it)| it.card.endpoint == *endpoint).map(|(device, _)| *device)

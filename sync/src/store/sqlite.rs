@@ -27,6 +27,7 @@ use file::data_version;
 
 pub use salvage::{SalvagedLog, read_log_files, salvage_log};
 
+/// An [`EnvelopeStore`] in an `SQLite` file.
 #[derive(Debug)]
 pub struct SqliteStore {
     db: Connection,

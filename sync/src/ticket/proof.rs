@@ -20,6 +20,7 @@ pub enum ProofPurpose<'a> {
     Join(&'a str),
     /// Joining with the recovery code, as this owner.
     Recover(MemberId),
+    /// Asking what a ticket invites to, without joining.
     Preview,
 }
 

@@ -30,9 +30,11 @@ use crate::{
 /// The closing of a review, with everything that counts in it from then on.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ReviewClosing {
+    /// The closing that takes effect; concurrent ones are rejected.
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
+    /// The member who closed the review.
     pub by: MemberId,
     /// Heads of the board. Later decisions don't count in the review.
     pub board: Vec<EditId>,

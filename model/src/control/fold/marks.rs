@@ -20,6 +20,7 @@ use crate::{
 /// Mark on a device that no device of its member has admitted or approved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeviceMark {
+    /// The member in whose name the device acts.
     pub member: MemberId,
     /// Name of the device at its admission.
     pub device_name: String,
@@ -30,6 +31,7 @@ pub struct DeviceMark {
     pub(super) origin: DeviceId,
 }
 
+/// The way in which a device came in without its member's approval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum MarkReason {
     /// This other member invited the device.
@@ -39,6 +41,7 @@ pub enum MarkReason {
 }
 
 impl DeviceMark {
+    /// Marks the device of `card` as the origin of a mark. Its name is reduced to one line.
     pub fn new(member: MemberId, card: &DeviceCard, reason: MarkReason, at: Timestamp) -> Self {
         let device_name = super::rules::single_line(&card.name);
         Self { member, device_name, reason, at, origin: card.device }

@@ -37,6 +37,7 @@ pub struct RecoveryCode {
 /// Whether a recovery code still works.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecoveryCodeStatus {
+    /// It is the latest code, and restores the workspace.
     Current,
     /// An owner made a new one since.
     Replaced,
@@ -45,6 +46,7 @@ pub enum RecoveryCodeStatus {
 /// A suspended recovery, which waits for a confirmation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WaitingRecovery {
+    /// The device that presented the replaced code.
     pub card: DeviceCard,
     /// The member whom the device claims to belong to.
     pub member: MemberId,

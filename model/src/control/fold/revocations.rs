@@ -42,6 +42,7 @@ pub(super) struct Revocation {
 }
 
 impl Revocation {
+    /// Returns whether it applies to `device` of `member`.
     pub(super) fn applies_to(&self, device: DeviceId, member: MemberId) -> bool {
         match self.kind {
             RevocationKind::Role(target, _) | RevocationKind::Remove(target) => target == member,

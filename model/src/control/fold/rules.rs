@@ -32,59 +32,95 @@ use crate::{
 /// Reason why an operation has no effect. The sentences are the messages `explain-rejected-…` in `assets/words`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum RejectReason {
+    /// A second [`ControlOp::Genesis`].
     AlreadyFounded,
+    /// The first operation names another device than the one that signed it.
     FoundedByOther,
+    /// The operation isn't part of this workspace's history.
     OtherWorkspace,
+    /// The signing device belongs to no member.
     NotMember,
     NotOwner,
     NotFacilitator,
+    /// The author may not decide on this invitation.
     NotTheirInvite,
     NoSuchMember,
     InviteExists,
+    /// The invitation allows zero uses.
     NoUses,
     NoSuchInvite,
+    /// The invitation exists, but isn't an ancestor of the operation.
     InviteUnseen,
     InviteRevoked,
     TicketExpired,
     TicketUsed,
     AlreadyAdmitted,
+    /// The joiner didn't prove possession of both the ticket and the device's key, under this name.
     NoProof,
+    /// A guest's stand-in device is admitted by another device than the one that holds its keys.
     ForeignRecorder,
+    /// The device was refused earlier, under the same invitation.
     Refused,
+    /// Too many devices wait for a decision under this invitation.
     TooManyWaiting,
+    /// The device has no pending join request.
     NotWaiting,
     NoSuchAssessment,
+    /// The content of the assessment was destroyed.
     Destroyed,
+    /// The assessment can't be destroyed, because one of its reviews isn't closed.
     StillOpen,
     NoSuchReview,
+    /// The review is closed, or the author of its closing hadn't seen this operation.
     Closed,
     AlreadyRevealed,
     NotRevealed,
+    /// The operation would make an observer answer.
     Observer,
+    /// The lane's own member never announced this key.
     ForeignKey,
+    /// A lane key is published in a blind or strict review before the reveal.
     SealedReview,
+    /// The author has no lane in the review.
     NoLane,
+    /// Everything that the member submitted counts already.
     NothingLate,
+    /// Answers can only be excluded after another member removed their author.
     StillMember,
     AlreadyExcluded,
+    /// An amendment would change a signed result.
     AlreadySigned,
+    /// The id that the operation would create is in use.
     DuplicateId,
+    /// The author was removed, before the operation or concurrently.
     AuthorRemoved,
+    /// The signing device was revoked, before the operation or concurrently.
     DeviceRevoked,
+    /// The member whom the operation names had been removed.
     MemberRemoved,
     AlreadyRemoved,
     AlreadyRevoked,
     NoSuchDevice,
+    /// A more senior member concurrently gave the same person another role.
     Overruled,
+    /// The operation depends on a permission that it revokes.
     Circular,
+    /// The author wasn't asked to sign.
     NotAsked,
+    /// Only its own member can rename a device.
     NotTheirDevice,
     ReviewRemoved,
+    /// A signed review can't be removed.
     SignedOff,
+    /// Only its own member can approve a device, and only on a device without a mark.
     NotApprover,
+    /// The device needs no approval.
     NotMarked,
+    /// The recovery code had been replaced.
     CodeReplaced,
+    /// The author may not confirm this recovery.
     NotConfirmer,
+    /// Only a newer version of Muster knows the operation.
     Newer,
 }
 

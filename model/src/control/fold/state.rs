@@ -47,6 +47,7 @@ pub struct ControlState {
     pub(super) recovery_confirmations: Vec<RecoveryConfirmation>,
     /// Operations that removed or demoted an owner.
     pub(super) ownership_losses: BTreeSet<EnvelopeId>,
+    /// Everyone who ever joined, including guests and removed members.
     pub members: BTreeMap<MemberId, Member>,
     /// Current devices, with their members.
     pub devices: BTreeMap<DeviceId, MemberId>,
@@ -56,10 +57,13 @@ pub struct ControlState {
     pub marks: BTreeMap<DeviceId, DeviceMark>,
     /// Roles of each member over time.
     pub role_histories: BTreeMap<MemberId, RoleHistory>,
+    /// All invitations, including those that are used up, expired or revoked.
     pub invites: BTreeMap<InviteId, Invite>,
     /// Devices that asked to join and wait for a decision.
     pub requests: BTreeMap<DeviceId, JoinRequest>,
+    /// Assessments, except destroyed ones.
     pub assessments: BTreeMap<AssessmentId, Assessment>,
+    /// Reviews of `assessments`, including removed ones. [`Self::review`] leaves those out.
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
     /// Assessments whose content is destroyed, with their reviews. They aren't in `assessments` and `reviews`.
     pub destroyed: BTreeMap<AssessmentId, Arc<DestroyedAssessment>>,
@@ -111,6 +115,7 @@ pub(super) struct NameHistory {
 /// A device that was revoked, or removed with its member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FormerDevice {
+    /// The member to whom it belonged.
     pub member: MemberId,
     /// Public data of the device.
     pub card: DeviceCard,
@@ -132,6 +137,7 @@ pub struct RoleHistory {
     pub later: Vec<RoleChange>,
 }
 
+/// A change of a member's role, and the point in their logs from which it applies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleChange {
     pub(super) op: EnvelopeId,
@@ -150,6 +156,7 @@ pub(super) struct DeviceAdmission {
     pub(super) recovery_op: Option<EnvelopeId>,
 }
 
+/// A review as the control history describes it: people, keys and state, without any answers.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ReviewRecord {
     pub id: ReviewId,
@@ -158,6 +165,7 @@ pub struct ReviewRecord {
     /// Visibility of answers before the reveal.
     pub secrecy: Secrecy,
     pub state: ReviewState,
+    /// Due date for answers. Later answers aren't rejected.
     pub due: Option<Date>,
     /// Time of opening, as claimed.
     pub opened: Timestamp,
@@ -200,9 +208,11 @@ pub struct DestroyedAssessment {
     pub assessment: Assessment,
     /// Its reviews, as they ended, with the signatures.
     pub reviews: BTreeMap<ReviewId, Arc<ReviewRecord>>,
+    /// The owner who ordered the destruction.
     pub by: MemberId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
+    /// The operation that ordered it.
     pub op: EnvelopeId,
 }
 
@@ -216,15 +226,19 @@ impl DestroyedAssessment {
     }
 }
 
+/// A signature under a review, as it was claimed. The snapshot checks it against the answers.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct SignatureRecord {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
+    /// The member who signed.
     pub by: MemberId,
+    /// The device whose key made `proof`.
     pub device: DeviceId,
     /// Note by the author; may be empty.
     pub note: String,
+    /// Heads and result that the signature covers.
     pub state: SignedState,
     /// The device's signature of the statement; not checked here.
     pub proof: Vec<u8>,
@@ -257,11 +271,13 @@ pub struct LaneRecord {
     pub alarm: Option<ReviewAlarm>,
 }
 
+/// A member's statement that their lane is complete at certain heads.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct LaneSubmission {
     pub op: EnvelopeId,
     /// Time, as claimed by the author.
     pub at: Timestamp,
+    /// The device that submitted.
     pub device: DeviceId,
     /// The lane's heads, sorted.
     pub heads: Vec<EditId>,
@@ -306,6 +322,7 @@ impl ControlState {
         self.devices.get(device).copied().or_else(former)
     }
 
+    /// Returns the name and keys of a current device; `None` if it is unknown or was removed.
     pub fn device_card(&self, device: &DeviceId) -> Option<&DeviceCard> {
         self.current_member_of(device)?.devices.iter().find(|it| it.device == *device)
     }
@@ -386,6 +403,7 @@ impl ControlState {
         lane.map(|it| it.keys.as_slice()).unwrap_or_default()
     }
 
+    /// Returns the control key for new envelopes; `None` until the history names one.
     pub fn current_key(&self) -> Option<KeyId> {
         self.control_keys.last().copied()
     }

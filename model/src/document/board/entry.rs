@@ -9,6 +9,7 @@ use crate::{
     setting::{Setting, SettingKey},
 };
 
+/// Key of an entry on a board. The document stores it as text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(super) enum BoardKey {

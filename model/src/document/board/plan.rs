@@ -111,6 +111,7 @@ impl Board<'_> {
         assigned.is_some() && assignees.any(|it| it == assigned)
     }
 
+    /// Returns the id of every action for which a field was ever written, including removed actions.
     pub fn actions(self) -> BTreeSet<ActionId> {
         let mut actions = BTreeSet::new();
         for (key, _) in self.entries(None) {

@@ -37,6 +37,7 @@ pub type Task<'a> = Box<dyn FnMut() + Send + 'a>;
 /// Reads all changes of a lane from the log.
 pub type ReadLane = Arc<dyn Fn(StreamId) -> Vec<DocumentChange> + Send + Sync>;
 
+/// Summaries of the lanes whose changes are all applied, by stream.
 pub type CompleteLanes = BTreeMap<StreamId, CompleteLane>;
 
 /// Summary of a lane whose changes are all in its document.
@@ -48,6 +49,7 @@ pub struct CompleteLane {
     pub(super) counted: Vec<EditId>,
     /// Devices that wrote the changes.
     devices: BTreeSet<DeviceId>,
+    /// Number of changes.
     pub changes: usize,
 }
 

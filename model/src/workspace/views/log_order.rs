@@ -10,6 +10,7 @@ use crate::ids::{DeviceId, EnvelopeId};
 /// The place of an envelope in its author's log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LogLink {
+    /// The device whose log it is.
     pub author: DeviceId,
     /// Number in the log, from 1.
     pub seq: u32,

@@ -23,7 +23,9 @@ const MAX_UNDELIVERED: usize = 4096;
 /// Envelopes that the peer has and this replica lacks.
 #[derive(Debug, Default)]
 pub(super) struct RecordRequests {
+    /// Envelopes of the control history to request.
     control: VecDeque<EnvelopeId>,
+    /// All other envelopes to request.
     rest: VecDeque<EnvelopeId>,
     /// Ids that the peer offered in this round and that were missing.
     offered: BTreeSet<EnvelopeId>,

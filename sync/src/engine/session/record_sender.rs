@@ -19,6 +19,7 @@ const MESSAGE_BYTES: usize = 64 * 1024;
 /// Envelopes to send, and the records being read for that.
 #[derive(Debug, Default)]
 pub(super) struct RecordSender {
+    /// Envelopes that the peer requested.
     requested: VecDeque<EnvelopeId>,
     /// `true` while a request of the peer is being answered.
     is_answering: bool,
@@ -49,6 +50,7 @@ impl RecordSender {
         Ok(())
     }
 
+    /// Queues envelopes that are new on this device.
     pub(super) fn add_new(&mut self, ids: &[EnvelopeId]) {
         let room = MAX_QUEUED.saturating_sub(self.to_push.len());
         self.to_push.extend(ids.iter().take(room));

@@ -15,6 +15,7 @@ use crate::{
     store::{StoreError, folder},
 };
 
+/// Everything that could still be read from a damaged log.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SalvagedLog {
     /// Records, as they were stored; their signatures are still to be checked.
