@@ -24,35 +24,25 @@ use muster_model::{
     time::Timestamp,
     workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
-use muster_sync::node::{
-    command::NodeCommand,
-    state::{NodeEvent, NodeState, SyncState, SyncedWorkspace},
-};
+use muster_sync::node::state::{NodeEvent, NodeState, SyncState, SyncedWorkspace};
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
-    bridge::{FinalExportRequest, NodeBridge, NodeReply},
-    state::requests::RequestPurpose,
+    bridge::{AnyCall, NodeBridge},
     theme,
 };
 
 use report_bench::ReviewSize;
 
-/// A node with a fixed state, which ignores all requests.
-struct IdleNode(Arc<NodeState>);
+/// A node with a fixed state, which keeps all requests waiting.
+struct IdleNode(Arc<NodeState>, Vec<Box<dyn AnyCall>>);
 
 impl NodeBridge for IdleNode {
-    fn node_state(&self) -> Arc<NodeState> {
+    fn poll(&mut self) -> Arc<NodeState> {
         Arc::clone(&self.0)
     }
-    fn send(&mut self, _command: NodeCommand, _purpose: RequestPurpose) {}
-    fn create_example(&mut self) {}
-    fn export_assessment(&mut self, _request: FinalExportRequest) {}
-    fn progress(&self) -> String {
-        String::new()
-    }
-    fn poll(&mut self) -> Vec<NodeReply> {
-        Vec::new()
+    fn send(&mut self, call: Box<dyn AnyCall>) {
+        self.1.push(call);
     }
     fn events(&mut self) -> Vec<NodeEvent> {
         Vec::new()
@@ -133,7 +123,7 @@ impl Window {
     fn open(node_state: NodeState) -> Self {
         let ctx = egui::Context::default();
         theme::install(&ctx);
-        let app = App::new(Box::new(IdleNode(Arc::new(node_state))), None);
+        let app = App::new(Box::new(IdleNode(Arc::new(node_state), Vec::new())), None);
         Self { ctx, app, seconds: 0.0 }
     }
 

@@ -17,7 +17,7 @@ use muster_model::{
 };
 use muster_sync::node::{
     self,
-    command::{NetworkMode, NodeCommand, NodeOptions},
+    command::{NetworkMode, NodeOptions},
 };
 use muster_view::text::advice::english_refusal;
 
@@ -74,9 +74,7 @@ async fn answer_repeatedly(data_dir: PathBuf, first: u64) -> Result<(), String> 
         let new_answer = Answer { note: text, ..Answer::new(AnswerValue::Option(option.clone())) };
         let answers = vec![(question.clone(), Some(new_answer))];
         let edit = Edit::Answer { review: review.id, answers };
-        let saved = node
-            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-            .await;
+        let saved = node.commit(workspace, EditPlan::unchecked(vec![edit])).await;
         saved.map_err(|err| err.to_string())?;
         let mut out = io::stdout().lock();
         let printed = writeln!(out, "{number} {question}").and_then(|()| out.flush());

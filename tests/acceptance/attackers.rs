@@ -24,8 +24,8 @@ use muster_sync::{
     node::{
         self, NodeHandle,
         command::{
-            BundleImportMode, CommandReply, DeviceAddress, NetworkMode, NodeCommand, NodeOptions,
-            TicketOptions,
+            BundleImportMode, DeviceAddress, ExportedFile, ImportedBundle, NetworkMode,
+            NodeOptions, TicketOptions,
         },
         state::NodeEvent,
     },
@@ -67,35 +67,20 @@ impl TestNode {
         Self { node, events }
     }
 
-    pub(crate) async fn call(&self, command: NodeCommand) -> CommandReply {
-        self.node.call(command).await.unwrap()
-    }
-
     pub(crate) fn snapshot(&self) -> Workspace {
         let all = self.node.watch_state().borrow().clone();
         Workspace::clone(&all.workspaces.values().next().unwrap().workspace)
     }
 
-    /// Returns the envelopes of the edit; none if it replaced the recovery code, which is the reply then.
+    /// Returns the envelopes of the edit.
     async fn edit(&self, edit: Edit) -> Vec<EnvelopeId> {
         let workspace = self.snapshot().id;
-        let reply = self
-            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-            .await;
-        if let CommandReply::Saved { envelopes } = reply {
-            return envelopes;
-        }
-        assert!(matches!(reply, CommandReply::Created { .. }), "{reply:?}");
-        Vec::new()
+        self.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap().envelopes
     }
 
     pub(crate) async fn address(&self) -> DeviceAddress {
         let workspace = self.snapshot().id;
-        let CommandReply::Address(address) = self.call(NodeCommand::Address { workspace }).await
-        else {
-            panic!("a device that is online has an address")
-        };
-        address
+        self.node.address(workspace).await.unwrap()
     }
 
     pub(crate) async fn ticket(&self, uses: u32, valid_ms: u64) -> Ticket {
@@ -108,19 +93,14 @@ impl TestNode {
             note: String::new(),
         };
         let workspace = self.snapshot().id;
-        let CommandReply::Ticket(ticket) =
-            self.call(NodeCommand::MakeTicket { workspace, ticket }).await
-        else {
-            panic!("an owner can invite")
-        };
-        ticket
+        self.node.make_ticket(workspace, ticket).await.unwrap()
     }
 
     pub(crate) async fn sync_with(&self, other: &Self) {
         let (workspace, address) = (self.snapshot().id, other.address().await);
-        self.call(NodeCommand::Dial { workspace, address }).await;
+        self.node.dial(workspace, address).await.unwrap();
         let timeout_ms = 20_000;
-        self.call(NodeCommand::SyncUntilIdle { workspace, timeout_ms }).await;
+        self.node.sync_until_idle(workspace, timeout_ms).await.unwrap();
     }
 
     /// Answers the first question with levels. The answer must be saved.
@@ -138,10 +118,7 @@ impl TestNode {
     /// Checks that the log is intact and that nothing forged is shown.
     async fn check_unharmed(&self) {
         let workspace = self.snapshot().id;
-        let CommandReply::Verified(report) = self.call(NodeCommand::Verify { workspace }).await
-        else {
-            panic!("a log can be verified")
-        };
+        let report = self.node.verify(workspace).await.unwrap();
         assert_eq!(report.problems, []);
         // A record whose predecessor doesn't exist is reported as incomplete.
         let is_incomplete = |it: &Warning| matches!(it, Warning::EnvelopesWait(_));
@@ -186,10 +163,10 @@ impl AttackScene {
         let (ana, ben) =
             (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
         let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
-        ana.call(NodeCommand::CreateWorkspace { name, me, device }).await;
+        ana.node.create_workspace(name, me, device).await.unwrap();
         let ticket = ana.ticket(1, DAY).await;
         let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
-        ben.call(NodeCommand::Join { ticket, name, device, mode }).await;
+        ben.node.join(ticket, name, device, mode).await.unwrap();
         let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
         let (title, scope) = ("Security".to_owned(), String::new());
         let pack = framework.canonical_bytes();
@@ -469,7 +446,7 @@ async fn a_fake_host_cannot_make_a_device_join_another_workspace() {
         reply.send(JoinAnswer::Admitted { genesis }.to_bytes()).unwrap();
     };
     let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
-    let join = ben.node.call(NodeCommand::Join { ticket, name, device, mode });
+    let join = ben.node.join(ticket, name, device, mode);
     let (joined, ()) = tokio::join!(join, send_foreign_genesis);
     let why = joined.unwrap_err().to_string();
     assert!(why.contains("the beginning of another workspace"), "{why}");
@@ -499,13 +476,11 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
     let packed = bundle::pack_bundle(workspace, now, &lock, content, &[]);
     if let Ok(bytes) = packed {
         for mode in [BundleImportMode::DryRun, BundleImportMode::Apply] {
-            let import = NodeCommand::ImportBundle { bytes: bytes.clone(), passphrase: None, mode };
-            match scene.ben.node.call(import).await {
-                Ok(CommandReply::BundleImported { summary, .. }) => {
+            match scene.ben.node.import_bundle(bytes.clone(), None, mode).await {
+                Ok(ImportedBundle { summary, .. }) => {
                     assert_eq!(summary.new, 0, "{summary:?}");
                     assert!(!summary.refused.is_empty(), "rejected records are listed");
                 }
-                Ok(other) => panic!("{other:?}"),
                 Err(err) => assert!(!err.to_string().is_empty()),
             }
         }
@@ -514,8 +489,8 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
 
     // One byte of a bundle is altered, or its end is cut off: everything is imported or nothing.
     scene.ana.answer(scene.review, "on a stick").await;
-    let export = NodeCommand::ExportBundle { workspace, need: None, passphrase: None };
-    let CommandReply::FileCreated { bytes, .. } = scene.ana.call(export).await else { panic!() };
+    let ExportedFile { bytes, .. } =
+        scene.ana.node.export_bundle(workspace, None, None).await.unwrap();
     let mut rng = SeededRng::new(9);
     for _ in 0..60 {
         let mut damaged = bytes.clone();
@@ -525,12 +500,8 @@ async fn a_forged_bundle_imports_only_records_that_members_signed() {
             let at = rng.below(bytes.len());
             damaged[at] ^= 1 << rng.below(8);
         }
-        let import = NodeCommand::ImportBundle {
-            bytes: damaged,
-            passphrase: None,
-            mode: BundleImportMode::DryRun,
-        };
-        if let Ok(CommandReply::BundleImported { summary, .. }) = scene.ben.node.call(import).await
+        if let Ok(ImportedBundle { summary, .. }) =
+            scene.ben.node.import_bundle(damaged, None, BundleImportMode::DryRun).await
         {
             assert!(summary.refused.is_empty(), "{summary:?}");
         }

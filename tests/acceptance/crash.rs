@@ -11,7 +11,7 @@ use std::{
 use muster_model::ids::NodeId;
 use muster_sync::node::{
     self,
-    command::{CommandReply, NetworkMode, NodeCommand, NodeOptions},
+    command::{NetworkMode, NodeOptions},
 };
 use muster_view::text::advice::english_refusal;
 use muster_world::{rng::SeededRng, run_in_parallel};
@@ -65,10 +65,7 @@ fn saved_numbers(device: &Device) -> BTreeSet<u64> {
         let questions: Vec<NodeId> = framework.questions().iter().map(|it| it.id.clone()).collect();
         let mut numbers = BTreeSet::new();
         for question in questions {
-            let request = NodeCommand::History { workspace, review: review.id, question, of: None };
-            let CommandReply::History(history) = node.call(request).await.unwrap() else {
-                panic!()
-            };
+            let history = node.history(workspace, review.id, question, None).await.unwrap();
             for past in history.lanes.iter().flat_map(|(_, it)| it) {
                 let answer_note = past.value.answer.as_ref().map_or("", |it| it.note.as_str());
                 numbers.extend(

@@ -6,7 +6,7 @@ use muster_model::{control::op::RenameTarget, edit::Edit, ids::DeviceId};
 use muster_sync::{
     identity::Identity,
     net::NetworkEndpoint,
-    node::command::{CommandReply, NetworkMode, NodeCommand, SyncSummary},
+    node::command::{NetworkMode, SyncSummary},
     replica::{JoinAnswer, JoinRequest},
 };
 use serde_json::json;
@@ -94,16 +94,12 @@ async fn add_absent_members(host: &TestNode, node: &TestNode, count: usize) {
         assert!(matches!(JoinAnswer::parse(&reply), Some(JoinAnswer::Admitted { .. })));
         let address = net.address();
         net.close(std::time::Duration::ZERO).await;
-        node.call(NodeCommand::Dial { workspace, address }).await;
+        node.node.dial(workspace, address).await.unwrap();
     }
 }
 
 async fn sync(node: &TestNode) -> SyncSummary {
-    let command = NodeCommand::SyncUntilIdle { workspace: node.snapshot().id, timeout_ms: 30_000 };
-    let CommandReply::Synced(summary) = node.call(command).await else {
-        panic!("an exchange returns a summary")
-    };
-    summary
+    node.node.sync_until_idle(node.snapshot().id, 30_000).await.unwrap()
 }
 
 /// The environment variable `MUSTER_MEMBERS` sets the number of members, `MUSTER_SYNCS` that of repetitions.
@@ -115,10 +111,10 @@ async fn a_synchronisation_finds_the_only_member_who_is_online() {
     let (ana, ben) =
         (TestNode::start(&temp_dir, "ana").await, TestNode::start(&temp_dir, "ben").await);
     let (name, me, device) = ("Harbour".to_owned(), "Ana".to_owned(), "desk".to_owned());
-    ana.call(NodeCommand::CreateWorkspace { name, me, device }).await;
+    ana.node.create_workspace(name, me, device).await.unwrap();
     let ticket = ana.ticket(1, DAY).await;
     let (name, device, mode) = ("Ben".to_owned(), "pad".to_owned(), NetworkMode::Loopback);
-    ben.call(NodeCommand::Join { ticket, name, device, mode }).await;
+    ben.node.join(ticket, name, device, mode).await.unwrap();
     add_absent_members(&ana, &ben, members - 2).await;
     ben.sync_with(&ana).await;
     assert_eq!(ben.snapshot().members.len(), members);
@@ -148,16 +144,17 @@ async fn a_synchronisation_with_one_device_succeeds_although_another_has_vanishe
     let online_cleo = cleo.serve();
     let ben = TestNode::start(&temp_dir, "ben").await;
     let workspace = ben.snapshot().id;
-    let dial = |address: &str| NodeCommand::Dial { workspace, address: address.parse().unwrap() };
-    ben.call(dial(&online_cleo.address)).await;
+    let dial =
+        async |address: &str| ben.node.dial(workspace, address.parse().unwrap()).await.unwrap();
+    dial(&online_cleo.address).await;
     assert_eq!(sync(&ben).await.reached.len(), 2);
 
     // Cleo's process is killed, so Ben's connection to it stays open, and the next change never reaches it.
     drop(online_cleo);
     let me = ben.snapshot().me.unwrap();
     let edit = Edit::Rename { of: RenameTarget::Member(me), to: "Benjamin".to_owned() };
-    ben.call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) }).await;
-    ben.call(dial(&online_ana.address)).await;
+    ben.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap();
+    dial(&online_ana.address).await;
     let summary = sync(&ben).await;
     assert!(summary.idle && summary.interrupted.is_empty(), "{summary:?}");
     ben.node.stop().await;

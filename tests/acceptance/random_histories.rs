@@ -16,7 +16,7 @@ use muster_model::{
 };
 use muster_sync::node::{
     self, NodeHandle,
-    command::{BundleImportMode, CommandReply, NetworkMode, NodeCommand, NodeOptions},
+    command::{BundleImportMode, ExportedFile, NetworkMode, NodeOptions},
 };
 use muster_view::text::advice::english_refusal;
 use muster_world::{rng::SeededRng, run_in_parallel};
@@ -73,23 +73,18 @@ impl NodeDevice {
     /// Tries an edit, and returns whether it was accepted.
     async fn edit(&self, edit: Edit) -> bool {
         let workspace = self.snapshot().id;
-        self.node
-            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-            .await
-            .is_ok()
+        self.node.commit(workspace, EditPlan::unchecked(vec![edit])).await.is_ok()
     }
 
     /// Sends all records to `other` as a bundle.
     async fn sync_with(&self, other: &Self) {
         let workspace = self.snapshot().id;
-        let pack = NodeCommand::ExportBundle { workspace, need: None, passphrase: None };
-        let Ok(CommandReply::FileCreated { bytes, .. }) = self.node.call(pack).await else {
+        let Ok(ExportedFile { bytes, .. }) = self.node.export_bundle(workspace, None, None).await
+        else {
             return;
         };
-        let import =
-            NodeCommand::ImportBundle { bytes, passphrase: None, mode: BundleImportMode::Apply };
         // The import fails if the other device was removed.
-        drop(other.node.call(import).await);
+        drop(other.node.import_bundle(bytes, None, BundleImportMode::Apply).await);
     }
 }
 

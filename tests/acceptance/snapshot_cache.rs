@@ -13,7 +13,7 @@ use muster_model::{
 };
 use muster_sync::node::{
     self,
-    command::{CommandReply, NetworkMode, NodeCommand, NodeOptions},
+    command::{NetworkMode, NodeOptions},
 };
 use muster_view::text::advice::english_refusal;
 use serde_json::Value;
@@ -127,22 +127,20 @@ fn run_without_waiting(device: &Device, shutdown: Shutdown) -> Workspace {
             .unwrap();
         let value = AnswerValue::Option(scale.options[0].id.clone());
         let answers = vec![(question.clone(), Some(Answer::new(value)))];
-        let edit = |edit| {
-            node.call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-        };
+        let edit = |edit| node.commit(workspace, EditPlan::unchecked(vec![edit]));
         let (reveal, answer, history, ()) = tokio::join!(
             edit(Edit::Reveal(review)),
             edit(Edit::Answer { review, answers }),
-            node.call(NodeCommand::History { workspace, review, question, of: None }),
+            node.history(workspace, review, question, None),
             async {
                 if shutdown == Shutdown::WithTheCommands {
                     node.stop().await;
                 }
             }
         );
-        assert!(matches!(reveal, Ok(CommandReply::Saved { .. })), "{reveal:?}");
-        assert!(matches!(answer, Ok(CommandReply::Saved { .. })), "{answer:?}");
-        assert!(matches!(history, Ok(CommandReply::History(_))), "{history:?}");
+        assert!(reveal.is_ok(), "{reveal:?}");
+        assert!(answer.is_ok(), "{answer:?}");
+        assert!(history.is_ok(), "{history:?}");
         if shutdown == Shutdown::AfterTheReplies {
             node.stop().await;
         }

@@ -14,9 +14,8 @@ use muster_model::{
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_sync::node::command::CommandReply;
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, state::requests::RequestPurpose};
+use muster_window::{app::App, bridge::requests::History};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -321,7 +320,7 @@ fn the_details_show_what_was_agreed_before() {
     window.run();
     assert!(fake_node.requested()[0].starts_with("History {"), "{:?}", fake_node.requested());
     let history = QuestionHistory { lanes: Vec::new(), agreed: vec![earlier] };
-    reply(&mut window, &fake_node, RequestPurpose::History, Ok(CommandReply::History(history)));
+    reply::<History>(&mut window, &fake_node, Ok(history));
     assert!(shows_text(&window, "The first draft.") && shows_text(&window, "Too late to count"));
 }
 

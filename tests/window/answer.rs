@@ -14,9 +14,9 @@ use muster_model::{
     time::Timestamp,
     workspace::{QuestionHistory, ReviewState},
 };
-use muster_sync::node::{command::CommandReply, state::NodeState};
+use muster_sync::node::state::NodeState;
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, state::requests::RequestPurpose, theme};
+use muster_window::{app::App, bridge::requests::History, theme};
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS},
@@ -262,7 +262,7 @@ fn the_details_request_earlier_answers_once_and_show_them() {
     let value = lane.answers[&node_id("leadership.ownership")].now.clone();
     let past = vec![PastAnswer { value, counts: true, is_late: false }];
     let history = QuestionHistory { lanes: vec![(*me, past)], agreed: Vec::new() };
-    reply(&mut window, &fake_node, RequestPurpose::History, Ok(CommandReply::History(history)));
+    reply::<History>(&mut window, &fake_node, Ok(history));
     assert!(shows(&window, "Level 4, Managed"));
     assert_eq!(fake_node.requested().len(), 1);
 }

@@ -2,7 +2,7 @@
 //!
 //! A *need file* lists the changes that a device already has, so that a bundle for it can leave them out.
 
-use std::{fs, path::PathBuf};
+use std::{fs, path::PathBuf, thread};
 
 use egui::accesskit::Role;
 use egui_kittest::{
@@ -13,7 +13,7 @@ use muster_model::{ids::WorkspaceId, workspace::snapshot_diff::SnapshotDiff};
 use muster_sync::{
     bundle::{self, BundleError, BundleLock, Passphrase},
     node::{
-        command::{CommandError, CommandReply, NetworkMode, NodeCommand},
+        command::{CommandError, ExportedFile, ImportedBundle, NetworkMode},
         state::NodeState,
     },
     replica::BundleSummary,
@@ -21,18 +21,22 @@ use muster_sync::{
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
+    bridge::{
+        Call,
+        requests::{CreateNeedFile, ExportBundle, ImportBundle},
+    },
     command::Effect,
-    state::requests::{RequestPurpose, window_advice},
+    task::window_advice,
 };
 use tempfile::TempDir;
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits, drop_file,
+    DEFAULT_SIZE, POLL_INTERVAL, SMALL_SIZES, assert_fits, drop_file,
     fake_node::{self, FakeNode, NO_REQUESTS},
     go_to, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere, reply, shows,
     shows_text,
     test_review::PEOPLE,
-    wait_for, wait_until,
+    wait_for,
 };
 
 fn node_state() -> NodeState {
@@ -89,8 +93,8 @@ fn summary() -> BundleSummary {
 
 fn reply_with_summary(window: &mut Harness<'_, App>, fake_node: &FakeNode) {
     let workspace = fake_node::workspace_id(1);
-    let reply_content = CommandReply::BundleImported { workspace, summary: summary() };
-    reply(window, fake_node, RequestPurpose::ImportBundle, Ok(reply_content));
+    let reply_content = ImportedBundle { workspace, summary: summary() };
+    reply::<ImportBundle>(window, fake_node, Ok(reply_content));
 }
 
 fn type_passphrase(window: &mut Harness<'_, App>, name: &str, text: &str) {
@@ -123,9 +127,8 @@ fn by_default_a_bundle_has_everything_for_all_members() {
     assert!(requested[0].starts_with("ExportBundle"), "{requested:?}");
     assert!(requested[0].ends_with("need: None, passphrase: None }"), "{requested:?}");
     assert!(shows(&window, "Packing the file"));
-    let reply_content =
-        CommandReply::FileCreated { bytes: vec![0; 3000], envelopes: 12, files: 0, left_out: 0 };
-    reply(&mut window, &fake_node, RequestPurpose::ExportBundle, Ok(reply_content));
+    let reply_content = ExportedFile { bytes: vec![0; 3000], envelopes: 12, files: 0, left_out: 0 };
+    reply::<ExportBundle>(&mut window, &fake_node, Ok(reply_content));
     assert!(shows(&window, "It contains 12 changes, 3 KB"));
     assert!(shows(&window, "Save file"));
 }
@@ -144,7 +147,7 @@ fn a_passphrase_has_to_be_repeated_and_a_weak_one_is_refused() {
     let requested = fake_node.requested();
     assert!(requested[0].ends_with("passphrase: Some(Passphrase(…)) }"), "{requested:?}");
     let weak = Err(window_advice(&CommandError::Bundle(BundleError::WeakPassphrase)));
-    reply(&mut window, &fake_node, RequestPurpose::ExportBundle, weak);
+    reply::<ExportBundle>(&mut window, &fake_node, weak);
     assert!(shows(&window, "The file was not packed"));
     press(&mut window, "Close");
     assert!(!shows(&window, "The file was not packed"));
@@ -169,9 +172,8 @@ fn a_need_file_can_be_written() {
     let requested = fake_node.requested();
     assert_eq!(requested.len(), 1);
     assert!(requested[0].starts_with("CreateNeedFile {"), "{requested:?}");
-    let reply_content =
-        CommandReply::FileCreated { bytes: vec![0; 900], envelopes: 40, files: 0, left_out: 0 };
-    reply(&mut window, &fake_node, RequestPurpose::ExportBundle, Ok(reply_content));
+    let reply_content = ExportedFile { bytes: vec![0; 900], envelopes: 40, files: 0, left_out: 0 };
+    reply::<CreateNeedFile>(&mut window, &fake_node, Ok(reply_content));
     assert!(shows(&window, "It lists 40 changes, 1 KB"));
 }
 
@@ -214,7 +216,7 @@ fn a_wrong_passphrase_can_be_corrected() {
     type_passphrase(&mut window, "Passphrase", "amber canal dune");
     press(&mut window, "Preview");
     let wrong = Err(window_advice(&CommandError::Bundle(BundleError::WrongPassphrase)));
-    reply(&mut window, &fake_node, RequestPurpose::ImportBundle, wrong);
+    reply::<ImportBundle>(&mut window, &fake_node, wrong);
     assert!(shows(&window, "The passphrase does not open the bundle"));
     type_passphrase(&mut window, "Passphrase", " fern");
     press(&mut window, "Preview");
@@ -245,11 +247,13 @@ fn with_a_real_node_a_bundle_of_this_device_has_nothing_new() {
     let mut window = open_new_workspace(&folder.path().join("data"));
     go_to(&mut window, Screen::People);
     let workspace = window.state().state().workspace.unwrap();
-    let pack = NodeCommand::ExportBundle { workspace, need: None, passphrase: None };
-    window.state_mut().push_effect(Effect::CallNode(pack, RequestPurpose::ExportBundle));
-    wait_until(&mut window, |it| it.state().state().requests.exported_bundle.result().is_some());
-    let (bytes, envelopes) =
-        window.state().state().requests.exported_bundle.result().unwrap().clone();
+    let (call, mut task) = Call::start(ExportBundle { workspace, need: None, passphrase: None });
+    window.state_mut().push_effect(Effect::Call(call));
+    while task.poll().is_running() {
+        window.run_steps(1);
+        thread::park_timeout(POLL_INTERVAL);
+    }
+    let ExportedFile { bytes, envelopes, .. } = task.take_value().unwrap();
     assert!(envelopes > 0);
     let path = folder.path().join("own.bundle");
     muster_window::pages::files::write_file(&path, &bytes).unwrap();

@@ -1,6 +1,7 @@
 //! A fake node for tests of the window: a fixed node state, and a list of the requests it received.
 
 use std::{
+    any::Any,
     cell::{Ref, RefCell, RefMut},
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
@@ -18,6 +19,7 @@ use muster_model::{
     ids::{
         AssessmentId, DeviceId, EditId, EnvelopeId, FrameworkHash, MemberId, ReviewId, WorkspaceId,
     },
+    intent::EditPlan,
     time::{Date, Timestamp},
     workspace::{
         Assessment, BoardView, HistoryLine, LaneAccess, LaneView, Member, Review, ReviewState,
@@ -28,15 +30,18 @@ use muster_sync::{
     answer_opener::AnswerOpener,
     identity::{Identity, SignedStatement},
     node::{
-        command::{CommandReply, NetworkMode, NodeCommand},
+        command::{Committed, NetworkMode, SyncSummary},
         state::{NodeEvent, NodeState, PeerDevice, SyncState, SyncedWorkspace, UnopenedWorkspace},
     },
     request_book::{RequestBook, RequestExposure, SentRequest},
 };
 use muster_view::text::advice::Advice;
-use muster_window::{
-    bridge::{FinalExportRequest, NodeBridge, NodeReply},
-    state::requests::RequestPurpose,
+use muster_window::bridge::{
+    AnyCall, Call, NodeBridge, Request,
+    requests::{
+        Commit, ReadAnswerOpener, ReadDraft, ReadGuestHistory, ReadRequestBook, RecordRequests,
+        Sign, SyncBeforeRemoval,
+    },
 };
 
 /// State of the fake node, and the requests it received.
@@ -45,9 +50,11 @@ pub(super) struct FakeNodeState {
     /// State that the window shows.
     pub(super) node_state: Arc<NodeState>,
     /// Received requests, in order.
-    pub(super) requested: Vec<(String, RequestPurpose)>,
-    /// Replies that the window hasn't received yet.
-    pub(super) replies: Vec<NodeReply>,
+    requested: Vec<String>,
+    /// Requests without a reply, oldest first. Each is a [`Call`].
+    unanswered: Vec<Box<dyn Any>>,
+    /// Whether requests that usually get their reply immediately wait for the test, too.
+    pub(super) is_slow: bool,
     /// Events that the window hasn't received yet.
     pub(super) events: Vec<NodeEvent>,
     /// Unsaved text of each workspace, as the window last stored it.
@@ -56,22 +63,26 @@ pub(super) struct FakeNodeState {
     sent_requests: Vec<SentRequest>,
     /// Whether the node has crashed, so that `is_alive` returns `false`.
     pub(super) broken: bool,
-    /// Changes that were requested, in order.
-    pub(super) edits: Vec<(Edit, RequestPurpose)>,
-    /// Number of `edits`, from the first, that were applied to the node's state.
+    /// Plans that were committed, in order.
+    pub(super) plans: Vec<EditPlan>,
+    /// Number of `plans`, from the first, that were applied to the node's state.
     saved: usize,
-    /// Number of `edits`, from the first, that were reported to the window as saved.
+    /// Number of `plans`, from the first, that were reported to the window as saved.
     reported: usize,
     /// Whether every change is applied and reported immediately.
     pub(super) saves_immediately: bool,
 }
 
 impl FakeNodeState {
-    /// Applies the next requested change to the node's state. It must be an answer.
+    /// Applies the next requested change to the node's state. It must consist of answers.
     pub(super) fn save_next(&mut self) {
-        let Some((edit, _)) = self.edits.get(self.saved) else { return };
-        let Edit::Answer { review, answers } = edit else { panic!("not an answer: {edit:?}") };
+        let Some(plan) = self.plans.get(self.saved).cloned() else { return };
         self.saved += 1;
+        plan.edits().iter().for_each(|it| self.save_answers(it));
+    }
+
+    fn save_answers(&mut self, edit: &Edit) {
+        let Edit::Answer { review, answers } = edit else { panic!("not an answer: {edit:?}") };
         let node_state = Arc::make_mut(&mut self.node_state);
         let synced_workspace = node_state.workspaces.get_mut(&workspace_id(1)).unwrap();
         let workspace = Arc::make_mut(&mut Arc::make_mut(synced_workspace).workspace);
@@ -94,18 +105,68 @@ impl FakeNodeState {
     /// Reports the next applied change to the window as saved.
     pub(super) fn report_next(&mut self) {
         if self.reported < self.saved {
-            let purpose = self.edits[self.reported].1.clone();
-            self.replies.push((purpose, Ok(CommandReply::Saved { envelopes: Vec::new() })));
+            self.take_call::<Commit>().unwrap().responder.respond(Ok(Committed::default()));
             self.reported += 1;
         }
     }
 
     /// Applies and reports all requested changes.
     pub(super) fn save_all(&mut self) {
-        while self.reported < self.edits.len() {
+        while self.reported < self.plans.len() {
             self.save_next();
             self.report_next();
         }
+    }
+
+    /// Removes an unanswered request of the type `R`: the oldest change, or the latest of other requests.
+    pub(super) fn take_call<R: Request>(&mut self) -> Option<Call<R>> {
+        let is_wanted = |index: &usize| self.unanswered[*index].is::<Call<R>>();
+        let mut positions = (0..self.unanswered.len()).filter(is_wanted);
+        let position = if R::IS_CHANGE { positions.next() } else { positions.next_back() }?;
+        self.unanswered.remove(position).downcast().ok().map(|it| *it)
+    }
+
+    /// Replies to the request that just arrived, if it has the type `R`. Returns whether it did.
+    fn answer<R: Request>(&mut self, reply: impl FnOnce(&mut Self, R) -> R::Reply) -> bool {
+        let is_latest = self.unanswered.last().is_some_and(|it| it.is::<Call<R>>());
+        if is_latest {
+            let Call { request, responder } = self.take_call::<R>().unwrap();
+            responder.respond(Ok(reply(self, request)));
+        }
+        is_latest
+    }
+
+    /// Replies to the request that just arrived, if tests don't check requests of its type. Returns whether it did.
+    fn answer_routine_request(&mut self) -> bool {
+        self.answer(|node, it: ReadDraft| {
+            node.drafts.get(&it.workspace).cloned().unwrap_or_default()
+        }) || self.answer(|_, _: ReadAnswerOpener| AnswerOpener::new(&identity()))
+            || self.answer(|_, it: Sign| SignedStatement::sign(identity().signer(), &it.bytes))
+            || self.answer(|_, _: ReadGuestHistory| Arc::default())
+            || self.answer(|node, _: ReadRequestBook| node.request_book())
+            || self.answer(|node, it: RecordRequests| node.record_requests(&it))
+            || self.answer(|node, it: SyncBeforeRemoval| node.sync_with_online_peers(it.workspace))
+    }
+
+    fn record_requests(&mut self, request: &RecordRequests) -> Arc<RequestBook> {
+        self.sent_requests.extend(request.asked.iter().zip(1..).map(|(it, number)| SentRequest {
+            review: request.review,
+            member: Some(it.member),
+            address: it.address.clone().unwrap_or_default(),
+            secret: [number; 32],
+            exposure: RequestExposure::None,
+        }));
+        self.request_book()
+    }
+
+    fn request_book(&self) -> Arc<RequestBook> {
+        Arc::new(RequestBook::new(self.sent_requests.clone(), AnswerOpener::new(&identity())))
+    }
+
+    fn sync_with_online_peers(&self, workspace: WorkspaceId) -> Option<SyncSummary> {
+        let peers = &self.node_state.workspaces[&workspace].sync.peers;
+        let reached = peers.iter().filter(|(_, it)| it.online).map(|(device, _)| *device).collect();
+        (!peers.is_empty()).then(|| SyncSummary { reached, idle: true, ..SyncSummary::default() })
     }
 }
 
@@ -136,87 +197,47 @@ impl FakeNode {
     }
 
     /// Answers a request of the window. The window receives the reply before its next frame.
-    pub(super) fn reply(&self, purpose: RequestPurpose, reply: Result<CommandReply, Advice>) {
-        self.state_mut().replies.push((purpose, reply));
+    pub(super) fn reply<R: Request>(&self, reply: Result<R::Reply, Advice>) {
+        let call = self.state_mut().take_call::<R>().expect("the window has sent such a request");
+        call.responder.respond(reply);
     }
 
     /// Returns all requests so far as debug text, such as `Edit { workspace: …, edit: Submit(…) }`.
     pub(super) fn requested(&self) -> Vec<String> {
-        self.0.borrow().requested.iter().map(|(it, _)| it.clone()).collect()
+        self.0.borrow().requested.clone()
     }
 }
 
 impl NodeBridge for FakeNode {
-    fn node_state(&self) -> Arc<NodeState> {
+    fn poll(&mut self) -> Arc<NodeState> {
         Arc::clone(&self.0.borrow().node_state)
     }
 
-    /// Replies immediately to `AnswerOpener`, `Sign`, `GuestHistory` and those about requests to guests. Lists all
-    /// other requests in `requested`, for the test to answer.
-    fn send(&mut self, command: NodeCommand, purpose: RequestPurpose) {
+    /// Replies immediately to routine requests. Lists all others in `requested`, for the test to answer.
+    fn send(&mut self, call: Box<dyn AnyCall>) {
         let mut node = self.0.borrow_mut();
-        if let NodeCommand::AnswerOpener { workspace } = command {
-            let opener = AnswerOpener::new(&identity());
-            let reply = CommandReply::AnswerOpener { workspace, opener };
-            return node.replies.push((purpose, Ok(reply)));
-        }
-        if let NodeCommand::RecordRequests { review, asked, .. } = &command {
-            node.sent_requests.extend(asked.iter().zip(1..).map(|(it, number)| SentRequest {
-                review: *review,
-                member: Some(it.member),
-                address: it.address.clone().unwrap_or_default(),
-                secret: [number; 32],
-                exposure: RequestExposure::None,
-            }));
-        }
-        if let NodeCommand::RequestBook { .. } | NodeCommand::RecordRequests { .. } = command {
-            let book = RequestBook::new(node.sent_requests.clone(), AnswerOpener::new(&identity()));
-            return node.replies.push((purpose, Ok(CommandReply::RequestBook(Arc::new(book)))));
-        }
-        if let NodeCommand::Sign { bytes, .. } = &command {
-            let statement = SignedStatement::sign(identity().signer(), bytes);
-            return node.replies.push((purpose, Ok(CommandReply::Signed(statement))));
-        }
-        if let NodeCommand::GuestHistory { .. } = command {
-            return node.replies.push((purpose, Ok(CommandReply::GuestHistory(Arc::default()))));
-        }
-        let NodeCommand::Commit { workspace, plan } = command else {
-            return node.requested.push((format!("{command:?}"), purpose));
-        };
-        for edit in plan.into_edits() {
-            let text = format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
-            node.requested.push((text, purpose.clone()));
-            node.edits.push((edit, purpose.clone()));
+        let text = format!("{call:?}");
+        let call: Box<dyn Any> = call;
+        if let Some(Call { request: Commit { workspace, plan }, .. }) =
+            call.downcast_ref::<Call<Commit>>()
+        {
+            let describe = |edit| format!("Edit {{ workspace: {workspace:?}, edit: {edit:?} }}");
+            node.requested.extend(plan.edits().iter().map(describe));
+            node.plans.push(plan.clone());
+            node.unanswered.push(call);
             if node.saves_immediately {
                 node.save_all();
             }
+            return;
         }
-    }
-
-    fn create_example(&mut self) {
-        self.0.borrow_mut().requested.push(("the example".to_owned(), RequestPurpose::Example));
-    }
-
-    fn export_assessment(&mut self, request: FinalExportRequest) {
-        self.0.borrow_mut().requested.push((format!("{request:?}"), RequestPurpose::FinalExport));
-    }
-
-    fn read_draft(&mut self, workspace: WorkspaceId) {
-        let mut node = self.0.borrow_mut();
-        let draft = node.drafts.get(&workspace).cloned().unwrap_or_default();
-        node.replies.push((RequestPurpose::Draft, Ok(CommandReply::Draft { workspace, draft })));
+        node.unanswered.push(call);
+        if node.is_slow || !node.answer_routine_request() {
+            node.requested.push(text);
+        }
     }
 
     fn store_draft(&mut self, workspace: WorkspaceId, draft: Vec<u8>) {
         self.0.borrow_mut().drafts.insert(workspace, draft);
-    }
-
-    fn progress(&self) -> String {
-        "Mara Okonjo meets Priya Nair".to_owned()
-    }
-
-    fn poll(&mut self) -> Vec<NodeReply> {
-        std::mem::take(&mut self.0.borrow_mut().replies)
     }
 
     fn events(&mut self) -> Vec<NodeEvent> {

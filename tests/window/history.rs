@@ -15,12 +15,9 @@ use muster_model::{
     time::Timestamp,
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
-use muster_sync::node::{
-    command::{CommandReply, NetworkMode},
-    state::NodeState,
-};
+use muster_sync::node::{command::NetworkMode, state::NodeState};
 use muster_view::text::{advice::Advice, screen::Screen};
-use muster_window::{app::App, state::requests::RequestPurpose};
+use muster_window::{app::App, bridge::requests::ExportAssessment};
 
 use super::{
     DEFAULT_SIZE, SMALL_SIZES, assert_fits,
@@ -132,17 +129,17 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     press(&mut window, "Destroy forever");
     let requested = fake_node.requested();
     assert!(
-        requested.len() == 1 && requested[0].starts_with("FinalExportRequest {"),
+        requested.len() == 1 && requested[0].starts_with("ExportAssessment {"),
         "{requested:?}"
     );
     assert!(requested[0].contains("/tmp/out"), "{requested:?}");
     let failed = Advice::new("The folder is full", "Nothing was destroyed");
-    fake_node.reply(RequestPurpose::FinalExport, Err(failed));
+    fake_node.reply::<ExportAssessment>(Err(failed));
     window.run_steps(3);
     assert!(shows(&window, "The folder is full"));
     assert_eq!(fake_node.requested().len(), 1, "nothing is destroyed");
     press(&mut window, "Destroy forever");
-    fake_node.reply(RequestPurpose::FinalExport, Ok(CommandReply::Done));
+    fake_node.reply::<ExportAssessment>(Ok(()));
     window.run_steps(3);
     let requested = fake_node.requested();
     assert!(requested.len() == 3 && requested[2].contains("Destroy("), "{requested:?}");
@@ -154,7 +151,7 @@ fn an_assessment_is_exported_before_it_is_destroyed_and_kept_if_that_fails() {
     type_into(&mut window, "Type its title to confirm", &title);
     press(&mut window, "Destroy forever");
     press(&mut window, "Cancel");
-    fake_node.reply(RequestPurpose::FinalExport, Ok(CommandReply::Done));
+    fake_node.reply::<ExportAssessment>(Ok(()));
     window.run_steps(3);
     assert_eq!(fake_node.requested().len(), 4);
 }

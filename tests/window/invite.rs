@@ -13,21 +13,19 @@ use muster_model::{
 };
 use muster_sync::{
     node::{
-        command::{CommandError, CommandReply, DeviceAddress, NetworkMode},
+        command::{CommandError, DeviceAddress, NetworkMode},
         state::NodeState,
     },
     ticket::Ticket,
 };
 use muster_view::text::screen::Screen;
-use muster_window::{
-    app::App,
-    state::requests::{RequestPurpose, window_advice},
-};
+use muster_window::{app::App, bridge::requests::MakeTicket, task::window_advice};
 
 use super::{
     SMALL_SIZES, assert_fits,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
-    open, open_sized, open_workspace_on, press, press_key, reply, shows, shows_text, tab_to,
+    open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
+    shows_text, tab_to,
     test_review::{PEOPLE, TestReview},
     type_into,
 };
@@ -125,7 +123,8 @@ fn a_ticket_is_shown_as_code_text_and_file_with_what_it_allows() {
     let id = ticket().invite_id();
     workspace.invites.insert(id, invite(&workspace, id));
     let (mut window, fake_node) = open_invite_page(online(workspace));
-    reply(&mut window, &fake_node, RequestPurpose::Ticket, Ok(CommandReply::Ticket(ticket())));
+    press_anywhere(&mut window, "Make ticket");
+    reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket()));
     assert!(shows(&window, "Ticket as a QR code"));
     assert!(shows(&window, &ticket().to_string()));
     assert!(shows(
@@ -143,12 +142,8 @@ fn a_ticket_is_shown_as_code_text_and_file_with_what_it_allows() {
 fn a_ticket_without_an_address_has_a_warning() {
     let (mut window, fake_node) = open_invite_page(online(workspace()));
     let without_address = Ticket { hosts: Vec::new(), ..ticket() };
-    reply(
-        &mut window,
-        &fake_node,
-        RequestPurpose::Ticket,
-        Ok(CommandReply::Ticket(without_address)),
-    );
+    press_anywhere(&mut window, "Make ticket");
+    reply::<MakeTicket>(&mut window, &fake_node, Ok(without_address));
     assert!(shows_text(&window, "The ticket contains no address for this device"));
 }
 
@@ -156,7 +151,8 @@ fn a_ticket_without_an_address_has_a_warning() {
 fn a_ticket_of_another_workspace_is_not_shown_here() {
     let (mut window, fake_node) = open_invite_page(online(workspace()));
     let other = Ticket { workspace: fake_node::workspace_id(9), ..ticket() };
-    reply(&mut window, &fake_node, RequestPurpose::Ticket, Ok(CommandReply::Ticket(other)));
+    press_anywhere(&mut window, "Make ticket");
+    reply::<MakeTicket>(&mut window, &fake_node, Ok(other));
     assert!(!shows(&window, "Ticket as a QR code"));
 }
 
@@ -210,7 +206,7 @@ fn a_ticket_that_was_refused_is_explained_on_the_page() {
     press(&mut window, RESPONDENT);
     press(&mut window, "Make ticket");
     let refused = CommandError::Refused("only facilitators invite".into());
-    reply(&mut window, &fake_node, RequestPurpose::Ticket, Err(window_advice(&refused)));
+    reply::<MakeTicket>(&mut window, &fake_node, Err(window_advice(&refused)));
     assert!(shows(&window, "Only facilitators invite"));
 }
 
@@ -264,7 +260,8 @@ fn inviting_fits_a_small_window() {
         open_workspace_on(&mut window, Screen::Invite);
         press(&mut window, RESPONDENT);
         assert_fits(&window);
-        reply(&mut window, &fake_node, RequestPurpose::Ticket, Ok(CommandReply::Ticket(ticket())));
+        press_anywhere(&mut window, "Make ticket");
+        reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket()));
         assert_fits(&window);
     }
 }
@@ -276,7 +273,8 @@ fn a_used_ticket_is_not_handed_out_again() {
     let used = Invite { uses_left: 0, ..invite(&workspace, id) };
     workspace.invites.insert(id, used);
     let (mut window, fake_node) = open_invite_page(online(workspace));
-    reply(&mut window, &fake_node, RequestPurpose::Ticket, Ok(CommandReply::Ticket(ticket())));
+    press_anywhere(&mut window, "Make ticket");
+    reply::<MakeTicket>(&mut window, &fake_node, Ok(ticket()));
     assert!(shows(&window, "This ticket is used up."));
     for offer in ["Ticket as a QR code", "Copy ticket", "Save as file"] {
         assert!(!shows(&window, offer), "{offer}");

@@ -7,7 +7,7 @@ use egui_kittest::{
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
     node::{
-        command::{CommandError, CommandReply, DeviceAddress, InvitePreview, NetworkMode},
+        command::{CommandError, DeviceAddress, InvitePreview, JoinProgress, NetworkMode},
         state::NodeState,
     },
     ticket::Ticket,
@@ -15,7 +15,8 @@ use muster_sync::{
 use muster_view::text::screen::Screen;
 use muster_window::{
     app::App,
-    state::requests::{RequestPurpose, window_advice},
+    bridge::requests::{Join, PreviewTicket},
+    task::window_advice,
 };
 
 use super::{
@@ -68,12 +69,7 @@ fn open_preview(preview: InvitePreview) -> (Harness<'static, App>, FakeNode) {
         fake_node.requested(),
         ["PreviewTicket { ticket: Ticket(4d4d4d4d, 1 hosts), mode: Lan }"]
     );
-    reply(
-        &mut window,
-        &fake_node,
-        RequestPurpose::PreviewTicket,
-        Ok(CommandReply::Preview(preview)),
-    );
+    reply::<PreviewTicket>(&mut window, &fake_node, Ok(preview));
     (window, fake_node)
 }
 
@@ -123,7 +119,7 @@ fn joining_needs_a_name_and_then_opens_the_workspace() {
     assert!(shows(&window, "Joining and downloading the workspace"));
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
-    reply(&mut window, &fake_node, RequestPurpose::Join, Ok(CommandReply::Joined { workspace }));
+    reply::<Join>(&mut window, &fake_node, Ok(JoinProgress::Joined(workspace)));
     assert_eq!(window.state().state().workspace, Some(workspace));
     assert_eq!(window.state().state().screen, Screen::Overview);
     go_to(&mut window, Screen::Join);
@@ -138,18 +134,18 @@ fn a_device_that_waits_for_admission_names_the_inviter_and_can_ask_again() {
     assert!(shows(&window, "An owner must approve your request."));
     type_into(&mut window, "Your name", "Tom Brandt");
     press(&mut window, "Join this workspace");
-    let waiting = CommandReply::AwaitingApproval {
+    let waiting = JoinProgress::AwaitingApproval {
         workspace: other_workspace(),
         words: invite_preview().words,
     };
-    reply(&mut window, &fake_node, RequestPurpose::Join, Ok(waiting));
+    reply::<Join>(&mut window, &fake_node, Ok(waiting));
     let headline = "Waiting for Mara Okafor or another owner of Northwind Hospitals to admit you";
     assert!(shows(&window, headline));
     assert!(shows(&window, "amber canal dune fern holly iris"));
     press(&mut window, "Ask again");
     assert_eq!(fake_node.requested().len(), 3);
     let unreachable = Err(window_advice(&CommandError::Unreachable));
-    reply(&mut window, &fake_node, RequestPurpose::Join, unreachable);
+    reply::<Join>(&mut window, &fake_node, unreachable);
     assert!(shows(&window, headline), "the request still waits");
     assert!(shows(&window, "Nobody answers at the addresses in the ticket"));
     press(&mut window, "Stop waiting");
@@ -184,7 +180,7 @@ fn a_refusal_is_shown_beside_the_field_of_the_ticket() {
     type_into(&mut window, "Ticket", &ticket(other_workspace()).to_string());
     press(&mut window, "Check ticket");
     let used = CommandError::Ticket("it was used already".to_owned());
-    reply(&mut window, &fake_node, RequestPurpose::PreviewTicket, Err(window_advice(&used)));
+    reply::<PreviewTicket>(&mut window, &fake_node, Err(window_advice(&used)));
     assert!(shows(&window, "The ticket was not accepted: it was used already"));
     assert!(shows(&window, "Ask for a new ticket"));
     press(&mut window, "Try again");
@@ -236,8 +232,8 @@ fn enter_checks_a_ticket_and_then_asks_for_the_name() {
     window.run();
     press_key(&mut window, egui::Key::Enter);
     assert_eq!(fake_node.requested().len(), 1, "the ticket is checked");
-    let preview = CommandReply::Preview(invite_preview());
-    reply(&mut window, &fake_node, RequestPurpose::PreviewTicket, Ok(preview));
+    let preview = invite_preview();
+    reply::<PreviewTicket>(&mut window, &fake_node, Ok(preview));
     let mut name = window.query_all_by_label("Your name");
     assert!(name.any(|it| it.accesskit_node().is_focused()));
 }

@@ -2,47 +2,33 @@
 
 use std::fs;
 
-use egui_kittest::{
-    Harness,
-    kittest::{NodeT as _, Queryable as _},
-};
+use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use muster_model::ids::{DeviceId, WorkspaceId};
 use muster_sync::{
     node::{
-        command::{CommandError, CommandReply, JoinFile, NetworkMode},
+        command::{CommandError, JoinFile, NetworkMode},
         state::NodeState,
     },
     ticket::{self, Ticket},
 };
-use muster_view::text::{advice::Advice, screen::Screen};
+use muster_view::text::screen::Screen;
 use muster_window::{
-    app::App,
-    state::requests::{RequestPurpose, window_advice},
+    bridge::requests::{AnswerRequestFile, WriteRequestFile},
+    task::window_advice,
 };
 
 use super::{
-    drop_file,
-    fake_node::{self, FakeNode},
-    go_to, open, press, reply, shows,
-    test_review::PEOPLE,
-    type_into, wait_for,
+    drop_file, fake_node, go_to, open, press, reply, shows, test_review::PEOPLE, type_into,
+    wait_for,
 };
 
 /// Device that asks to join.
 const JOINING_DEVICE: DeviceId = DeviceId::from_bytes([5; 32]);
 
 /// Returns the node's reply about Tom's request. `bytes` are the file to send, if there is one.
-fn join_file(workspace: WorkspaceId, bytes: Option<Vec<u8>>) -> CommandReply {
+fn join_file(workspace: WorkspaceId, bytes: Option<Vec<u8>>) -> JoinFile {
     let name = "Tom Brandt".to_owned();
-    CommandReply::JoinFile(JoinFile { workspace, device: JOINING_DEVICE, name, bytes })
-}
-
-fn reply_with(
-    window: &mut Harness<'_, App>,
-    fake_node: &FakeNode,
-    result: Result<CommandReply, Advice>,
-) {
-    reply(window, fake_node, RequestPurpose::JoinFile, result);
+    JoinFile { workspace, device: JOINING_DEVICE, name, bytes }
 }
 
 #[test]
@@ -57,8 +43,12 @@ fn a_ticket_that_names_no_device_leads_to_a_request_file() {
     type_into(&mut window, "Your name", "Tom Brandt");
     press(&mut window, "Save request file");
     let requested = fake_node.requested();
-    assert!(requested[0].starts_with("JoinByFile(Request"), "{requested:?}");
-    reply_with(&mut window, &fake_node, Ok(join_file(workspace, Some(vec![0; 500]))));
+    assert!(requested[0].starts_with("WriteRequestFile {"), "{requested:?}");
+    reply::<WriteRequestFile>(
+        &mut window,
+        &fake_node,
+        Ok(join_file(workspace, Some(vec![0; 500]))),
+    );
     assert!(shows(&window, "Your request is ready"));
     assert!(shows(&window, &ticket::verification_words(workspace, &JOINING_DEVICE)));
     assert!(shows(&window, "Save file"));
@@ -76,14 +66,14 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     fs::write(&path, b"sealed").unwrap();
     drop_file(&mut window, &path);
     wait_for(&mut window, "Preparing the file");
-    reply_with(&mut window, &fake_node, Ok(join_file(id, None)));
+    reply::<AnswerRequestFile>(&mut window, &fake_node, Ok(join_file(id, None)));
     assert!(shows(&window, "Tom Brandt asks to join"));
     assert!(shows(&window, &ticket::verification_words(id, &JOINING_DEVICE)));
     press(&mut window, "Accept");
     let requested = fake_node.requested();
-    assert!(requested[0].ends_with("decision: AsTicketAllows })"), "{requested:?}");
-    assert!(requested[1].ends_with("decision: Admit })"), "{requested:?}");
-    reply_with(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
+    assert!(requested[0].ends_with("decision: AsTicketAllows }"), "{requested:?}");
+    assert!(requested[1].ends_with("decision: Admit }"), "{requested:?}");
+    reply::<AnswerRequestFile>(&mut window, &fake_node, Ok(join_file(id, Some(vec![0; 3000]))));
     assert!(shows(&window, "Tom Brandt is admitted"));
     assert!(shows(&window, "Save file"));
 
@@ -91,6 +81,6 @@ fn a_dropped_request_is_accepted_by_the_user_and_works_only_once() {
     drop_file(&mut window, &path);
     wait_for(&mut window, "Preparing the file");
     let used = CommandError::Request("it was already used".to_owned());
-    reply_with(&mut window, &fake_node, Err(window_advice(&used)));
+    reply::<AnswerRequestFile>(&mut window, &fake_node, Err(window_advice(&used)));
     assert!(shows(&window, "The request to join was not accepted: it was already used"));
 }

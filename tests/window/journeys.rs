@@ -12,7 +12,7 @@ use muster_model::{
 };
 use muster_sync::node::{
     self,
-    command::{CommandReply, NetworkMode, NodeCommand, NodeOptions},
+    command::{ExportedFile, NetworkMode, NodeOptions},
 };
 use muster_view::text::{advice::english_refusal, screen::Screen};
 use muster_window::app::App;
@@ -93,7 +93,7 @@ pub(super) fn open_review(window: &mut Harness<'_, App>, members: &[&str]) {
 
 /// Returns whether all changes are saved.
 pub(super) fn is_saved(window: &Harness<'_, App>) -> bool {
-    window.state().state().requests.saving == 0
+    window.state().state().saving == 0
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_new_user_opens_a_review_answers_and_invites_a_respondent() {
     go_to(&mut window, Screen::Invite);
     press(&mut window, "Respondent: Answers their own dimensions");
     press_anywhere(&mut window, "Make ticket");
-    wait_until(&mut window, |it| it.state().state().requests.ticket.result().is_some());
+    wait_for(&mut window, "Copy ticket");
     drop(window);
 
     let [workspace] = stored_workspaces(folder.path()).try_into().unwrap();
@@ -325,14 +325,8 @@ fn a_bundle_carries_answers_from_one_window_to_the_other() {
     let path = devices.folder.path().join("from-jonas.bundle");
     block_on(async {
         let node = node::start_node(offline_options(&devices.data_dir(PAD))).await.unwrap();
-        let pack = NodeCommand::ExportBundle {
-            workspace: devices.workspace,
-            need: None,
-            passphrase: None,
-        };
-        let CommandReply::FileCreated { bytes, .. } = node.call(pack).await.unwrap() else {
-            panic!()
-        };
+        let ExportedFile { bytes, .. } =
+            node.export_bundle(devices.workspace, None, None).await.unwrap();
         muster_window::pages::files::write_file(&path, &bytes).unwrap();
         node.stop().await;
     });
@@ -384,7 +378,7 @@ fn changes_in_one_workspace_do_not_affect_another() {
     go_to(&mut window, Screen::Invite);
     press(&mut window, "Observer: Reads results once they are revealed");
     press_anywhere(&mut window, "Make ticket");
-    wait_until(&mut window, |it| it.state().state().requests.ticket.result().is_some());
+    wait_for(&mut window, "Copy ticket");
     drop(window);
 
     let mut invites: Vec<(String, usize)> = stored_workspaces(folder.path())

@@ -70,19 +70,14 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
-use muster_sync::node::{
-    command::{CommandReply, NodeCommand, NodeOptions},
-    state::NodeState,
-};
+use muster_sync::node::{self, command::NodeOptions, state::NodeState};
 use muster_view::text::{
     advice::{Advice, english_refusal},
     screen::Screen,
 };
 use muster_window::{
     app::App,
-    bridge::{NodeBridge, NodeThread},
-    command::Effect,
-    state::requests::RequestPurpose,
+    bridge::{NodeBridge, NodeThread, Request},
     theme,
 };
 
@@ -156,13 +151,13 @@ fn open_new_workspace(data_dir: &Path) -> Harness<'static, App> {
         network: false,
         describe_refusal: english_refusal,
     };
-    let mut window = open_with_node(options);
-    let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
-    let begin = NodeCommand::CreateWorkspace { name, me, device };
-    window.state_mut().push_effect(Effect::CallNode(begin, RequestPurpose::Create));
-    wait_until(&mut window, |it| it.state().state().workspace.is_some());
-    press(&mut window, "I have written it down");
-    window
+    two_devices::block_on(async {
+        let node = node::start_node(options.clone()).await.unwrap();
+        let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
+        node.create_workspace(name, me, device).await.unwrap();
+        node.stop().await;
+    });
+    open_with_node(options)
 }
 
 fn open_with_bridge_sized(bridge: Box<dyn NodeBridge>, size: Vec2) -> Harness<'static, App> {
@@ -255,13 +250,14 @@ fn type_into(harness: &mut Harness<'_, App>, name: &str, text: &str) {
 }
 
 /// Answers a request of the window, and runs the window until it settles.
-fn reply(
+fn reply<R: Request>(
     window: &mut Harness<'_, App>,
     fake_node: &FakeNode,
-    purpose: RequestPurpose,
-    reply: Result<CommandReply, Advice>,
+    reply: Result<R::Reply, Advice>,
 ) {
-    fake_node.reply(purpose, reply);
+    fake_node.reply::<R>(reply);
+    // A real node wakes the window.
+    window.ctx.request_repaint();
     window.run();
 }
 

@@ -2,7 +2,7 @@
 
 use egui_kittest::kittest::Queryable as _;
 use muster_model::{answer::AnswerValue, control::op::Role, ids::MemberId};
-use muster_sync::node::command::{BundleImportMode, CommandReply, NodeCommand};
+use muster_sync::node::command::{BundleImportMode, ExportedFile};
 use muster_view::text::screen::Screen;
 use tokio::join;
 
@@ -25,6 +25,7 @@ fn answers_of_a_removed_member_count_only_if_given_before_the_removal() {
     press(&mut window, "Show more about Jonas");
     press_anywhere(&mut window, "Remove: Jonas");
     assert!(shows(&window, "Remove Jonas?") && shows(&window, "This can't be undone."));
+    wait_until(&mut window, |it| !shows(it, "Syncing with the other devices first"));
     press(&mut window, "Remove now");
     wait_until(&mut window, |it| shows(it, "No longer a member"));
     drop(window);
@@ -129,6 +130,7 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
     go_to(&mut window, Screen::People);
     press(&mut window, "Show more about Mara");
     press_anywhere(&mut window, "Revoke Pad of Mara");
+    wait_until(&mut window, |it| !shows(it, "Syncing with the other devices first"));
     press(&mut window, "Revoke now");
     wait_until(&mut window, |it| !shows(it, "Revoke Pad of Mara"));
     drop(window);
@@ -136,15 +138,11 @@ fn unsynced_answers_of_a_revoked_device_are_named_and_can_be_given_again() {
     block_on(async {
         let pad = start_online(&devices.data_dir(PAD)).await;
         let workspace = devices.workspace;
-        let packed = pad
-            .call(NodeCommand::ExportBundle { workspace, need: None, passphrase: None })
-            .await
-            .unwrap();
-        let CommandReply::FileCreated { bytes, .. } = packed else { panic!("{packed:?}") };
+        let ExportedFile { bytes, .. } = pad.export_bundle(workspace, None, None).await.unwrap();
         pad.stop().await;
         let laptop = start_online(&devices.data_dir(LAPTOP)).await;
         let mode = BundleImportMode::Apply;
-        laptop.call(NodeCommand::ImportBundle { bytes, passphrase: None, mode }).await.unwrap();
+        laptop.import_bundle(bytes, None, mode).await.unwrap();
         let snapshot = synced_workspace(&laptop);
         assert_eq!(snapshot.expired.len(), 1, "{:?}", snapshot.warnings);
         assert!(snapshot.expired[0].questions.contains(&question()));

@@ -15,14 +15,11 @@ use muster_model::{
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
 use muster_sync::node::{
-    command::{CommandError, CommandReply, NetworkMode},
+    command::{CommandError, Committed, NetworkMode},
     state::NodeState,
 };
 use muster_view::text::screen::Screen;
-use muster_window::{
-    app::App,
-    state::requests::{RequestPurpose, window_advice},
-};
+use muster_window::{app::App, bridge::requests::Commit, task::window_advice};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -76,8 +73,8 @@ fn dimension_title(index: usize) -> String {
 
 /// Reports that the operation `op` was saved.
 fn reply_saved(window: &mut Harness<'_, App>, fake_node: &FakeNode, op: EnvelopeId) {
-    let saved = Ok(CommandReply::Saved { envelopes: vec![op] });
-    reply(window, fake_node, RequestPurpose::NewReview, saved);
+    let saved = Ok(Committed { envelopes: vec![op], recovery_code: None });
+    reply::<Commit>(window, fake_node, saved);
 }
 
 /// Adds the assessment that the operation `op` created.
@@ -226,7 +223,7 @@ fn a_refused_review_is_explained_on_this_page() {
     let (mut window, fake_node) = open_last_step(empty_workspace());
     press(&mut window, "Open review");
     let refused = CommandError::Refused(Refusal::BadName { what: NamedItem::Review, most: 200 });
-    reply(&mut window, &fake_node, RequestPurpose::NewReview, Err(window_advice(&refused)));
+    reply::<Commit>(&mut window, &fake_node, Err(window_advice(&refused)));
     assert!(shows(
         &window,
         "The review was not opened: A review needs a name of 1 to 200 printable characters"

@@ -18,7 +18,7 @@ use muster_model::{
 use muster_sync::{
     identity::RecoverySecret,
     node::{
-        command::{CommandReply, DeviceAddress, NetworkMode},
+        command::{DeviceAddress, NetworkMode, NewRecoveryCode, SyncSummary},
         exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
         state::{NodeState, SyncState},
     },
@@ -26,7 +26,10 @@ use muster_sync::{
     wire::DisconnectReason,
 };
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, state::requests::RequestPurpose};
+use muster_window::{
+    app::App,
+    bridge::requests::{ReplaceRecoveryCode, SyncBeforeRemoval},
+};
 
 use super::{
     SMALL_SIZES, assert_fits,
@@ -341,6 +344,23 @@ fn removing_a_member_is_confirmed_after_its_consequences_are_shown() {
 }
 
 #[test]
+fn a_removal_waits_for_an_exchange_and_warns_if_that_did_not_finish() {
+    for is_finished in [true, false] {
+        let (mut window, fake_node) = open_member(workspace(), "Jonas Weber");
+        fake_node.state_mut().is_slow = true;
+        press_anywhere(&mut window, "Remove: Jonas Weber");
+        assert!(window.get_by_label("Remove now").accesskit_node().is_disabled());
+        let reached = vec![fake_node::device_id(1, 1)];
+        let summary = SyncSummary { reached, idle: is_finished, ..SyncSummary::default() };
+        reply::<SyncBeforeRemoval>(&mut window, &fake_node, Ok(Some(summary)));
+        assert_eq!(shows_text(&window, "What Jonas Weber wrote and neither"), !is_finished);
+        press(&mut window, "Remove now");
+        let requested = fake_node.requested();
+        assert!(requested.len() == 2 && requested[1].contains("Remove("), "{requested:?}");
+    }
+}
+
+#[test]
 fn no_new_role_is_preselected() {
     let (mut window, fake_node) = open_member(workspace(), "Jonas Weber");
     press_anywhere(&mut window, "Change role: Jonas Weber");
@@ -391,7 +411,10 @@ fn revoking_a_device_advises_a_sync_only_if_a_third_device_exists() {
         press_anywhere(&mut window, "Show more about Jonas Weber");
         press_anywhere(&mut window, "Revoke Laptop of Jonas Weber");
         assert!(shows_text(&window, "already see here stays and counts"));
-        assert_eq!(shows_text(&window, "Sync first"), is_advised);
+        assert_eq!(
+            shows_text(&window, "No other device could be reached. What it wrote"),
+            is_advised
+        );
     }
 }
 
@@ -512,9 +535,9 @@ fn an_owner_can_replace_the_recovery_code() {
         "{:?}",
         fake_node.requested()
     );
-    let (workspace, recovery) = (fake_node::workspace_id(1), "amber-falcon-seven".to_owned());
-    let created = Ok(CommandReply::Created { workspace, recovery });
-    reply(&mut window, &fake_node, RequestPurpose::Quiet, created);
+    let (workspace, text) = (fake_node::workspace_id(1), "amber-falcon-seven".to_owned());
+    let created = Ok(NewRecoveryCode { workspace, text });
+    reply::<ReplaceRecoveryCode>(&mut window, &fake_node, created);
     assert!(shows(&window, "amber-falcon-seven"));
     press(&mut window, "I have written it down");
     assert_eq!(window.state().state().screen, Screen::People);

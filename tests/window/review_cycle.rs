@@ -15,7 +15,7 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_report::ReportFormat;
-use muster_sync::node::command::{NetworkMode, NodeCommand};
+use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, pages::files};
 use tempfile::TempDir;
@@ -55,9 +55,7 @@ impl Team {
             let (mara, jonas, priya) =
                 join!(start_online(&mara), start_online(&jonas), start_online(&priya));
             let workspace = synced_workspace(&mara).id;
-            mara.call(NodeCommand::SetMode { workspace, mode: NetworkMode::Loopback })
-                .await
-                .unwrap();
+            mara.set_mode(workspace, NetworkMode::Loopback).await.unwrap();
             let first = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
             let second = make_ticket(&mara, workspace, JoiningPerson::NewRespondent).await;
             join!(join_with(&jonas, first, "Jonas"), join_with(&priya, second, "Priya"));

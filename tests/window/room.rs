@@ -25,7 +25,7 @@ use muster_sync::node::{
     state::NodeState,
 };
 use muster_view::text::{advice::Advice, screen::Screen};
-use muster_window::{app::App, state::requests::RequestPurpose};
+use muster_window::{app::App, bridge::requests::ReadAnswerOpener};
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, NOW},
@@ -79,16 +79,14 @@ fn phones_get_the_questions_until_the_meeting_ends() {
 
 #[test]
 fn starting_the_room_is_aborted_if_the_request_for_the_decryption_keys_fails() {
-    let mut state = online(Secrecy::Blind);
-    // Without an address the room never finishes starting, so the error below arrives while it still waits.
-    let shown = state.workspaces.get_mut(&fake_node::workspace_id(1)).unwrap();
-    Arc::make_mut(shown).sync.address = None;
+    let state = online(Secrecy::Blind);
     let (mut window, fake_node) = open_room_page(state);
+    fake_node.state_mut().is_slow = true;
     press(&mut window, "Let phones in");
     window.run_steps(4);
     assert!(!shows(&window, "The node has stopped"));
     let refusal = Err(Advice::new("The node has stopped", ""));
-    fake_node.reply(RequestPurpose::AnswerOpener, refusal);
+    fake_node.reply::<ReadAnswerOpener>(refusal);
     window.run_steps(4);
     assert!(shows(&window, "Let phones in") && shows(&window, "The node has stopped"));
 }

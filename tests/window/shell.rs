@@ -4,7 +4,10 @@ use std::sync::Arc;
 
 use egui::{Modifiers, accesskit::Role};
 use egui_kittest::{Harness, kittest::Queryable as _};
-use muster_model::{control::op::Secrecy, refusal::Refusal, workspace::ReviewState};
+use muster_model::{
+    control::op::Secrecy, edit::Edit, ids::ReviewId, intent::EditPlan, refusal::Refusal,
+    workspace::ReviewState,
+};
 use muster_sync::node::{
     command::{CommandError, NetworkMode},
     state::NodeEvent,
@@ -12,12 +15,10 @@ use muster_sync::node::{
 use muster_view::text::{guide::Guide, i18n::Locale, screen::Screen};
 use muster_window::{
     app::App,
+    bridge::requests::Commit,
     command::{Effect, WindowCommand},
-    state::{
-        Overlay,
-        requests::{RequestPurpose, window_advice},
-        toasts::ToastKind,
-    },
+    state::{Overlay, toasts::ToastKind},
+    task::window_advice,
     theme::Appearance,
 };
 
@@ -140,7 +141,10 @@ fn identical_refusals_show_one_message_which_stays_until_closed() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     for _ in 0..2 {
         let refused = Err(window_advice(&CommandError::Refused(Refusal::ReviewClosed)));
-        fake_node.reply(RequestPurpose::Edit { undo: None }, refused);
+        let plan = EditPlan::unchecked(vec![Edit::Submit(ReviewId::from_bytes([3; 16]))]);
+        window.state_mut().push_effect(Effect::CommitIn(fake_node::workspace_id(1), plan));
+        window.run();
+        fake_node.reply::<Commit>(refused);
     }
     window.run_steps(2);
     window.run();

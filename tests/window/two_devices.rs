@@ -15,7 +15,7 @@ use muster_model::{
 use muster_sync::{
     node::{
         self, NodeHandle,
-        command::{CommandReply, NetworkMode, NodeCommand, NodeOptions, TicketOptions},
+        command::{NetworkMode, NewRecoveryCode, NodeOptions, TicketOptions},
     },
     ticket::Ticket,
 };
@@ -74,9 +74,7 @@ async fn start_both(folder: &Path) -> (NodeHandle, NodeHandle) {
 }
 
 pub(super) async fn edit(node: &NodeHandle, workspace: WorkspaceId, edit: Edit) {
-    node.call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-        .await
-        .unwrap();
+    node.commit(workspace, EditPlan::unchecked(vec![edit])).await.unwrap();
 }
 
 pub(super) fn synced_workspace(node: &NodeHandle) -> Workspace {
@@ -156,8 +154,8 @@ pub(super) async fn create_and_join(
 ) -> (NodeHandle, NodeHandle, WorkspaceId) {
     let (laptop, pad) = start_both(folder).await;
     let [name, me, device] = ["Northwind", "Mara", "Laptop"].map(str::to_owned);
-    let made = laptop.call(NodeCommand::CreateWorkspace { name, me, device }).await.unwrap();
-    let CommandReply::Created { workspace, .. } = made else { panic!("{made:?}") };
+    let NewRecoveryCode { workspace, .. } =
+        laptop.create_workspace(name, me, device).await.unwrap();
     let pack = framework::shipped_framework("five-dimensions").unwrap().canonical_bytes();
     let (title, scope) = ("Security".to_owned(), "all".to_owned());
     edit(&laptop, workspace, Edit::CreateAssessment { pack, title, scope }).await;
@@ -180,30 +178,20 @@ pub(super) async fn make_ticket(
         valid_ms: 3_600_000,
         note: String::new(),
     };
-    let made = host.call(NodeCommand::MakeTicket { workspace, ticket }).await.unwrap();
-    let CommandReply::Ticket(ticket) = made else { panic!("{made:?}") };
-    ticket
+    host.make_ticket(workspace, ticket).await.unwrap()
 }
 
 /// Joins with a ticket. A ticket for the inviter's own device ignores `name`.
 pub(super) async fn join_with(joining_device: &NodeHandle, ticket: Ticket, name: &str) {
     let (name, device) = (name.to_owned(), "Pad".to_owned());
-    joining_device
-        .call(NodeCommand::Join { ticket, name, device, mode: NetworkMode::Loopback })
-        .await
-        .unwrap();
+    joining_device.join(ticket, name, device, NetworkMode::Loopback).await.unwrap();
 }
 
 /// Connects `one` to `other` and waits until both have the same envelopes.
 pub(super) async fn sync(one: &NodeHandle, other: &NodeHandle, workspace: WorkspaceId) {
-    let CommandReply::Address(address) =
-        other.call(NodeCommand::Address { workspace }).await.unwrap()
-    else {
-        panic!("a device that is online has an address")
-    };
-    one.call(NodeCommand::Dial { workspace, address }).await.unwrap();
-    let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: SYNC_TIMEOUT_MS };
-    one.call(command).await.unwrap();
+    let address = other.address(workspace).await.unwrap();
+    one.dial(workspace, address).await.unwrap();
+    one.sync_until_idle(workspace, SYNC_TIMEOUT_MS).await.unwrap();
 }
 
 /// Returns the question that the tests answer.

@@ -6,9 +6,9 @@ use egui_kittest::{
     kittest::{By, NodeT as _, Queryable as _},
 };
 use muster_model::{control::op::Secrecy, workspace::ReviewState};
-use muster_sync::node::{command::CommandReply, state::NodeState};
+use muster_sync::node::{command::Committed, state::NodeState};
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, state::requests::RequestPurpose};
+use muster_window::{app::App, bridge::requests::Commit};
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS},
@@ -373,9 +373,9 @@ fn undo_does_nothing_behind_a_dialog() {
 /// Reports all requested changes to the window as saved.
 pub(super) fn report_all_saved(fake_node: &FakeNode) {
     let mut node = fake_node.state_mut();
-    let purposes: Vec<RequestPurpose> = node.requested.iter().map(|it| it.1.clone()).collect();
-    let saved = |it| (it, Ok(CommandReply::Saved { envelopes: Vec::new() }));
-    node.replies.extend(purposes.into_iter().map(saved));
+    while let Some(call) = node.take_call::<Commit>() {
+        call.responder.respond(Ok(Committed::default()));
+    }
 }
 
 #[test]

@@ -1,16 +1,23 @@
 //! Tests of the page Welcome: creating the first workspace, and the example.
 
-use egui_kittest::kittest::{NodeT as _, Queryable as _};
+use egui_kittest::{
+    Harness,
+    kittest::{NodeT as _, Queryable as _},
+};
 use muster_sync::{
     identity::RecoverySecret,
     node::{
-        command::{CommandError, CommandReply, DeviceAddress},
+        command::{CommandError, DeviceAddress, NewRecoveryCode},
         state::NodeState,
     },
     replica::RestoreError,
 };
 use muster_view::text::screen::Screen;
-use muster_window::state::requests::{RequestPurpose, window_advice};
+use muster_window::{
+    app::App,
+    bridge::requests::{CreateExample, CreateWorkspace, Restore},
+    task::window_advice,
+};
 
 use super::{
     fake_node::{self, NO_REQUESTS},
@@ -76,9 +83,12 @@ fn a_ticket_pasted_into_any_field_opens_join() {
 fn the_recovery_code_stays_until_it_is_written_down() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(1);
-    let recovery = "amber-falcon-seven".to_owned();
-    let created = Ok(CommandReply::Created { workspace, recovery });
-    reply(&mut window, &fake_node, RequestPurpose::Create, created);
+    go_to(&mut window, Screen::Welcome);
+    type_into(&mut window, "Organisation", "Northwind");
+    type_into(&mut window, "Your name", "Mara");
+    press_key(&mut window, egui::Key::Enter);
+    let created = Ok(NewRecoveryCode { workspace, text: "amber-falcon-seven".to_owned() });
+    reply::<CreateWorkspace>(&mut window, &fake_node, created);
     assert_eq!(window.state().state().workspace, Some(workspace));
     for key in [egui::Key::Escape, egui::Key::Enter, egui::Key::Enter] {
         press_key(&mut window, key);
@@ -89,29 +99,37 @@ fn the_recovery_code_stays_until_it_is_written_down() {
     assert!(!shows(&window, "amber-falcon-seven"));
 }
 
+/// Fills in the open dialog with an address and a recovery code, and presses Restore. Returns the code.
+fn restore_from_colleague(window: &mut Harness<'_, App>) -> String {
+    let endpoint = fake_node::identity().device_card("").endpoint;
+    let address =
+        DeviceAddress { endpoint, sockets: vec!["127.0.0.1:4000".parse().unwrap()], relay: None };
+    type_into(window, "Or the address of a colleague's device", &address.to_string());
+    assert!(window.get_by_label("Restore").accesskit_node().is_disabled());
+    let code = RecoverySecret::from_bytes([7; 16]).to_text();
+    type_into(window, "Recovery code", &code);
+    window.get_by_label("Restore").click();
+    window.run_steps(2);
+    code
+}
+
 #[test]
 fn a_workspace_is_restored_from_a_colleague_and_an_error_keeps_the_input() {
     let (mut window, fake_node) = open(NodeState::default());
     press(&mut window, "Restore a backup");
-    let endpoint = fake_node::identity().device_card("").endpoint;
-    let address =
-        DeviceAddress { endpoint, sockets: vec!["127.0.0.1:4000".parse().unwrap()], relay: None };
-    type_into(&mut window, "Or the address of a colleague's device", &address.to_string());
-    assert!(window.get_by_label("Restore").accesskit_node().is_disabled());
-    let code = RecoverySecret::from_bytes([7; 16]).to_text();
-    type_into(&mut window, "Recovery code", &code);
-    window.get_by_label("Restore").click();
-    window.run_steps(2);
+    let code = restore_from_colleague(&mut window);
     assert!(fake_node.requested()[0].starts_with("Restore"), "{:?}", fake_node.requested());
 
     let error = window_advice(&CommandError::Restore(RestoreError::Unreachable));
-    reply(&mut window, &fake_node, RequestPurpose::Restore, Err(error));
+    reply::<Restore>(&mut window, &fake_node, Err(error));
     assert!(shows(&window, "The device at this address doesn’t answer"));
     assert_eq!(field_value(&window, "Recovery code"), code);
 
+    window.get_by_label("Restore").click();
+    window.run_steps(2);
     fake_node.set_node_state(fake_node::several_workspaces());
     let workspace = fake_node::workspace_id(2);
-    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    reply::<Restore>(&mut window, &fake_node, Ok(workspace));
     assert_eq!(window.state().state().workspace, Some(workspace));
     assert!(shows(&window, "The workspace is restored"));
     for text in ["It holds ", "The same recovery code keeps working", "sync with your colleagues"] {
@@ -124,10 +142,11 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
     let (mut window, fake_node) = open(fake_node::several_workspaces());
     press_anywhere(&mut window, "Restore a backup");
     assert!(shows(&window, "Choose a bundle"));
+    restore_from_colleague(&mut window);
     let restored = fake_node::workspace(9, "Harbour", &["Mara Okafor"]);
     let (workspace, mode) = (restored.id, muster_sync::node::command::NetworkMode::Off);
     fake_node.set_node_state(fake_node::node_state(vec![(restored, mode)]));
-    reply(&mut window, &fake_node, RequestPurpose::Restore, Ok(CommandReply::Joined { workspace }));
+    reply::<Restore>(&mut window, &fake_node, Ok(workspace));
     assert!(shows_text(&window, "It holds 1 person, 0 reviews, 0 answers and 0 attached files"));
     assert!(shows_text(&window, "is lost, revoke it") && !shows_text(&window, "colleagues"));
 }
@@ -136,12 +155,15 @@ fn a_lone_user_restores_from_home_and_is_not_sent_to_colleagues() {
 fn look_around_creates_and_opens_the_example() {
     let (mut window, fake_node) = open(NodeState::default());
     press(&mut window, "Look around");
-    assert_eq!(fake_node.requested(), ["the example"]);
+    assert_eq!(fake_node.requested().len(), 1);
+    let example = fake_node.state_mut().take_call::<CreateExample>().unwrap();
+    example.request.progress.report("Mara Okonjo meets Priya Nair".to_owned());
+    window.run();
     assert!(shows(&window, "Mara Okonjo meets Priya Nair"));
     let node_state = fake_node::several_workspaces();
     fake_node.set_node_state(node_state);
     let workspace = fake_node::workspace_id(2);
-    fake_node.reply(RequestPurpose::Example, Ok(CommandReply::Joined { workspace }));
+    example.responder.respond(Ok(workspace));
     window.run_steps(2);
     assert_eq!(window.state().state().workspace, Some(workspace));
 }

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use egui::{Key, Modifiers};
 use muster_sync::node::{
-    command::NodeCommand,
+    command::NetworkMode,
     state::{NodeEvent, NodeState, UnopenedWorkspace},
 };
 use muster_view::text::{advice::Advice, screen::Screen};
-use muster_window::{command::Effect, pages::files, state::requests::RequestPurpose};
+use muster_window::{bridge::requests::SyncUntilIdle, pages::files};
 
 use super::{
     fake_node::workspace_id,
@@ -61,21 +61,23 @@ fn a_saved_report_is_shown_only_in_its_workspace() {
 
 #[test]
 fn late_replies_and_messages_wait_for_their_workspace() {
-    let (mut window, fake_node) = open(two_workspaces(blind_review()));
+    let mut node_state = two_workspaces(blind_review());
+    for synced in node_state.workspaces.values_mut() {
+        Arc::make_mut(synced).sync.mode = NetworkMode::Lan;
+    }
+    let (mut window, fake_node) = open(node_state);
     open_workspace(&mut window, 1);
     let workspace = workspace_id(1);
-    let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: 1 };
-    window.state_mut().push_effect(Effect::CallNode(command, RequestPurpose::Sync));
-    window.run();
+    press_key(&mut window, Key::F5);
     open_workspace(&mut window, 2);
     let sentence = "Harbour has a problem".to_owned();
     fake_node.state_mut().events.push(NodeEvent::Warning { workspace, sentence });
-    reply(&mut window, &fake_node, RequestPurpose::Sync, Err(Advice::new("Harbour is away", "")));
+    reply::<SyncUntilIdle>(&mut window, &fake_node, Err(Advice::new("Harbour is away", "")));
     assert!(!shows_text(&window, "Harbour"));
-    assert!(window.state().state().requests.sync.error().is_none());
+    assert_eq!(window.state().state().toasts.all().count(), 0);
     open_workspace(&mut window, 1);
     assert_eq!(window.state().state().toasts.all().count(), 2);
-    assert!(window.state().state().requests.sync.error().is_some());
+    assert!(shows(&window, "Harbour is away"));
 }
 
 #[test]

@@ -14,10 +14,7 @@ use muster_guests::intake::{
 };
 use muster_model::{control::op::Secrecy, ids::MemberId, workspace::ReviewState};
 use muster_sync::{
-    node::{
-        clock,
-        command::{CommandReply, NodeCommand},
-    },
+    node::clock,
     request_book::{AskedMember, RequestBook},
 };
 use muster_view::text::i18n::{self, tr};
@@ -28,7 +25,7 @@ use super::{
     files, find,
     language::LanguageOption,
     out::CliOutput,
-    session::{CliSession, ReviewContext, unexpected_reply},
+    session::{CliSession, ReviewContext},
     words,
 };
 
@@ -221,10 +218,7 @@ impl AskCommand {
         let asked =
             members.iter().map(|it| AskedMember { member: *it, address: self.address.clone() });
         let (workspace, review) = (context.workspace().id, context.review.id);
-        let command = NodeCommand::RecordRequests { workspace, review, asked: asked.collect() };
-        let reply = session.call_node(command).await?;
-        let CommandReply::RequestBook(book) = reply else { return Err(unexpected_reply(&reply)) };
-        Ok(book)
+        Ok(session.node().record_requests(workspace, review, asked.collect()).await?)
     }
 
     /// Writes the drafts or sheets, and returns their paths.

@@ -7,18 +7,14 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use muster_sync::{
     bundle::{BundleCover, BundleError, LockKind, MAX_BUNDLE, NeedFile, Passphrase, RequestFile},
-    node::command::{BundleImportMode, CommandError, CommandReply, NodeCommand},
+    node::command::{BundleImportMode, CommandError, ExportedFile, ImportedBundle},
     replica::BundleSummary,
 };
 use muster_view::text::{explain::describe_bundle_refusals, i18n::tr, news};
 use serde_json::json;
 
 use super::{
-    failure::Failure,
-    files, invitation,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
-    words::count,
+    failure::Failure, files, invitation, out::CliOutput, session::CliSession, words::count,
 };
 
 /// Maximum size of a need file, in bytes.
@@ -91,9 +87,8 @@ impl BundleCommand {
                     None => tr!("bundles-packed-members"),
                 };
                 let workspace = session.synced_workspace()?.workspace.id;
-                let command = NodeCommand::ExportBundle { workspace, need, passphrase };
-                let reply = session.call_node(command).await?;
-                save_bundle(reply, &file, force.into(), out)?;
+                let bundle = session.node().export_bundle(workspace, need, passphrase).await?;
+                save_bundle(bundle, &file, force.into(), out)?;
                 out.note(access_note)
             }
             Self::Need { file, force } => write_need(session, &file, force.into(), out).await,
@@ -108,16 +103,14 @@ impl BundleCommand {
     }
 }
 
-/// Writes the bundle in `reply` to a file, and prints its content.
+/// Writes a bundle to a file, and prints its content.
 fn save_bundle(
-    reply: CommandReply,
+    bundle: ExportedFile,
     file: &Path,
     overwrite: files::Overwrite,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let CommandReply::FileCreated { bytes, envelopes, files: attached, left_out } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let ExportedFile { bytes, envelopes, files: attached, left_out } = bundle;
     files::write_file(file, &bytes, overwrite)?;
     let mut contents = count(envelopes, "change", "changes");
     if attached > 0 {
@@ -144,10 +137,7 @@ async fn write_need(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = session.synced_workspace()?.workspace.id;
-    let reply = session.call_node(NodeCommand::CreateNeedFile { workspace }).await?;
-    let CommandReply::FileCreated { bytes, envelopes, .. } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let ExportedFile { bytes, envelopes, .. } = session.node().create_need_file(workspace).await?;
     files::write_file(file, &bytes, overwrite)?;
     out.line(format!("{} lists the changes on this device", file.display()))?;
     out.json(json!({ "file": file, "envelopes": envelopes, "bytes": bytes.len() }))
@@ -179,14 +169,11 @@ async fn import_bundle(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let before = session.node_state();
-    let reply = session.call_node(NodeCommand::ImportBundle { bytes, passphrase, mode }).await;
-    if matches!(&reply, Err(Failure::Command(CommandError::Bundle(BundleError::DeviceRemoved)))) {
+    let reply = session.node().import_bundle(bytes, passphrase, mode).await;
+    if matches!(&reply, Err(CommandError::Bundle(BundleError::DeviceRemoved))) {
         session.removal_warning().iter().try_for_each(|it| out.note(it))?;
     }
-    let reply = reply?;
-    let CommandReply::BundleImported { workspace, summary } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let ImportedBundle { workspace, summary } = reply?;
     let node_state = session.node_state();
     let imported = node_state.workspaces.get(&workspace).map(|it| &it.workspace);
     if let Some(joined) = imported.filter(|_| !before.workspaces.contains_key(&workspace)) {

@@ -15,7 +15,7 @@ use muster_model::{
     time::Date,
     workspace::LaneView,
 };
-use muster_sync::node::command::{AttachedFile, CommandReply, NodeCommand};
+use muster_sync::node::command::{Attached, AttachedFile, OpenedFile};
 use muster_system::local_time;
 use muster_view::text::{file_status, i18n::tr};
 use serde::Serialize;
@@ -28,7 +28,7 @@ use super::{
     files, find,
     guest::ForGuest,
     out::CliOutput,
-    session::{CliSession, ReviewContext, check_early_look, unexpected_reply},
+    session::{CliSession, ReviewContext, check_early_look},
     words,
 };
 
@@ -239,12 +239,8 @@ async fn add_file(
     // Only kind and date matter to `note_incomplete_record`, so a text can stand for the file.
     let described = Evidence::of_text(&name, &attached.kind, attached.date);
     let answer = current_answer(context, &question.id)?;
-    let reply = session
-        .call_node(NodeCommand::Attach { workspace: context.workspace().id, attached })
-        .await?;
-    let CommandReply::Attached { file, envelopes } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let Attached { file, envelopes } =
+        session.node().attach(context.workspace().id, attached).await?;
     let short = file.short();
     if envelopes.is_empty() {
         out.line(format!("{}: {name} is there already (file {short})", words::name(question)))?;
@@ -444,14 +440,13 @@ async fn open_file(
     let file = evidence.file;
     let status = file_status::describe_file_status(&context.synced, file, evidence.owner);
     let workspace = context.workspace().id;
-    let reply = match session.call_node(NodeCommand::OpenFile { workspace, file }).await {
-        Err(Failure::Command(err)) if !status.is_here => {
+    let OpenedFile { name, bytes } = match session.node().open_file(workspace, file).await {
+        Err(err) if !status.is_here => {
             let remedy = muster_view::text::advice::on_command(&err).remedy;
             return Err(Failure::failed(format!("The file is {}", status.sentence), remedy));
         }
-        reply => reply?,
+        opened => opened?,
     };
-    let CommandReply::File { name, bytes } = reply else { return Err(unexpected_reply(&reply)) };
     Ok((name, bytes))
 }
 

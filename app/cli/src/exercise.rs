@@ -15,7 +15,7 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_report::exercise::{RecordFormat, attached_record, compose_record, write_record};
-use muster_sync::node::{clock, command::NodeCommand};
+use muster_sync::node::clock;
 use muster_system::local_time;
 use muster_view::{
     review::exercise::{self, Exercise, TriedAnswer, scenario_text},
@@ -328,7 +328,7 @@ impl ExerciseSession<'_> {
         }
         for it in &confirmed {
             let attached = attached_record(review.id, exercise, it, bytes.clone());
-            self.session.call_node(NodeCommand::Attach { workspace, attached }).await?;
+            self.session.node().attach(workspace, attached).await?;
             out.line(format!("{} (tested on {day}, with the record as evidence)", it.title))?;
         }
         let confirmed: Vec<_> = confirmed.iter().map(|it| &it.question).collect();

@@ -6,14 +6,13 @@ use muster_model::{
     ids::StreamId,
     workspace::{LaneAccess, Member},
 };
-use muster_sync::node::command::{CommandReply, NodeCommand};
 use serde_json::json;
 
 use super::{
     failure::Failure,
     files, find,
     out::CliOutput,
-    session::{CliSession, ReviewContext, unexpected_reply},
+    session::{CliSession, ReviewContext},
 };
 
 /// Write a member's answers or the shared decisions as an Automerge file, with their history
@@ -55,8 +54,7 @@ impl ExportCommand {
         let document = if self.board { find_board(&context) } else { self.find_lane(&context)? };
         let ExportedDocument { stream, description } = document;
         let workspace = context.workspace().id;
-        let reply = session.call_node(NodeCommand::ExportDocument { workspace, stream }).await?;
-        let CommandReply::Document(bytes) = reply else { return Err(unexpected_reply(&reply)) };
+        let bytes = session.node().export_document(workspace, stream).await?;
         let bytes = bytes.ok_or_else(|| {
             let remedy = "`muster sync` brings what others have written";
             Failure::failed("There is nothing to export yet", remedy)

@@ -12,7 +12,7 @@ use muster_report::{
 use muster_sync::{
     files::FileStatus,
     node::{
-        command::{CommandReply, NetworkMode, NodeCommand, VerifyReport},
+        command::{NetworkMode, VerifyReport},
         state::SyncedWorkspace,
     },
 };
@@ -20,11 +20,7 @@ use muster_view::text::{advice::Advice, explain, i18n::tr};
 use serde_json::{Value, json};
 
 use super::{
-    GlobalOptions, NetworkNeed,
-    failure::Failure,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
-    words,
+    GlobalOptions, NetworkNeed, failure::Failure, out::CliOutput, session::CliSession, words,
 };
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
@@ -45,10 +41,7 @@ impl VerifyCommand {
     ) -> Result<(), Failure> {
         let synced = session.synced_workspace()?;
         let workspace = synced.workspace.id;
-        let reply = session.call_node(NodeCommand::Verify { workspace }).await?;
-        let CommandReply::Verified(found) = reply else {
-            return Err(unexpected_reply(&reply));
-        };
+        let found = session.node().verify(workspace).await?;
         let problems = explain::describe_problems(&found);
         let n = words::count(found.envelopes, "envelope", "envelopes");
         out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
@@ -168,7 +161,7 @@ impl DoctorCommand {
             match CliSession::open(globals, NetworkNeed::NoNetwork).await {
                 Ok(session) => {
                     // The node may show a cached snapshot. This reads the log on disk.
-                    session.call_node(NodeCommand::Refresh).await?;
+                    session.node().refresh().await?;
                     findings.extend(check_workspaces(&session));
                     findings.extend(check_template(&session));
                     findings.extend(session.removal_warning().map(|it| {

@@ -7,7 +7,6 @@ use muster_model::{
         decisions::{AgreementStatus, PastAgreement},
     },
 };
-use muster_sync::node::command::{CommandReply, NodeCommand};
 use muster_system::local_time;
 use muster_view::{
     review::early_access,
@@ -19,7 +18,7 @@ use super::{
     failure::Failure,
     find,
     out::CliOutput,
-    session::{CliSession, ReviewContext, unexpected_reply},
+    session::{CliSession, ReviewContext},
     words,
 };
 
@@ -46,14 +45,10 @@ impl HistoryCommand {
         let context = session.context()?;
         context.check_early_look(self.early.into())?;
         let question = find::question(&context.framework, &wanted)?;
-        let command = NodeCommand::History {
-            workspace: context.workspace().id,
-            review: context.review.id,
-            question: question.id.clone(),
-            of: None,
-        };
-        let reply = session.call_node(command).await?;
-        let CommandReply::History(history) = reply else { return Err(unexpected_reply(&reply)) };
+        let history = session
+            .node()
+            .history(context.workspace().id, context.review.id, question.id.clone(), None)
+            .await?;
         print_question(&context, question, &history, out)
     }
 }
@@ -62,11 +57,7 @@ impl HistoryCommand {
 async fn print_history(session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
-    let reply =
-        session.call_node(NodeCommand::AgreementHistory { workspace: workspace.id }).await?;
-    let CommandReply::AgreementHistory(mut agreed) = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let mut agreed = session.node().agreement_history(workspace.id).await?;
     // Agreed answers of a blind review could influence a facilitator who still has to answer.
     agreed.retain(|it| {
         let review = workspace.reviews.get(&it.review);

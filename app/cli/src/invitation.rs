@@ -19,10 +19,7 @@ use muster_model::{
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::{
-    node::command::{
-        CommandError, CommandReply, InvitePreview, JoinByFile, NetworkMode, NodeCommand,
-        TicketOptions,
-    },
+    node::command::{CommandError, InvitePreview, JoinProgress, NetworkMode, TicketOptions},
     ticket::{self, Ticket},
 };
 use muster_system::local_time;
@@ -38,11 +35,7 @@ use qrcode::{
 use serde_json::json;
 
 use super::{
-    failure::Failure,
-    files, find,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
-    words,
+    failure::Failure, files, find, out::CliOutput, session::CliSession, words,
     workspace::device_name,
 };
 
@@ -153,13 +146,12 @@ impl InviteCommand {
         if synced.sync.mode == NetworkMode::Off && mode != NetworkMode::Off {
             // The ticket contains this device's address, so the device goes online first. The mode is stored only once
             // the ticket exists.
-            session.call_node(NodeCommand::GoOnline { workspace, mode }).await?;
+            session.node().go_online(workspace, mode).await?;
         }
         super::network::wait_for_relay(session, workspace).await;
-        let reply = session.call_node(NodeCommand::MakeTicket { workspace, ticket }).await?;
-        let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
+        let ticket = session.node().make_ticket(workspace, ticket).await?;
         if turns_network_on {
-            session.call_node(NodeCommand::SetMode { workspace, mode: NetworkMode::Lan }).await?;
+            session.node().set_mode(workspace, NetworkMode::Lan).await?;
             out.note(
                 "So that the ticket can be used, this workspace may use this network from now on. \
                  `muster network off` undoes this.",
@@ -363,32 +355,28 @@ impl JoinCommand {
         };
         note_relays(&ticket, mode, out)?;
         if self.look {
-            let command = NodeCommand::PreviewTicket { ticket, mode };
-            let reply = wait_for_reply(session.call_node(command), out).await?;
-            let CommandReply::Preview(preview) = reply else {
-                return Err(unexpected_reply(&reply));
-            };
+            let preview = wait_for_reply(session.node().preview_ticket(ticket, mode), out).await?;
             return print_preview(&preview, out);
         }
         let name = self.me.clone().unwrap_or_default();
         let device = self.device.unwrap_or_else(device_name);
         let workspace = ticket.workspace;
-        let command = NodeCommand::Join { ticket, name, device, mode };
-        let reply = match wait_for_reply(session.call_node(command), out).await {
-            // Only the inviting device knows whether the ticket is for a new member, who needs a name.
-            Err(Failure::Command(CommandError::Ticket(why)))
-                if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
-            {
-                let headline = "This ticket brings in a new member, who needs a name";
-                return Err(Failure::usage(headline, "Add --me NAME"));
+        let progress =
+            match wait_for_reply(session.node().join(ticket, name, device, mode), out).await {
+                // Only the inviting device knows whether the ticket is for a new member, who needs a name.
+                Err(Failure::Command(CommandError::Ticket(why)))
+                    if self.me.is_none() && why == english_refusal(&Refusal::nameless_member()) =>
+                {
+                    let headline = "This ticket brings in a new member, who needs a name";
+                    return Err(Failure::usage(headline, "Add --me NAME"));
+                }
+                progress => progress.map_err(|it| explain_rejoining(session, workspace, it))?,
+            };
+        let words = match progress {
+            JoinProgress::Joined(_) => {
+                return print_joined(session, workspace, self.me.as_deref(), out);
             }
-            reply => reply.map_err(|it| explain_rejoining(session, workspace, it))?,
-        };
-        if let CommandReply::Joined { workspace } = reply {
-            return print_joined(session, workspace, self.me.as_deref(), out);
-        }
-        let CommandReply::AwaitingApproval { workspace, words } = reply else {
-            return Err(unexpected_reply(&reply));
+            JoinProgress::AwaitingApproval { words, .. } => words,
         };
         out.json(json!({ "workspace": workspace, "joined": false, "words": words }))?;
         let headline = format!("An owner must admit you first. Your words are: {words}");
@@ -408,10 +396,8 @@ impl JoinCommand {
         let name = self.me.clone().unwrap_or_default();
         let device = self.device.clone().unwrap_or_else(device_name);
         let workspace = ticket.workspace;
-        let request = NodeCommand::JoinByFile(JoinByFile::Request { ticket, name, device });
-        let reply = session.call_node(request).await;
-        let reply = reply.map_err(|it| explain_rejoining(session, workspace, it))?;
-        let CommandReply::JoinFile(request) = reply else { return Err(unexpected_reply(&reply)) };
+        let written = session.node().write_request_file(ticket, name, device).await;
+        let request = written.map_err(|err| explain_rejoining(session, workspace, err.into()))?;
         let words = ticket::verification_words(request.workspace, &request.device);
         files::write_file(path, &request.bytes.unwrap_or_default(), self.force.into())?;
         let file = path.display();
@@ -488,17 +474,17 @@ fn note_relays(ticket: &Ticket, mode: NetworkMode, out: &mut CliOutput) -> Resul
 }
 
 /// Waits for the reply, and prints a notice if it takes longer than [`NOTICE_DELAY`].
-async fn wait_for_reply(
-    request: impl Future<Output = Result<CommandReply, Failure>>,
+async fn wait_for_reply<T>(
+    request: impl Future<Output = Result<T, CommandError>>,
     out: &mut CliOutput,
-) -> Result<CommandReply, Failure> {
+) -> Result<T, Failure> {
     tokio::pin!(request);
     tokio::select! {
-        reply = &mut request => return reply,
+        reply = &mut request => return Ok(reply?),
         () = tokio::time::sleep(NOTICE_DELAY) => {}
     }
     out.note("No device has responded yet; retrying for up to ten seconds")?;
-    request.await
+    Ok(request.await?)
 }
 
 /// Prints the joined workspace. `given_name` is the name from `--me`.

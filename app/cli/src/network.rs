@@ -9,18 +9,14 @@ use muster_model::{
     workspace::{Member, Workspace},
 };
 use muster_sync::node::{
-    command::{CommandReply, DeviceAddress, NetworkMode, NodeCommand, SyncSummary},
+    command::{DeviceAddress, NetworkMode, SyncSummary},
     state::SyncedWorkspace,
 };
 use muster_view::text::{advice, i18n::tr};
 use serde_json::json;
 
 use super::{
-    UserConsent,
-    failure::Failure,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
-    words,
+    UserConsent, failure::Failure, out::CliOutput, session::CliSession, words,
     workspace::sync_status,
 };
 
@@ -118,12 +114,9 @@ impl SyncCommand {
         to: Vec<DeviceAddress>,
     ) -> Result<SyncSummary, Failure> {
         for address in to {
-            session.call_node(NodeCommand::Dial { workspace, address }).await?;
+            session.node().dial(workspace, address).await?;
         }
-        let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: self.timeout_ms };
-        let reply = session.call_node(command).await?;
-        let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
-        Ok(summary)
+        Ok(session.node().sync_until_idle(workspace, self.timeout_ms).await?)
     }
 }
 
@@ -197,7 +190,7 @@ pub(super) async fn go_online(
             return Err(Failure::decision(headline, remedy));
         }
         let mode = session.mode().unwrap_or(NetworkMode::Lan);
-        session.call_node(NodeCommand::GoOnline { workspace, mode }).await?;
+        session.node().go_online(workspace, mode).await?;
     }
     Ok(())
 }
@@ -260,8 +253,7 @@ pub(super) async fn show_address(
     workspace: WorkspaceId,
     out: &mut CliOutput,
 ) -> Result<DeviceAddress, Failure> {
-    let reply = session.call_node(NodeCommand::Address { workspace }).await?;
-    let CommandReply::Address(address) = reply else { return Err(unexpected_reply(&reply)) };
+    let address = session.node().address(workspace).await?;
     out.line(&address)?;
     let (sockets, relay) = (&address.sockets, &address.relay);
     out.json(json!({ "address": address.to_string(), "sockets": sockets, "relay": relay }))?;

@@ -7,7 +7,7 @@ use muster_sync::{
     bundle::{BundleCover, LockKind, Passphrase},
     identity::RecoverySecret,
     node::{
-        command::{CommandError, CommandReply, NodeCommand, RestoreRequest, RestoreSource},
+        command::{CommandError, RestoreRequest, RestoreSource},
         state::SyncedWorkspace,
     },
     replica::RestoreError,
@@ -16,11 +16,7 @@ use muster_view::text::{advice, i18n::tr, labels, restore::RestoreSummary};
 use serde_json::json;
 
 use super::{
-    bundle::read_bundle,
-    failure::Failure,
-    files,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
+    bundle::read_bundle, failure::Failure, files, out::CliOutput, session::CliSession,
     workspace::device_name,
 };
 
@@ -98,14 +94,11 @@ impl RestoreCommand {
         self.ask_for_secrets(&mut source, out)?;
         let device = self.device.unwrap_or_else(device_name);
         let request = RestoreRequest { source, code, owner: self.me, device };
-        let reply = match session.call_node(NodeCommand::Restore(request)).await {
-            Err(Failure::Command(err @ CommandError::Restore(RestoreError::WhichOwner(_)))) => {
+        let workspace = match session.node().restore(request).await {
+            Err(err @ CommandError::Restore(RestoreError::WhichOwner(_))) => {
                 return Err(Failure::decision(advice::on_command(&err).headline, "Add --me NAME"));
             }
-            reply => reply?,
-        };
-        let CommandReply::Joined { workspace } = reply else {
-            return Err(unexpected_reply(&reply));
+            restored => restored?,
         };
         let restored = session.node_state().workspaces.get(&workspace).cloned();
         print_restored(&*restored.ok_or(CommandError::NoWorkspace)?, out)

@@ -13,10 +13,7 @@ use muster_model::{
     control::op::{Role, Secrecy},
     workspace::ReviewState,
 };
-use muster_sync::node::{
-    clock,
-    command::{CommandReply, NodeCommand},
-};
+use muster_sync::node::clock;
 use muster_view::text::i18n::tr;
 use qrcode::{QrCode, render::unicode::Dense1x2};
 use serde_json::json;
@@ -27,7 +24,7 @@ use super::{
     network::{go_online, parse_timeout},
     out::CliOutput,
     serve::{end_signal, switched_off, wait_for_timeout},
-    session::{CliSession, ReviewContext, unexpected_reply},
+    session::{CliSession, ReviewContext},
     words,
 };
 
@@ -69,10 +66,7 @@ impl RoomCommand {
             let remedy = "Connect this computer to the network of the phones, or give its address with --address";
             Failure::failed("This computer has no address that phones could reach", remedy)
         })?;
-        let reply = session.call_node(NodeCommand::AnswerOpener { workspace }).await?;
-        let CommandReply::AnswerOpener { opener, .. } = reply else {
-            return Err(unexpected_reply(&reply));
-        };
+        let opener = session.node().answer_opener(workspace).await?;
         let request =
             PageRequest::for_room(context.workspace(), &context.review, &context.framework);
         let server = RoomServer::for_review(&request, opener, address)?;

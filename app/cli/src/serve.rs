@@ -4,7 +4,7 @@ use std::{path::Path, sync::Arc, time::Duration};
 
 use muster_model::ids::WorkspaceId;
 use muster_sync::node::{
-    command::{CommandError, NetworkMode, NodeCommand},
+    command::{CommandError, NetworkMode},
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::signals;
@@ -61,7 +61,7 @@ impl ServeCommand {
         let served = served_workspaces(session)?;
         if let [workspace] = served.as_slice() {
             for address in to {
-                session.call_node(NodeCommand::Dial { workspace: *workspace, address }).await?;
+                session.node().dial(*workspace, address).await?;
             }
         } else if !to.is_empty() {
             let headline = "An address belongs to one workspace, and there are several";
@@ -150,7 +150,7 @@ async fn wait_for_network(
     workspace: WorkspaceId,
 ) -> Result<Arc<SyncedWorkspace>, Failure> {
     // The address itself isn't needed. Any reply proves that the network has started, or has failed to.
-    drop(session.call_node(NodeCommand::Address { workspace }).await?);
+    drop(session.node().address(workspace).await?);
     let node_state = session.node_state();
     let synced = node_state.workspaces.get(&workspace).ok_or(CommandError::NoWorkspace)?;
     match (&synced.sync.address, &synced.sync.network_problem) {

@@ -24,17 +24,14 @@ use muster_model::{
 use muster_sync::node::command::Committed;
 use muster_sync::node::{
     self, NodeHandle, clock,
-    command::{CommandReply, NetworkMode, NodeCommand},
+    command::NetworkMode,
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::{keychain, local_time};
 use muster_view::text::{advice::Advice, caution::describe_caution};
 use muster_view::{
     review::early_access,
-    text::{
-        i18n::tr,
-        labels::{self, join_names},
-    },
+    text::labels::{self, join_names},
 };
 use tokio::sync::broadcast::error::RecvError;
 
@@ -447,8 +444,7 @@ impl CliSession {
         moment: Timestamp,
     ) -> Result<ReviewContext, Failure> {
         let workspace = current.workspace().id;
-        let reply = self.call_node(NodeCommand::WorkspaceAt { workspace, moment }).await?;
-        let CommandReply::PastWorkspace(past) = reply else { return Err(unexpected_reply(&reply)) };
+        let past = self.node.workspace_at(workspace, moment).await?;
         let review = past.reviews.get(&current.review.id).cloned().ok_or_else(|| {
             let (title, minute) = (&current.review.title, local_time::format_minute(moment));
             let headline = format!("{title} was not open at {minute}");
@@ -466,13 +462,9 @@ impl CliSession {
         self.workspace_name.as_deref()
     }
 
-    /// Returns the node, for code that the window uses too.
+    /// Returns the node, for everything except writing a plan.
     pub(super) fn node(&self) -> &NodeHandle {
         &self.node
-    }
-
-    pub(super) async fn call_node(&self, command: NodeCommand) -> Result<CommandReply, Failure> {
-        Ok(self.node.call(command).await?)
     }
 
     /// Carries out an intent. Returns once its edits are on disk. Without `consent`, a caution changes nothing and asks
@@ -619,8 +611,8 @@ async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result
     let mut opened = 0_usize;
     for workspace in locked {
         let passphrase = passphrase.clone();
-        match node.call(NodeCommand::Unlock { workspace, passphrase }).await {
-            Ok(_done) => opened = opened.saturating_add(1),
+        match node.unlock(workspace, passphrase).await {
+            Ok(()) => opened = opened.saturating_add(1),
             Err(err) => last_error = Some(err),
         }
     }
@@ -628,10 +620,4 @@ async fn unlock_workspaces(node: &NodeHandle, globals: &GlobalOptions) -> Result
         Some(err) if opened == 0 => Err(err.into()),
         Some(_) | None => Ok(()),
     }
-}
-
-/// Creates the error for a reply of a type that the command doesn't expect.
-pub(super) fn unexpected_reply(reply: &CommandReply) -> Failure {
-    tracing::error!(?reply, "unexpected reply");
-    Failure::failed("The node returned an unexpected reply", tr!("advice-report-this"))
 }

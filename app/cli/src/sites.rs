@@ -9,26 +9,14 @@ use muster_model::{
     names::is_same_name,
     site_card::{CardBuildError, SiteCard, latest_finished},
 };
-use muster_sync::{
-    answer_opener::AnswerOpener,
-    node::{
-        clock,
-        command::{CommandReply, NodeCommand},
-    },
-};
+use muster_sync::{answer_opener::AnswerOpener, node::clock};
 use muster_view::{
     library::site_cards::{self, EXTENSION, ImportedCards, ReceivedCard},
     review::sites::{EditionOverview, summarize_sites},
 };
 use serde_json::{Value, json};
 
-use super::{
-    failure::Failure,
-    files, find,
-    out::CliOutput,
-    session::{CliSession, unexpected_reply},
-    words,
-};
+use super::{failure::Failure, files, find, out::CliOutput, session::CliSession, words};
 
 /// Remedy for cards of one site that different devices signed.
 const RIVALS_REMEDY: &str = "Ask the site for its words, and delete the other card: `muster sites remove SITE --words \"WORDS\"`";
@@ -124,9 +112,7 @@ impl ExportCard {
                 Failure::usage("The name of the site is empty or too long", "Use --site NAME")
             }
         })?;
-        let command = NodeCommand::Sign { workspace: workspace.id, bytes: card.to_bytes() };
-        let reply = session.call_node(command).await?;
-        let CommandReply::Signed(statement) = reply else { return Err(unexpected_reply(&reply)) };
+        let statement = session.node().sign(workspace.id, card.to_bytes()).await?;
         let file = site_cards::seal_card(&card, &statement, &self.code).map_err(|_err| {
             let remedy = "Headquarters gets it with `muster sites code`; it begins with “age1”";
             Failure::usage("This is not the code of a device", remedy)
@@ -147,10 +133,7 @@ impl ExportCard {
 /// Returns the keys that open the cards sent to this device, and the folder of the workspace in which cards are kept.
 async fn card_opener_and_folder(session: &CliSession) -> Result<(AnswerOpener, PathBuf), Failure> {
     let workspace = session.synced_workspace()?.workspace.id;
-    let reply = session.call_node(NodeCommand::AnswerOpener { workspace }).await?;
-    let CommandReply::AnswerOpener { opener, .. } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let opener = session.node().answer_opener(workspace).await?;
     Ok((opener, session.folder_of(workspace)))
 }
 

@@ -11,7 +11,7 @@ use muster_sync::{
     bundle::Passphrase,
     identity::RecoverySecret,
     node::{
-        command::{CommandError, CommandReply, NodeCommand},
+        command::{CommandError, NewRecoveryCode},
         state::SyncedWorkspace,
     },
 };
@@ -25,7 +25,7 @@ use super::{
     files::{self, Overwrite},
     find,
     out::CliOutput,
-    session::{CliSession, unexpected_reply},
+    session::CliSession,
     words,
 };
 
@@ -114,17 +114,17 @@ impl WorkspaceCommand {
         match self {
             Self::Create { name, me, device, recovery_out } => {
                 let device = device.unwrap_or_else(device_name);
-                let command = NodeCommand::CreateWorkspace { name: name.clone(), me, device };
+                let request = session.node().create_workspace(name.clone(), me, device);
                 let (workspace, code) =
-                    request_code(session, command, recovery_out.as_deref()).await?;
+                    request_code(session, request, recovery_out.as_deref()).await?;
                 out.line(format!("Created workspace “{name}” ({workspace})"))?;
                 code.print(json!({ "workspace": workspace, "name": name }), out)
             }
             Self::NewRecoveryCode { name, recovery_out } => {
                 let synced = session.find_workspace(name.as_deref())?;
-                let command = NodeCommand::ReplaceRecoveryCode { workspace: synced.workspace.id };
+                let request = session.node().replace_recovery_code(synced.workspace.id);
                 let (workspace, code) =
-                    request_code(session, command, recovery_out.as_deref()).await?;
+                    request_code(session, request, recovery_out.as_deref()).await?;
                 let name = &synced.workspace.name;
                 out.line(format!("“{name}” has a new recovery code; the old one stops working"))?;
                 code.print(json!({ "workspace": workspace, "name": name }), out)
@@ -157,20 +157,17 @@ pub(super) struct NewCode<'a> {
     pub(super) file: Option<&'a Path>,
 }
 
-/// Runs a command that makes a recovery code, and writes the code to `file`, if one is given.
+/// Runs a request that makes a recovery code, and writes the code to `file`, if one is given.
 async fn request_code<'a>(
     session: &CliSession,
-    command: NodeCommand,
+    request: impl Future<Output = Result<NewRecoveryCode, CommandError>>,
     file: Option<&'a Path>,
 ) -> Result<(WorkspaceId, NewCode<'a>), Failure> {
     if let Some(path) = file {
         // A code that can't be written would be lost.
         files::check_can_write(path, Overwrite::Never)?;
     }
-    let reply = session.call_node(command).await?;
-    let CommandReply::Created { workspace, recovery } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
+    let NewRecoveryCode { workspace, text: recovery } = request.await?;
     if let Some(path) = file {
         let name =
             session.node_state().workspaces.get(&workspace).map(|it| it.workspace.name.clone());
@@ -214,7 +211,7 @@ async fn protect_key(
     let is_protected = passphrase.is_some();
     let synced = session.find_workspace(name)?;
     let workspace = synced.workspace.id;
-    session.call_node(NodeCommand::Protect { workspace, passphrase }).await?;
+    session.node().protect(workspace, passphrase).await?;
     let name = &synced.workspace.name;
     if is_protected {
         out.line(format!(
@@ -239,7 +236,7 @@ async fn store_in_keychain(
         let remedy = "Log in to a desktop that has one, or choose a passphrase: --passphrase -";
         Failure::failed(format!("The key file stays as it is: {err}"), remedy)
     })?;
-    session.call_node(NodeCommand::Protect { workspace, passphrase: Some(passphrase) }).await?;
+    session.node().protect(workspace, Some(passphrase)).await?;
     out.line(format!(
         "The key file of “{}” opens with a passphrase stored in this computer's keychain",
         synced.workspace.name
@@ -379,7 +376,7 @@ async fn remove_workspace(
     if let Some(progress) = destruction_progress {
         out.line(format!("{progress}, and this device can no longer pass it on."))?;
     }
-    session.call_node(NodeCommand::RemoveWorkspace { workspace }).await?;
+    session.node().remove_workspace(workspace).await?;
     out.line(format!("“{}” is gone from this device", synced.workspace.name))?;
     out.json(json!({ "removed": workspace }))
 }

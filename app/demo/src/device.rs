@@ -14,7 +14,7 @@ use muster_model::{
 };
 use muster_sync::node::{
     self, NodeHandle,
-    command::{CommandReply, DeviceAddress, NetworkMode, NodeCommand, NodeOptions, SyncSummary},
+    command::{CommandError, DeviceAddress, NetworkMode, NodeOptions, SyncSummary},
     state::SyncedWorkspace,
 };
 use muster_view::text::advice::english_refusal;
@@ -65,10 +65,12 @@ impl DemoDevice {
         self.node.stop().await;
     }
 
-    /// Sends a command to the node.
-    pub(super) async fn call(&self, command: NodeCommand) -> Result<CommandReply, DemoError> {
-        self.node
-            .call(command)
+    /// Runs a command on the node. An error names the person who uses the device.
+    pub(super) async fn run<T>(
+        &self,
+        command: impl AsyncFnOnce(&NodeHandle) -> Result<T, CommandError>,
+    ) -> Result<T, DemoError> {
+        command(&self.node)
             .await
             .map_err(|err| DemoError::Command(self.person.name.to_owned(), err))
     }
@@ -79,25 +81,18 @@ impl DemoDevice {
         workspace: WorkspaceId,
         edit: Edit,
     ) -> Result<Vec<EnvelopeId>, DemoError> {
-        let reply = self
-            .call(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-            .await?;
-        let CommandReply::Saved { envelopes } = reply else { return Err(unexpected_reply(&reply)) };
-        Ok(envelopes)
+        let plan = EditPlan::unchecked(vec![edit]);
+        Ok(self.run(async |node| node.commit(workspace, plan).await).await?.envelopes)
     }
 
     /// Returns the address at which other devices reach this one.
     pub(super) async fn address(&self, workspace: WorkspaceId) -> Result<DeviceAddress, DemoError> {
-        let reply = self.call(NodeCommand::Address { workspace }).await?;
-        let CommandReply::Address(address) = reply else { return Err(unexpected_reply(&reply)) };
-        Ok(address)
+        self.run(async |node| node.address(workspace).await).await
     }
 
     /// Exchanges changes with all connected devices until all have the same changes.
     pub(super) async fn sync(&self, workspace: WorkspaceId) -> Result<SyncSummary, DemoError> {
-        let reply = self.call(NodeCommand::SyncUntilIdle { workspace, timeout_ms: 20_000 }).await?;
-        let CommandReply::Synced(summary) = reply else { return Err(unexpected_reply(&reply)) };
-        Ok(summary)
+        self.run(async |node| node.sync_until_idle(workspace, 20_000).await).await
     }
 
     /// Returns this device's snapshot of the workspace.
@@ -117,11 +112,6 @@ impl DemoDevice {
             .cloned()
             .ok_or_else(|| DemoError::Missing(format!("the review on {}", self.person.device)))
     }
-}
-
-/// Creates the error for a reply of an unexpected type.
-pub(super) fn unexpected_reply(reply: &CommandReply) -> DemoError {
-    DemoError::UnexpectedReply(format!("{reply:?}").chars().take(80).collect())
 }
 
 /// Returns the error for a folder that can't be used.

@@ -12,7 +12,7 @@ use muster_model::{
     framework::Framework,
     ids::{NodeId, WorkspaceId},
 };
-use muster_sync::node::{clock, command::NodeCommand};
+use muster_sync::node::clock;
 
 use super::{
     DemoError,
@@ -91,7 +91,7 @@ async fn exchange_all(
     workspace: WorkspaceId,
 ) -> Result<(), DemoError> {
     let address = facilitator.address(workspace).await?;
-    other.call(NodeCommand::Dial { workspace, address }).await?;
+    other.run(async |node| node.dial(workspace, address).await).await?;
     let summary = other.sync(workspace).await?;
     if summary.idle {
         return Ok(());

@@ -10,7 +10,7 @@ mod play;
 use std::path::{Path, PathBuf};
 
 use muster_model::ids::WorkspaceId;
-use muster_sync::node::command::{CommandError, NetworkMode, NodeCommand};
+use muster_sync::node::command::{CommandError, NetworkMode};
 
 use self::device::{DemoDevice, DemoNetwork};
 pub use self::play::{DemoResult, DeviceExchange, DeviceResult};
@@ -26,8 +26,6 @@ pub enum DemoError {
     /// The device of the named person failed to run a command.
     #[error("{}: {}", .0, muster_view::text::advice::english_error(.1))]
     Command(String, #[source] CommandError),
-    /// A device sent another kind of reply than expected.
-    UnexpectedReply(String),
     /// Data that the example needs is missing.
     Missing(String),
     /// The devices of the two named people did not exchange everything in time.
@@ -48,9 +46,6 @@ impl DemoError {
             Self::Command(who, err) => {
                 let Advice { headline, remedy } = advice::on_command(err);
                 Advice::new(tr!("advice-demo-failed", who = who, why = headline), remedy)
-            }
-            Self::UnexpectedReply(what) => {
-                Advice::new(tr!("advice-demo-unexpected", what = what), tr!("advice-report-this"))
             }
             Self::Missing(what) => {
                 Advice::new(tr!("advice-demo-missing", what = what), tr!("advice-report-this"))
@@ -112,7 +107,7 @@ pub async fn create_example_workspace(
     let device = DemoDevice::start(temporary.path(), founder, DemoNetwork::Off).await?;
     // The other members aren't reachable any more.
     let (workspace, mode) = (result.workspace, NetworkMode::Off);
-    device.call(NodeCommand::SetMode { workspace, mode }).await?;
+    device.run(async |node| node.set_mode(workspace, mode).await).await?;
     device.stop().await;
     device::move_workspaces(&temporary.path().join(founder.folder), data_dir)?;
     Ok(result.workspace)

@@ -15,7 +15,7 @@ use muster_model::{
 use muster_sync::{
     node::{
         clock,
-        command::{CommandReply, NetworkMode, NodeCommand, TicketOptions},
+        command::{JoinProgress, NetworkMode, TicketOptions},
     },
     ticket::Ticket,
 };
@@ -27,7 +27,7 @@ use super::{
         ASSESSMENT, DemoAnswer, DemoBasis, DemoPerson, DemoStatement, FRAMEWORK, PEOPLE, REVIEW,
         SCOPE,
     },
-    device::{DemoDevice, DemoNetwork, unexpected_reply},
+    device::{DemoDevice, DemoNetwork},
     earlier_reviews::{self, EarlierReview},
 };
 
@@ -140,16 +140,10 @@ async fn set_up_workspace(
 ) -> Result<WorkspaceId, DemoError> {
     let [founder, others @ ..] = &PEOPLE;
     let facilitator = DemoDevice::start(dir, founder, DemoNetwork::Loopback).await?;
-    let command = NodeCommand::CreateWorkspace {
-        name: name.to_owned(),
-        me: founder.name.to_owned(),
-        device: founder.device.to_owned(),
-    };
-    let reply = facilitator.call(command).await?;
-    let CommandReply::Created { workspace, .. } = reply else {
-        return Err(unexpected_reply(&reply));
-    };
-    facilitator.call(NodeCommand::SetMode { workspace, mode: NetworkMode::Loopback }).await?;
+    let [title, me, device] = [name, founder.name, founder.device].map(str::to_owned);
+    let created = facilitator.run(async |node| node.create_workspace(title, me, device).await);
+    let workspace = created.await?.workspace;
+    facilitator.run(async |node| node.set_mode(workspace, NetworkMode::Loopback).await).await?;
     let framework = default_framework()?;
     let pack = framework.canonical_bytes();
     let edit =
@@ -176,7 +170,7 @@ async fn set_up_workspace(
     report_step(&format!("{} opens “{REVIEW}”: blind, until she reveals it", founder.name));
     let address = facilitator.address(workspace).await?;
     for device in &joined {
-        device.call(NodeCommand::Dial { workspace, address: address.clone() }).await?;
+        device.run(async |node| node.dial(workspace, address.clone()).await).await?;
         device.sync(workspace).await?;
         device.review(workspace)?;
     }
@@ -206,23 +200,17 @@ async fn invite_member(
         valid_ms: DAY_MS,
         note: person.name.to_owned(),
     };
-    let reply = facilitator.call(NodeCommand::MakeTicket { workspace, ticket }).await?;
-    let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
-    Ok(ticket)
+    facilitator.run(async |node| node.make_ticket(workspace, ticket).await).await
 }
 
 async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoError> {
-    let command = NodeCommand::Join {
-        ticket,
-        name: device.person.name.to_owned(),
-        device: device.person.device.to_owned(),
-        mode: NetworkMode::Loopback,
-    };
-    let reply = device.call(command).await?;
-    if matches!(reply, CommandReply::Joined { .. }) {
-        Ok(())
-    } else {
-        Err(unexpected_reply(&reply))
+    let (person, mode) = (device.person, NetworkMode::Loopback);
+    let (name, device_name) = (person.name.to_owned(), person.device.to_owned());
+    match device.run(async |node| node.join(ticket, name, device_name, mode).await).await? {
+        JoinProgress::Joined(_) => Ok(()),
+        JoinProgress::AwaitingApproval { .. } => {
+            Err(DemoError::Missing(format!("the admission of {}", person.name)))
+        }
     }
 }
 
@@ -357,7 +345,7 @@ async fn exchange_pair(
     let dialling = DemoDevice::start(dir, from, DemoNetwork::Loopback).await?;
     let started = clock::now();
     let address = listening.address(workspace).await?;
-    dialling.call(NodeCommand::Dial { workspace, address }).await?;
+    dialling.run(async |node| node.dial(workspace, address).await).await?;
     let summary = dialling.sync(workspace).await?;
     let duration_ms = clock::now().0.saturating_sub(started.0);
     dialling.stop().await;

@@ -15,10 +15,7 @@ use muster_model::{
     ids::{AssessmentId, FileId},
     workspace::{Review, Workspace},
 };
-use muster_sync::node::{
-    NodeHandle,
-    command::{CommandError, CommandReply, NodeCommand},
-};
+use muster_sync::node::{NodeHandle, command::CommandError};
 use muster_view::text::{
     advice::{self, Advice},
     i18n::{self, tr},
@@ -171,10 +168,10 @@ impl FinalExport<'_> {
 
     /// Returns the content of an attached file; `None` if it can't be read on this device.
     async fn read_evidence(&self, file: FileId) -> Option<Vec<u8>> {
-        match self.node.call(NodeCommand::OpenFile { workspace: self.workspace.id, file }).await {
-            Ok(CommandReply::File { bytes, .. }) => Some(bytes),
-            other => {
-                tracing::debug!(?other, "evidence that is not here");
+        match self.node.open_file(self.workspace.id, file).await {
+            Ok(opened) => Some(opened.bytes),
+            Err(err) => {
+                tracing::debug!(%err, "evidence that is not here");
                 None
             }
         }
@@ -229,10 +226,7 @@ pub async fn sign_report(
 ) -> Result<Vec<u8>, FinalExportError> {
     let to_sign = crate::signed_json::bytes_to_sign(bytes, workspace.device)
         .ok_or(FinalExportError::NotSigned)?;
-    let command = NodeCommand::Sign { workspace: workspace.id, bytes: to_sign };
-    let CommandReply::Signed(statement) = node.call(command).await? else {
-        return Err(FinalExportError::NotSigned);
-    };
+    let statement = node.sign(workspace.id, to_sign).await?;
     let signed =
         crate::signed_json::with_signature(bytes, &statement).ok_or(FinalExportError::NotSigned)?;
     crate::signed_json::check_report(&signed).map_err(|_invalid| FinalExportError::NotSigned)?;

@@ -9,7 +9,7 @@ use keyring::{Entry, Error};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     bundle::Passphrase,
-    node::{NodeHandle, command::NodeCommand, randomness},
+    node::{NodeHandle, randomness},
 };
 use zeroize::Zeroizing;
 
@@ -89,9 +89,7 @@ pub async fn open_locked(node: &NodeHandle) -> Vec<WorkspaceId> {
             None
         });
         let opened = match stored {
-            Some(passphrase) => {
-                node.call(NodeCommand::Unlock { workspace, passphrase }).await.is_ok()
-            }
+            Some(passphrase) => node.unlock(workspace, passphrase).await.is_ok(),
             None => false,
         };
         if !opened {

@@ -45,7 +45,7 @@ use crate::{
     bridge::NodeBridge,
     command::{Effect, Effects},
     fonts,
-    pages::{PageContext, PageDrafts, dropped_files, files::BackgroundTask},
+    pages::{self, PageContext, PageDrafts, dropped_files, files::BackgroundTask},
     state::{WindowState, settings::WindowSettings, toasts::ToastKind},
     theme::{self, ThemeSettings},
     widgets::{dialog, focus, palette::PaletteInput},
@@ -73,6 +73,7 @@ pub struct App {
     holds_keys: bool,
     /// Whether a frame was drawn since the last input.
     is_drawn: bool,
+    pending: replies::PendingRequests,
     saved_drafts: unsaved::SavedDrafts,
     close_guard: CloseGuard,
     workspace_switch: workspace_switch::WorkspaceSwitch,
@@ -114,7 +115,7 @@ impl App {
     /// Creates the window as [`new`](Self::new) does, with the language settings of the system.
     pub fn with_system_locale(
         system_locale: SystemLocale,
-        bridge: Box<dyn NodeBridge>,
+        mut bridge: Box<dyn NodeBridge>,
         settings_file: Option<PathBuf>,
     ) -> Self {
         let (settings, problem) = match &settings_file {
@@ -128,7 +129,7 @@ impl App {
                 state.toasts.show(ToastKind::Warning, tr!("shell-default-looks"), &remedy, 0.0);
             });
         }
-        let node_state = bridge.node_state();
+        let node_state = bridge.poll();
         state.leave_missing_page(&node_state);
         state.open_single_workspace(&node_state);
         Self {
@@ -143,6 +144,7 @@ impl App {
             input: InputQueue::default(),
             holds_keys: false,
             is_drawn: false,
+            pending: replies::PendingRequests::default(),
             saved_drafts: unsaved::SavedDrafts::new(),
             close_guard: CloseGuard::default(),
             workspace_switch: workspace_switch::WorkspaceSwitch::default(),
@@ -221,7 +223,7 @@ impl App {
             self.holds_keys = will_change_view && !self.holds_keys;
         }
         // An answer saved now would lose the file that is being attached to it.
-        let attaching = self.state.requests.attaching > 0 && self.state.read_only.is_none();
+        let attaching = self.state.attaching > 0 && self.state.read_only.is_none();
         let reader = if self.holds_keys || attaching {
             KeyReader::Pending
         } else if ctx.text_edit_focused() {
@@ -240,11 +242,8 @@ impl App {
     fn update(&mut self, ctx: &egui::Context) {
         let now = ctx.input(|it| it.time);
         self.follow_workspace();
-        // The node publishes a change before it replies. Replies are taken first, so that the state contains their
-        // changes: undo needs that.
-        let replies = self.bridge.poll();
         let was_loading = self.node_state.loading_count > 0;
-        let translated = self.translator.translate(self.bridge.node_state(), self.state.locale());
+        let translated = self.translator.translate(self.bridge.poll(), self.state.locale());
         let previous = std::mem::replace(&mut self.node_state, translated);
         if !Arc::ptr_eq(&previous, &self.node_state) {
             for (workspace, sentence) in news::news_since(&previous, &self.node_state) {
@@ -252,20 +251,14 @@ impl App {
                 self.state.toasts.show_in(workspace, ToastKind::Done, &text, now);
             }
         }
-        for (purpose, result) in replies {
-            self.route_reply(ctx, purpose, result);
-            self.follow_workspace();
-        }
+        self.handle_replies(ctx, now);
+        pages::finish_tasks(&mut self.page_context());
         for event in self.bridge.events() {
             self.handle_event(event, now);
         }
         self.report_failed_launches(now);
         if self.state.read_only.is_none() && !self.bridge.is_alive() {
             self.handle_node_failure(now);
-        }
-        if self.state.requests.example.is_waiting() || self.state.requests.final_export.is_waiting()
-        {
-            self.state.requests.progress = self.bridge.progress();
         }
         if was_loading && self.node_state.loading_count == 0 && self.state.screen == Screen::Home {
             self.state.open_single_workspace(&self.node_state);
@@ -286,6 +279,12 @@ impl App {
         self.request_draft();
         self.close_guard.check_request(ctx);
         self.apply_theme(ctx);
+    }
+
+    /// Returns the context for work of the pages outside a frame.
+    fn page_context(&mut self) -> PageContext<'_> {
+        let Self { node_state, state, drafts, effects, bridge, .. } = self;
+        PageContext { node_state, state, drafts, effects, now: bridge.now() }
     }
 
     /// Shows a message about each file that another program couldn't open.
@@ -339,7 +338,7 @@ impl App {
         while !self.input.is_empty() {
             self.run_unseen_frame(ctx);
         }
-        i18n::with_locale(self.state.locale(), || self.save_before_closing());
+        i18n::with_locale(self.state.locale(), || self.save_before_closing(ctx));
         self.save_settings();
         self.bridge.stop();
     }
@@ -353,7 +352,7 @@ impl App {
             self.ui(ui);
         });
         unseen.textures_delta.clear();
-        if self.state.requests.attaching > 0 {
+        if self.state.attaching > 0 {
             thread::sleep(unsaved::POLL_INTERVAL);
         }
     }

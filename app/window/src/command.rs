@@ -13,20 +13,20 @@ use muster_model::{
     ids::{NodeId, ReviewId, WorkspaceId},
 };
 use muster_sync::node::{
-    command::{NetworkMode, NodeCommand, Relay},
+    command::{AttachedFile, Committed, NetworkMode, Relay},
     state::NodeState,
 };
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use crate::{
-    bridge::FinalExportRequest,
+    bridge::AnyCall,
     state::{
         WindowState,
-        requests::RequestPurpose,
         settings::{MAX_TEXT_PERCENT, MIN_TEXT_PERCENT, SettingChange},
         toasts::ToastKind,
         undo::UndoDirection,
     },
+    task::{Responder, Task},
     theme::{
         Appearance, Contrast,
         icon::{self, Icon},
@@ -43,9 +43,16 @@ pub enum Effect {
     Edit(Edit),
     /// Writes a plan to the workspace shown.
     Commit(EditPlan),
-    /// Sends any other command to the node. [`RequestResults`](crate::state::requests::RequestResults) gets the
-    /// reply.
-    CallNode(NodeCommand, RequestPurpose),
+    /// Writes a plan to the workspace shown, and hands the result to the page.
+    CommitAndRespond(EditPlan, Responder<Committed>),
+    /// Writes a plan to a workspace that needn't be the one shown. The user can't undo it.
+    CommitIn(WorkspaceId, EditPlan),
+    /// Attaches a file to an answer.
+    Attach(WorkspaceId, AttachedFile),
+    /// Sends a request to the node. The page keeps its task.
+    Call(Box<dyn AnyCall>),
+    /// Shows a message if the task fails.
+    ReportFailure(Task<()>),
     /// Runs a command of the window.
     Run(WindowCommand),
     /// Goes to a page unconditionally. In contrast, [`WindowCommand::Go`] first checks whether the page is disabled.
@@ -90,12 +97,22 @@ pub enum Effect {
     },
     /// Changes a setting of this device.
     ChangeSetting(SettingChange),
-    /// Opens the example workspace, and creates it if there is none.
-    OpenExample,
-    /// Exports an assessment before it is destroyed.
-    ExportAssessment(FinalExportRequest),
-    /// Removes the result of a request from [`RequestResults`](crate::state::requests::RequestResults).
-    ClearResult(RequestPurpose),
+}
+
+impl Effect {
+    /// Returns whether the effect is still performed when the window closes, because it may store something.
+    pub fn is_saved_before_closing(&self) -> bool {
+        matches!(
+            self,
+            Self::Edit(_)
+                | Self::Commit(_)
+                | Self::CommitAndRespond(..)
+                | Self::CommitIn(..)
+                | Self::Attach(..)
+                | Self::Call(_)
+                | Self::ChangeSetting(_)
+        )
+    }
 }
 
 /// Effects of one frame, in order.

@@ -7,6 +7,7 @@ pub mod fonts;
 pub mod opened_files;
 pub mod pages;
 pub mod state;
+pub mod task;
 pub mod theme;
 pub mod widgets;
 

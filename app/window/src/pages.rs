@@ -4,6 +4,7 @@
 //! Conventions of all pages:
 //! - A *draft* (`…Draft`) is the state that a page keeps between frames: unsaved input, choices and caches.
 //! - A page changes nothing else directly. It queues an [`Effect`], which the window performs after the frame.
+//! - A page that needs a reply of the node keeps the [`Task`] from [`PageContext::call`] in its draft.
 //! - `why_not` is the reason why a control is disabled; `None` enables the control.
 
 pub mod agree;
@@ -61,7 +62,7 @@ use muster_model::{
     rights::Permission,
 };
 use muster_sync::node::{
-    command::CommandError,
+    command::{CommandError, Committed, NewRecoveryCode, SyncSummary, VerifyReport},
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::local_time;
@@ -69,8 +70,10 @@ use muster_view::text::{advice::Advice, guide::Guide, screen::Screen};
 use muster_view::text::{i18n::tr, refusal};
 
 use crate::{
+    bridge::{Call, Request},
     command::{Effect, Effects},
-    state::{WindowState, requests::window_advice, toasts::ToastKind},
+    state::{WindowState, toasts::ToastKind},
+    task::{Task, window_advice},
     widgets::dialog,
 };
 
@@ -123,7 +126,12 @@ impl<'a> PageContext<'a> {
 
     /// Shows `err` as a message.
     pub fn show_error(&mut self, err: &CommandError) {
-        let Advice { headline, remedy } = window_advice(err);
+        self.show_failure(window_advice(err));
+    }
+
+    /// Shows a failed request as a message.
+    pub fn show_failure(&mut self, failure: Advice) {
+        let Advice { headline, remedy } = failure;
         self.push_effect(Effect::ShowMessage(ToastKind::Error, headline, remedy));
     }
 
@@ -164,6 +172,29 @@ impl<'a> PageContext<'a> {
         }
     }
 
+    /// Writes a plan whose cautions the page has shown, for a page that waits until it is on disk. The page shows a
+    /// failure; if it has dropped the task, a message does.
+    #[must_use]
+    pub fn commit_task(&mut self, plan: EditPlan) -> Task<Committed> {
+        let (task, responder) = Task::start();
+        self.push_effect(Effect::CommitAndRespond(plan, responder));
+        task
+    }
+
+    /// Sends a request to the node after this frame.
+    #[must_use]
+    pub fn call<R: Request>(&mut self, request: R) -> Task<R::Reply> {
+        let (call, task) = Call::start(request);
+        self.push_effect(Effect::Call(call));
+        task
+    }
+
+    /// Sends a request to the node after this frame. Only a failure is shown, as a message.
+    pub fn send(&mut self, request: impl Request<Reply = ()>) {
+        let task = self.call(request);
+        self.push_effect(Effect::ReportFailure(task));
+    }
+
     /// Queues a change to the current workspace.
     pub fn edit(&mut self, edit: Edit) {
         self.effects.push(Effect::Edit(edit));
@@ -179,6 +210,8 @@ pub struct PageDrafts {
     pub guide: Option<Guide>,
     /// The dialog that restores a backup, while it is open.
     pub restore: Option<welcome::RestoreDraft>,
+    /// A new recovery code. It is shown until the user has written it down.
+    pub recovery_code: Task<NewRecoveryCode>,
     /// The dialog that saves the recovery code, while it is open.
     pub recovery_file: Option<files::BackgroundTask<std::path::PathBuf>>,
     /// On Home.
@@ -221,6 +254,10 @@ pub struct PageDrafts {
     pub packs: frameworks::packs::FrameworkPacks,
     /// On People & sync.
     pub people: people::PeopleDraft,
+    /// The exchange that Sync now began.
+    pub exchange: Task<SyncSummary>,
+    /// The check that Verify began.
+    pub verification: Task<VerifyReport>,
     /// The dialog for exporting or importing a bundle.
     pub bundles: bundles::BundleDraft,
     /// The dialog for the user's own relay.
@@ -256,6 +293,7 @@ impl PageDrafts {
         // These belong to the device.
         swap(&mut self.welcome, &mut other.welcome);
         swap(&mut self.restore, &mut other.restore);
+        swap(&mut self.recovery_code, &mut other.recovery_code);
         swap(&mut self.recovery_file, &mut other.recovery_file);
         swap(&mut self.home, &mut other.home);
         swap(&mut self.join, &mut other.join);
@@ -274,6 +312,19 @@ impl PageDrafts {
     }
 }
 
+/// Acts on the replies that count on whichever page the user is by now. Called before every frame.
+pub fn finish_tasks(cx: &mut PageContext<'_>) {
+    welcome::finish_tasks(cx);
+    if let Some(workspace) = cx.drafts.join.update_request() {
+        cx.push_effect(Effect::Open(workspace));
+    }
+    if cx.drafts.recovery_code.poll().error().is_some()
+        && let Some(Err(failure)) = cx.drafts.recovery_code.take()
+    {
+        cx.show_failure(failure);
+    }
+}
+
 /// Draws the page `screen`, and the dialogs that can be open on any page.
 pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     if screen != Screen::Answer {
@@ -286,7 +337,7 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
         settings::save_and_leave(cx);
     }
     cx.drafts.filter.enter_page(screen);
-    new_review::continue_opening(ui, cx);
+    new_review::continue_opening(cx);
     room::continue_room(ui, cx);
     exercise::poll_record_tasks(cx);
     dropped_files::handle_dropped(screen, ui, cx);
@@ -302,8 +353,8 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     cautions::ui(ui, cx);
     clock_check::ui(ui, cx);
     // These texts wait in their drafts while another page is shown.
-    let has_note =
-        !cx.drafts.invite.note.trim().is_empty() && cx.state.requests.ticket.result().is_none();
+    let has_note = !cx.drafts.invite.note.trim().is_empty()
+        && cx.drafts.invite.ticket.poll().value().is_none();
     if has_note || cx.drafts.exercise.has_typed_decision() {
         dialog::mark_unsaved_text(ui);
     }

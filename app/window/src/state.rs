@@ -1,9 +1,8 @@
-//! State of the window: the page shown, pending requests, messages, undo history and settings.
+//! State of the window: the page shown, messages, undo history and settings.
 //!
 //! **Invariant:** the content of a workspace is in the node's state, not here. Losing this state loses no work.
 
 pub mod relay;
-pub mod requests;
 pub mod settings;
 pub mod sync_status;
 pub mod toasts;
@@ -25,9 +24,7 @@ use muster_view::text::{
     screen::Screen,
 };
 
-use crate::state::{
-    requests::RequestResults, settings::WindowSettings, toasts::ToastList, undo::UndoHistory,
-};
+use crate::state::{settings::WindowSettings, toasts::ToastList, undo::UndoHistory};
 
 /// Overlay above the page.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -72,8 +69,10 @@ pub struct WindowState {
     pub details: bool,
     /// Overlay above the page.
     pub overlay: Overlay,
-    /// Requests to the node and their results.
-    pub requests: RequestResults,
+    /// Number of changes that aren't confirmed to be on disk.
+    pub saving: usize,
+    /// Number of files that are being attached.
+    pub attaching: usize,
     pub toasts: ToastList,
     /// Changes that can be undone.
     pub undo: UndoHistory,

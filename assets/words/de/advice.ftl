@@ -114,6 +114,13 @@ advice-sync-unfinished = Der Abgleich endete, bevor er vollständig war
 advice-sync-unfinished-remedy = Noch einmal abgleichen; was ankam, bleibt
 advice-sync-interrupted = Die Verbindung brach ab, bevor alles ausgetauscht war: { $devices }
 advice-sync-interrupted-remedy = Prüfen, ob Muster dort läuft, dann noch einmal abgleichen; was ankam, bleibt
+advice-removal-unreached = Kein anderes Gerät war erreichbar
+advice-removal-unsynced-me =
+    { $reason }. Was Sie geschrieben haben und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
+advice-removal-unsynced-member =
+    { $reason }. Was { $name } geschrieben hat und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
+advice-removal-unsynced-device =
+    { $reason }. Was das Gerät geschrieben hat und noch nicht hier oder bei der Leitung oder Moderation angekommen ist, zählt nicht
 advice-disconnect-left = { $who }: nicht mehr verbunden
 advice-disconnect-left-remedy = Nichts: die Verbindung kommt von selbst wieder
 advice-disconnect-stranger = { $who }: dieses Gerät ist dort nicht als Mitglied bekannt
@@ -147,7 +154,6 @@ advice-demo-failed = Das Gerät von { $who } hat versagt: { $why }
 advice-demo-busy = Der Computer ist vielleicht stark beschäftigt: erneut versuchen
 advice-demo-empty-dir = Mit --dir einen leeren Ordner wählen
 
-advice-demo-unexpected = Ein Gerät hat etwas anderes geantwortet als gefragt: { $what }
 advice-demo-missing = Das Beispiel baut auf { $what } auf, und es ist nicht da
 advice-demo-unfinished = { $one } und { $other } kamen mit ihrem Austausch nicht zu Ende
 advice-demo-place = { $path } lässt sich nicht verwenden: { $why }

@@ -108,6 +108,13 @@ advice-sync-unfinished = The sync ended before it was complete
 advice-sync-unfinished-remedy = Sync again; changes already received are kept
 advice-sync-interrupted = The connection was lost before the sync was complete: { $devices }
 advice-sync-interrupted-remedy = Make sure Muster is running there, then sync again; changes already received are kept
+advice-removal-unreached = No other device could be reached
+advice-removal-unsynced-me =
+    { $reason }. What you wrote and neither this device nor an owner or facilitator has received yet will not count
+advice-removal-unsynced-member =
+    { $reason }. What { $name } wrote and neither this device nor an owner or facilitator has received yet will not count
+advice-removal-unsynced-device =
+    { $reason }. What it wrote and neither this device nor an owner or facilitator has received yet will not count
 advice-disconnect-left = { $who } went offline
 advice-disconnect-left-remedy = No action needed: the devices reconnect automatically
 advice-disconnect-stranger = { $who } does not recognise this device as a member's
@@ -140,7 +147,6 @@ advice-demo-failed = { $who }’s device failed: { $why }
 advice-demo-busy = The machine may be very busy: try again
 advice-demo-empty-dir = Choose an empty directory with --dir
 
-advice-demo-unexpected = A device sent an unexpected response: { $what }
 advice-demo-missing = The example requires { $what }, which is missing
 advice-demo-unfinished = { $one } and { $other } did not finish syncing
 advice-demo-place = { $path } can't be used: { $why }

@@ -23,11 +23,12 @@ use tokio::{
     time::{Instant, MissedTickBehavior},
 };
 
-pub(super) use self::join::JoinOutcome;
+pub(super) use self::join::{JoinOutcome, JoinReply};
 use super::{
-    CommandRequest, clock,
-    command::{CommandError, CommandReply, NodeCommand, NodeOptions},
+    clock,
+    command::{CommandError, NodeOptions},
     context::{NodeContext, NodeMessage},
+    handle::NodeRequest,
     open_workspace::OpenWorkspace,
     opening,
     pending_replies::send_reply,
@@ -160,10 +161,10 @@ impl NodeActor {
     }
 
     /// Runs until it is told to stop.
-    pub(super) async fn run(mut self, mut requests: mpsc::Receiver<CommandRequest>) {
+    pub(super) async fn run(mut self, mut requests: mpsc::Receiver<NodeRequest>) {
         if self.loading_count > 0 {
             if let Err(err) = self.load_workspaces(&BTreeMap::new()) {
-                // `NodeCommand::Refresh` tries again.
+                // `NodeHandle::refresh` tries again.
                 tracing::warn!(%err, "workspaces can't be opened");
             }
             self.loading_count = 0;
@@ -183,13 +184,15 @@ impl NodeActor {
             tokio::select! {
                 request = requests.recv() => match request {
                     None => return self.stop().await,
-                    Some((NodeCommand::Stop, reply_sender)) => {
+                    Some(NodeRequest::Stop(reply_sender)) => {
                         self.stop().await;
-                        return send_reply(reply_sender, Ok(CommandReply::Done));
+                        return send_reply(reply_sender, Ok(()));
                     }
-                    Some((command, reply_sender)) => {
-                        self.execute_command(command, reply_sender).await;
+                    Some(NodeRequest::Run(job)) => {
+                        self.open_cached_workspaces();
+                        job(&mut self).await;
                     }
+                    Some(NodeRequest::RunCached(job)) => job(&mut self).await,
                 },
                 Some(message) = self.message_receiver.recv() => {
                     self.handle_message(message);
@@ -241,7 +244,7 @@ impl NodeActor {
     }
 
     /// Processes changes of the workspaces, and publishes the state if it differs from the former one.
-    fn publish_state(&mut self) {
+    pub(super) fn publish_state(&mut self) {
         self.open_workspaces.values_mut().for_each(OpenWorkspace::process_changes);
         let cached = self.cached_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));
         let current = self.open_workspaces.iter().map(|(id, it)| (*id, Arc::clone(&it.synced)));

@@ -1,30 +1,24 @@
-//! Commands that the window and the command line send to the node, with their replies and errors.
+//! Arguments, results and errors of the commands on [`NodeHandle`](super::NodeHandle).
 //!
 //! *Verification words* are derived from the key of a joining device. The joiner and a member compare them by phone or
 //! in person before the device is admitted.
 
-use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, sync::Arc, time::Duration};
+use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, time::Duration};
 
 use muster_model::{
     control::op::Role,
-    ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
-    intent::EditPlan,
-    time::{Date, Timestamp},
-    workspace::{
-        GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement, warning::Warning,
-    },
+    ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    time::Date,
+    workspace::warning::Warning,
 };
 
 pub use crate::relay::{Relay, RelayError, RelayToken, RelayUrl};
 use muster_model::refusal::Refusal;
 
 use crate::{
-    answer_opener::AnswerOpener,
-    bundle::{BundleError, NeedFile, Passphrase},
-    identity::{RecoverySecret, SignedStatement},
+    bundle::{BundleError, Passphrase},
+    identity::RecoverySecret,
     replica::{BundleSummary, RestoreError, VerifyProblem, WriteError},
-    request_book::{AskedMember, RequestBook},
-    ticket::Ticket,
 };
 
 /// Network mode. Nothing leaves the machine before the user chooses one.
@@ -118,107 +112,6 @@ impl FromStr for DeviceAddress {
     }
 }
 
-#[derive(Debug)]
-pub enum NodeCommand {
-    /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
-    CreateWorkspace { name: String, me: String, device: String },
-    /// Writes a plan in one transaction.
-    Commit { workspace: WorkspaceId, plan: EditPlan },
-    /// Makes a ticket and the invitation behind it.
-    MakeTicket { workspace: WorkspaceId, ticket: TicketOptions },
-    /// Previews the workspace of a ticket, without joining.
-    PreviewTicket { ticket: Ticket, mode: NetworkMode },
-    /// Joins with a ticket, under a name for the person and one for this device.
-    Join { ticket: Ticket, name: String, device: String, mode: NetworkMode },
-    /// Writes or answers a file that asks to join. Nothing goes over the network.
-    JoinByFile(JoinByFile),
-    /// Makes a ticket for a replacement device of another member, who lost theirs. Only owners can make one, and the
-    /// device isn't admitted automatically: an owner has to approve it.
-    InviteBack { workspace: WorkspaceId, member: MemberId, valid_ms: u64 },
-    /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
-    Recover { workspace: WorkspaceId, code: RecoverySecret },
-    /// Restores a workspace with the recovery code. Replies with [`CommandReply::Joined`].
-    Restore(RestoreRequest),
-    /// Replaces the recovery code with a new one.
-    ReplaceRecoveryCode { workspace: WorkspaceId },
-    /// Sets and stores the network mode, for all processes on this data directory.
-    SetMode { workspace: WorkspaceId, mode: NetworkMode },
-    /// Runs the network in this process until it ends. The remembered mode stays as it is.
-    GoOnline { workspace: WorkspaceId, mode: NetworkMode },
-    /// Sets and stores the relay of the user's own organisation, and switches to [`NetworkMode::Relay`].
-    SetRelay {
-        workspace: WorkspaceId,
-        /// The relay; `None` removes it, and [`NetworkMode::Relay`] becomes [`NetworkMode::Lan`].
-        relay: Option<Relay>,
-    },
-    /// Remembers an address typed by a person and dials it if the mode allows.
-    Dial { workspace: WorkspaceId, address: DeviceAddress },
-    /// Exchanges with all reachable devices. Replies when nothing is left to exchange, or at the deadline.
-    SyncUntilIdle { workspace: WorkspaceId, timeout_ms: u64 },
-    /// Returns the address of this device.
-    Address { workspace: WorkspaceId },
-    /// Returns all answers that were ever given to a question.
-    History {
-        workspace: WorkspaceId,
-        review: ReviewId,
-        question: NodeId,
-        /// Respondent; `None` for all.
-        of: Option<MemberId>,
-    },
-    /// Returns all answers that were recorded for guests in open reviews.
-    GuestHistory { workspace: WorkspaceId },
-    /// Returns the requests that facilitators sent, with their secrets and addresses.
-    RequestBook { workspace: WorkspaceId },
-    /// Records that members are asked for their answers by mail, sheet or web page, and returns all requests.
-    RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> },
-    /// Returns all agreed answers, including replaced ones.
-    AgreementHistory { workspace: WorkspaceId },
-    /// Returns a lane or board as a plain Automerge file.
-    ExportDocument { workspace: WorkspaceId, stream: StreamId },
-    /// Returns the workspace as it was at a moment, according to the times that its members' devices claimed.
-    WorkspaceAt { workspace: WorkspaceId, moment: Timestamp },
-    /// Attaches a file to an answer of the user, or of a guest.
-    Attach { workspace: WorkspaceId, attached: AttachedFile },
-    /// Opens a file that an answer refers to.
-    OpenFile { workspace: WorkspaceId, file: FileId },
-    /// Re-checks every signature and rebuilds every view from the log.
-    Verify { workspace: WorkspaceId },
-    /// Creates a bundle with the envelopes that the receiver lacks.
-    ExportBundle {
-        workspace: WorkspaceId,
-        /// Need file of the receiver; without it, everything is packed.
-        need: Option<NeedFile>,
-        /// Encrypts the bundle with a passphrase instead of for the members' devices.
-        passphrase: Option<Passphrase>,
-    },
-    /// Creates a need file, which lists the envelopes that are here.
-    CreateNeedFile { workspace: WorkspaceId },
-    /// Imports a bundle, or previews the import. The bundle's unencrypted header names the workspace.
-    ImportBundle { bytes: Vec<u8>, passphrase: Option<Passphrase>, mode: BundleImportMode },
-    /// Opens a workspace whose key file is under a passphrase.
-    Unlock { workspace: WorkspaceId, passphrase: Passphrase },
-    /// Protects the key file of a workspace with a passphrase, or removes the protection.
-    Protect { workspace: WorkspaceId, passphrase: Option<Passphrase> },
-    /// Signs an exported file with this device's key, so that outsiders can verify its author.
-    Sign { workspace: WorkspaceId, bytes: Vec<u8> },
-    /// Returns an [`AnswerOpener`], which decrypts guests' replies and site cards that were encrypted for this device.
-    AnswerOpener { workspace: WorkspaceId },
-    /// Stores text that the user has typed and not saved yet, in place of the former text.
-    SaveDraft {
-        workspace: WorkspaceId,
-        /// The text, in the window's own format; empty removes the stored text.
-        draft: Vec<u8>,
-    },
-    /// Returns the text that [`NodeCommand::SaveDraft`] kept.
-    ReadDraft { workspace: WorkspaceId },
-    /// Reads changes of other processes on this data directory.
-    Refresh,
-    /// Deletes a workspace from this device for good.
-    RemoveWorkspace { workspace: WorkspaceId },
-    /// Closes connections and files; nothing is answered after this.
-    Stop,
-}
-
 /// Outcome of a plan that is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Committed {
@@ -264,15 +157,6 @@ impl fmt::Debug for RestoreSource {
             Self::Device { address, .. } => write!(f, "Device({address})"),
         }
     }
-}
-
-/// Step of joining by file. A bundle is the last one: [`NodeCommand::ImportBundle`].
-#[derive(Debug)]
-pub enum JoinByFile {
-    /// Writes a request file for a member to accept, with a name for the person and one for this device.
-    Request { ticket: Ticket, name: String, device: String },
-    /// Answers a request file, which names the workspace.
-    Answer { bytes: Vec<u8>, decision: JoinDecision },
 }
 
 /// The user's decision on a request file. It only matters if the ticket doesn't admit the device automatically.
@@ -326,89 +210,68 @@ pub struct TicketOptions {
     pub note: String,
 }
 
-#[derive(Debug)]
-pub enum CommandReply {
-    /// The stored draft; empty if there is none.
-    Draft {
-        workspace: WorkspaceId,
-        draft: Vec<u8>,
-    },
-    /// A workspace was created, or its recovery code was replaced, also by an edit that removed or demoted an
-    /// owner. Show the code once.
-    Created {
-        workspace: WorkspaceId,
-        /// The recovery code, which can restore ownership.
-        recovery: String,
-    },
-    /// The change is on disk.
-    Saved {
-        /// The envelopes written, in order; empty if nothing changed.
-        envelopes: Vec<EnvelopeId>,
-    },
-    Ticket(Ticket),
-    Preview(InvitePreview),
-    /// This device was admitted.
-    Joined {
-        workspace: WorkspaceId,
-    },
+/// A new recovery code, which can restore ownership. It isn't stored, so it can be shown only once.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewRecoveryCode {
+    /// The workspace that was created, or whose code was replaced.
+    pub workspace: WorkspaceId,
+    /// The code as the user writes it down.
+    pub text: String,
+}
+
+/// Answer to a request to join.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum JoinProgress {
+    /// This device was admitted, and the workspace has arrived.
+    Joined(WorkspaceId),
     /// An owner has to decide; ask again later with the same ticket.
     AwaitingApproval {
+        /// The workspace that the ticket leads to.
         workspace: WorkspaceId,
         /// Verification words to compare with the owner.
         words: String,
     },
-    /// A request file, or the answer to one.
-    JoinFile(JoinFile),
-    Synced(SyncSummary),
-    Address(DeviceAddress),
-    History(QuestionHistory),
-    GuestHistory(Arc<GuestHistory>),
-    /// Requests that facilitators sent.
-    RequestBook(Arc<RequestBook>),
-    AgreementHistory(Vec<PastAgreement>),
-    /// An Automerge file; `None` if this device can read nothing there.
-    Document(Option<Vec<u8>>),
-    PastWorkspace(Arc<Workspace>),
-    /// A file was attached; the answer that names it is on disk.
-    ///
-    /// Without envelopes if the answer had it already.
-    Attached {
-        file: FileId,
-        envelopes: Vec<EnvelopeId>,
-    },
-    File {
-        /// The name given by the member who attached it.
-        name: String,
-        bytes: Vec<u8>,
-    },
-    Verified(VerifyReport),
-    /// A bundle or need file, and its number of envelopes.
-    FileCreated {
-        bytes: Vec<u8>,
-        envelopes: usize,
-        /// Attached files in it.
-        files: usize,
-        /// Files that are here and did not fit.
-        left_out: usize,
-    },
-    /// Summary of an imported bundle, or of its preview.
-    BundleImported {
-        workspace: WorkspaceId,
-        summary: BundleSummary,
-    },
-    /// This device's signature under a file.
-    Signed(SignedStatement),
-    /// Opens the answers that guests encrypted for this device.
-    AnswerOpener {
-        workspace: WorkspaceId,
-        opener: AnswerOpener,
-    },
-    /// The command succeeded and returns nothing.
-    Done,
 }
 
-/// Reply to a command, or the reason why it failed.
-pub type CommandResult = Result<CommandReply, CommandError>;
+/// A file that was attached. The answer that names it is on disk.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Attached {
+    /// Id under which the answer refers to the file.
+    pub file: FileId,
+    /// The envelopes written; empty if the answer had the file already.
+    pub envelopes: Vec<EnvelopeId>,
+}
+
+/// An attached file, decrypted.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OpenedFile {
+    /// The name given by the member who attached it.
+    pub name: String,
+    /// The content as it was attached.
+    pub bytes: Vec<u8>,
+}
+
+/// A bundle or a need file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExportedFile {
+    /// The content to write to disk.
+    pub bytes: Vec<u8>,
+    /// Number of envelopes that the bundle holds, or that the need file lists.
+    pub envelopes: usize,
+    /// Number of attached files in it.
+    pub files: usize,
+    /// Number of files that are here and did not fit.
+    pub left_out: usize,
+}
+
+/// Result of importing a bundle, or of its preview.
+#[derive(Debug, Clone)]
+pub struct ImportedBundle {
+    /// The workspace that the bundle names.
+    pub workspace: WorkspaceId,
+    /// Counts of its new, known and refused parts.
+    pub summary: BundleSummary,
+}
 
 /// Preview of an invitation, sent by the host before joining.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]

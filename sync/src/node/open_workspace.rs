@@ -29,7 +29,7 @@ pub(super) use self::connections::LinkId;
 use self::{connections::PeerLink, network::NetworkState, records::ReceivedRecords};
 use super::{
     clock,
-    command::{CommandError, CommandReply, CommandResult, DeviceAddress, NetworkMode, Relay},
+    command::{CommandError, DeviceAddress, NetworkMode, Relay, VerifyReport},
     context::NodeContext,
     exchanges::ExchangeRecord,
     local_values,
@@ -294,7 +294,7 @@ impl OpenWorkspace {
     }
 
     /// Checks every signature and file, and rebuilds every view from the log.
-    pub(in crate::node) fn verify(&mut self) -> CommandResult {
+    pub(in crate::node) fn verify(&mut self) -> Result<VerifyReport, CommandError> {
         self.replica.refresh()?;
         let mut report = self.replica.verify()?;
         let damaged = self.files.verify_files()?;
@@ -316,7 +316,7 @@ impl OpenWorkspace {
                 report.problems.push(VerifyProblem::Other(problem));
             }
         }
-        Ok(CommandReply::Verified(report))
+        Ok(report)
     }
 
     /// Returns whether this device was removed from the workspace, by the log or by the report of another device.

@@ -12,9 +12,12 @@ use muster_model::{
 };
 use tokio::sync::oneshot;
 
-use super::command::{CommandReply, CommandResult, SyncSummary};
+use super::{
+    actor::JoinReply,
+    command::{CommandError, SyncSummary},
+};
 
-pub(super) type ReplySender = oneshot::Sender<CommandResult>;
+pub(super) type ReplySender<T> = oneshot::Sender<Result<T, CommandError>>;
 
 /// Time after which a silent device isn't waited for any more, even on a slow connection.
 const MAX_SILENCE: Duration = Duration::from_secs(4);
@@ -24,7 +27,7 @@ const IDLE_TIME: Duration = Duration::from_millis(250);
 const IDLE_ROUND_TRIPS: u32 = 2;
 
 /// Sends a reply. The requester may be gone by now.
-pub(super) fn send_reply(reply_sender: ReplySender, reply: CommandResult) {
+pub(super) fn send_reply<T>(reply_sender: ReplySender<T>, reply: Result<T, CommandError>) {
     if reply_sender.send(reply).is_err() {
         tracing::debug!("the requester has gone");
     }
@@ -44,7 +47,7 @@ pub(super) struct PendingReplies {
 /// A sync command that waits until nothing is left to exchange.
 #[derive(Debug)]
 struct IdleWait {
-    reply_sender: ReplySender,
+    reply_sender: ReplySender<SyncSummary>,
     begun: Duration,
     deadline: Duration,
     /// Shortest time to search for other devices, if none is reached.
@@ -61,7 +64,7 @@ struct IdleWait {
 /// A join command that waits until the workspace has arrived.
 #[derive(Debug)]
 struct AdmissionWait {
-    reply_sender: ReplySender,
+    reply_sender: ReplySender<JoinReply>,
     max_silence: Duration,
     deadline: Duration,
 }
@@ -92,7 +95,7 @@ impl PendingReplies {
     /// Waits until nothing is left to exchange, at most `time_limit`.
     pub(super) fn wait_for_idle(
         &mut self,
-        reply_sender: ReplySender,
+        reply_sender: ReplySender<SyncSummary>,
         now: Duration,
         time_limit: Duration,
         min_search_time: Duration,
@@ -115,7 +118,7 @@ impl PendingReplies {
     /// exchange of a large workspace may take minutes.
     pub(super) fn wait_for_admission(
         &mut self,
-        reply_sender: ReplySender,
+        reply_sender: ReplySender<JoinReply>,
         now: Duration,
         max_silence: Duration,
     ) {
@@ -195,14 +198,14 @@ impl PendingReplies {
                 let reached = wait.reached.into_iter().collect();
                 let interrupted = wait.interrupted.into_iter().collect();
                 let summary = SyncSummary { reached, interrupted, idle, ..wait.summary };
-                send_reply(wait.reply_sender, Ok(CommandReply::Synced(summary)));
+                send_reply(wait.reply_sender, Ok(summary));
             } else {
                 self.idle_waits.push(wait);
             }
         }
         for wait in std::mem::take(&mut self.admission_waits) {
             if progress.is_admitted && progress.idle {
-                send_reply(wait.reply_sender, Ok(CommandReply::Joined { workspace }));
+                send_reply(wait.reply_sender, Ok(JoinReply::joined(workspace)));
             } else if now >= wait.deadline {
                 send_reply(wait.reply_sender, Err(Refusal::JoinIncomplete.into()));
             } else {

@@ -14,7 +14,7 @@ use muster_model::{
 use muster_sync::{
     bundle::{self, BundleLock},
     engine::index::DevicePrefix,
-    node::command::{BundleImportMode, CommandReply, NodeCommand, TicketOptions},
+    node::command::{BundleImportMode, ExportedFile, ImportedBundle, TicketOptions},
     wire::{ReplicaState, SyncMessage},
 };
 use muster_world::{insider::Insider, rng::SeededRng};
@@ -69,11 +69,8 @@ fn export_bundle(mallory: &mut Mallory, snapshot: &Workspace) -> Vec<u8> {
 
 /// Imports a bundle, and returns the number of new envelopes.
 async fn import_bundle(node: &TestNode, bytes: Vec<u8>) -> usize {
-    let import =
-        NodeCommand::ImportBundle { bytes, passphrase: None, mode: BundleImportMode::Apply };
-    let CommandReply::BundleImported { summary, .. } = node.call(import).await else {
-        panic!("the bundle is imported")
-    };
+    let ImportedBundle { summary, .. } =
+        node.node.import_bundle(bytes, None, BundleImportMode::Apply).await.unwrap();
     assert_eq!(summary.refused, []);
     summary.new
 }
@@ -81,10 +78,8 @@ async fn import_bundle(node: &TestNode, bytes: Vec<u8>) -> usize {
 /// Imports all records of `node` on Mallory's device, as if another member had passed them on.
 async fn import_everything(mallory: &mut Mallory, node: &TestNode) {
     let snapshot = node.snapshot();
-    let export = NodeCommand::ExportBundle { workspace: snapshot.id, need: None, passphrase: None };
-    let CommandReply::FileCreated { bytes, .. } = node.call(export).await else {
-        panic!("the bundle is exported")
-    };
+    let ExportedFile { bytes, .. } =
+        node.node.export_bundle(snapshot.id, None, None).await.unwrap();
     if let Ok(opened) = mallory.replica.open_bundle(&bytes, None) {
         mallory.import_records(&opened.records);
     }
@@ -139,11 +134,7 @@ async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation(
         note: String::new(),
     };
     let workspace = ben.snapshot().id;
-    let CommandReply::Ticket(ticket) =
-        ben.call(NodeCommand::MakeTicket { workspace, ticket }).await
-    else {
-        panic!("a member can add devices")
-    };
+    let ticket = ben.node.make_ticket(workspace, ticket).await.unwrap();
     // Ben adds a second device, which is then stolen.
     let mut phone = Mallory::join(&ticket, &ben.address().await).await;
     ben.sync_with(ana).await;
@@ -256,11 +247,8 @@ async fn of_two_owners_who_remove_each_other_the_senior_stays_on_all_devices() {
     let bytes = export_bundle(&mut mallory, &snapshot);
     assert!(import_bundle(&scene.ben, bytes).await > 0, "what Mallory wrote is kept");
     for (from, to) in [(&scene.ana, &scene.ben), (&scene.ben, &scene.ana)] {
-        let pack =
-            NodeCommand::ExportBundle { workspace: snapshot.id, need: None, passphrase: None };
-        let CommandReply::FileCreated { bytes, .. } = from.call(pack).await else {
-            panic!("the bundle is exported")
-        };
+        let ExportedFile { bytes, .. } =
+            from.node.export_bundle(snapshot.id, None, None).await.unwrap();
         import_bundle(to, bytes).await;
     }
     for node in [&scene.ana, &scene.ben] {

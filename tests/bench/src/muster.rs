@@ -13,11 +13,7 @@ use muster_model::{
     ids::{ReviewId, WorkspaceId},
     workspace::{Review, Workspace},
 };
-use muster_sync::node::{
-    self, NodeHandle,
-    command::{CommandReply, NetworkMode, NodeCommand, NodeOptions, TicketOptions},
-    state::NodeState,
-};
+use muster_sync::node::{self, NodeHandle, command::{NetworkMode, NodeOptions, TicketOptions}, state::NodeState};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -130,7 +126,7 @@ pub fn measure_start(data_dir: &Path) -> StartMeasurement {
         let questions = workspace.framework_of(review).unwrap().questions().len();
         assert!(review.lanes.values().all(|it| it.counted.len() == questions));
         drop(workspace);
-        node.call(NodeCommand::Refresh).await.unwrap();
+        node.refresh().await.unwrap();
         let (open, memory_open) = (started_at.elapsed(), memory_mb());
         node.stop().await;
         StartMeasurement {
@@ -206,13 +202,10 @@ impl Pair {
             valid_ms: 1_000_000,
             note: String::new(),
         };
-        let make_ticket = NodeCommand::MakeTicket { workspace: *workspace, ticket };
-        let reply = founder.call(make_ticket).await.unwrap();
-        let CommandReply::Ticket(ticket) = reply else { panic!("{reply:?}") };
+        let ticket = founder.make_ticket(*workspace, ticket).await.unwrap();
         let started_at = Instant::now();
         let (name, device) = ("New".to_owned(), "laptop".to_owned());
-        let join = NodeCommand::Join { ticket, name, device, mode: NetworkMode::Loopback };
-        member.call(join).await.unwrap();
+        member.join(ticket, name, device, NetworkMode::Loopback).await.unwrap();
         let shown = current_workspace(founder).unwrap();
         let fingerprint = &shown.reviews[review].fingerprint;
         let mut state = member.watch_state();
@@ -238,7 +231,7 @@ impl Pair {
         let me = current_workspace(founder).unwrap().me.unwrap();
         let mut state = member.watch_state();
         let started_at = Instant::now();
-        founder.call(NodeCommand::Commit { workspace: *workspace, plan: EditPlan::unchecked(vec![edit]) }).await.unwrap();
+        founder.commit(*workspace, EditPlan::unchecked(vec![edit])).await.unwrap();
         let on_disk = started_at.elapsed();
         let is_shown = |it: &Arc<NodeState>| {
             let lane = &it.workspaces[workspace].workspace.reviews[review].lanes[&me];
@@ -252,8 +245,7 @@ impl Pair {
     async fn reconnect(&self) -> Duration {
         let Self { member, workspace, .. } = self;
         let go_online = async |mode| {
-            let command = NodeCommand::GoOnline { workspace: *workspace, mode };
-            drop(member.call(command).await.unwrap());
+            member.go_online(*workspace, mode).await.unwrap();
         };
         go_online(NetworkMode::Off).await;
         let started_at = Instant::now();

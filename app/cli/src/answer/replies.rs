@@ -8,10 +8,7 @@ use muster_guests::intake::{
     read_files,
 };
 use muster_model::workspace::Workspace;
-use muster_sync::node::{
-    clock,
-    command::{CommandReply, NodeCommand},
-};
+use muster_sync::node::clock;
 use muster_system::local_time;
 use muster_view::text::labels;
 use serde_json::{Value, json};
@@ -22,7 +19,7 @@ use crate::{
     failure::Failure,
     guest::RecordedGuest,
     out::CliOutput,
-    session::{CliSession, ReviewContext, unexpected_reply},
+    session::{CliSession, ReviewContext},
     words,
 };
 
@@ -66,8 +63,7 @@ pub(super) async fn import(
             response.assign_to(guest.id);
         }
     }
-    let reply = session.call_node(NodeCommand::GuestHistory { workspace: workspace.id }).await?;
-    let CommandReply::GuestHistory(history) = reply else { return Err(unexpected_reply(&reply)) };
+    let history = session.node().guest_history(workspace.id).await?;
     let mut preview = IntakePreview::with_history(workspace, &history, responses);
     if consent == UserConsent::Given {
         preview.replace_newer();
@@ -86,7 +82,7 @@ pub(super) async fn import(
         let originals = if attach_original { preview.originals() } else { Vec::new() };
         for attached in originals {
             let name = attached.name.clone();
-            session.call_node(NodeCommand::Attach { workspace: workspace.id, attached }).await?;
+            session.node().attach(workspace.id, attached).await?;
             out.line(format!("{name} is attached: `muster evidence list` shows it"))?;
         }
     }
@@ -116,8 +112,7 @@ async fn read_replies(
     paths: &[PathBuf],
 ) -> Result<ReceivedFiles, Failure> {
     let workspace = context.workspace();
-    let reply = session.call_node(NodeCommand::RequestBook { workspace: workspace.id }).await?;
-    let CommandReply::RequestBook(requests) = reply else { return Err(unexpected_reply(&reply)) };
+    let requests = session.node().request_book(workspace.id).await?;
     let intake_context = IntakeContext {
         workspace,
         requests: &requests,

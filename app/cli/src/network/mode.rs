@@ -4,7 +4,7 @@ use clap::ValueEnum;
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     net,
-    node::command::{NetworkMode, NodeCommand, Relay, RelayToken, RelayUrl},
+    node::command::{NetworkMode, Relay, RelayToken, RelayUrl},
 };
 use muster_view::text::{advice, network_mode};
 use serde_json::json;
@@ -97,7 +97,7 @@ impl NetworkCommand {
             out.note(network_mode::unencrypted_relay())?;
         }
         let relay = Some(Relay { url, token });
-        session.call_node(NodeCommand::SetRelay { workspace, relay }).await?;
+        session.node().set_relay(workspace, relay).await?;
         Ok(())
     }
 
@@ -121,7 +121,7 @@ async fn set_mode(
     workspace: WorkspaceId,
     mode: NetworkMode,
 ) -> Result<(), Failure> {
-    session.call_node(NodeCommand::SetMode { workspace, mode }).await?;
+    session.node().set_mode(workspace, mode).await?;
     Ok(())
 }
 

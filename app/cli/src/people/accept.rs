@@ -13,19 +13,14 @@ use muster_model::{
 };
 use muster_sync::{
     bundle::RequestFile,
-    node::command::{CommandReply, JoinByFile, JoinDecision, JoinFile, NodeCommand},
+    node::command::{JoinDecision, JoinFile},
     ticket,
 };
 use muster_view::text::{i18n::tr, news};
 use serde_json::json;
 
 use super::{
-    super::{
-        failure::Failure,
-        files, find,
-        out::CliOutput,
-        session::{CliSession, unexpected_reply},
-    },
+    super::{failure::Failure, files, find, out::CliOutput, session::CliSession},
     describe_request, warn_of_namesakes,
 };
 
@@ -114,9 +109,7 @@ impl AcceptCommand {
         }
         files::check_can_write(path, self.force.into())?;
         let decision = if self.yes { JoinDecision::Admit } else { JoinDecision::AsTicketAllows };
-        let answer = NodeCommand::JoinByFile(JoinByFile::Answer { bytes, decision });
-        let reply = session.call_node(answer).await?;
-        let CommandReply::JoinFile(answer) = reply else { return Err(unexpected_reply(&reply)) };
+        let answer = session.node().answer_request_file(bytes, decision).await?;
         let JoinFile { workspace, device, name, bytes } = answer;
         let words = ticket::verification_words(workspace, &device);
         let Some(bundle) = bytes else {

@@ -10,27 +10,21 @@ use muster_model::{
     ids::{MemberId, WorkspaceId},
     workspace::{Member, Workspace},
 };
-use muster_sync::node::{
-    command::{CommandReply, NodeCommand},
-    state::SyncedWorkspace,
-};
+use muster_sync::node::state::SyncedWorkspace;
 use muster_system::local_time;
 use muster_view::{
     review::participation::{sealed_answers_warning, senior_owner_warning},
-    text::{advice, i18n::tr, labels, remarks},
+    text::{
+        advice::{self, RemovedAuthor},
+        i18n::tr,
+        remarks,
+    },
 };
 use serde_json::{Value, json};
 
 use super::super::{
-    UserConsent,
-    clock_check::check_clock,
-    failure::Failure,
-    files, find,
-    out::CliOutput,
-    restore::CodeOption,
-    session::{CliSession, unexpected_reply},
-    words,
-    workspace::NewCode,
+    UserConsent, clock_check::check_clock, failure::Failure, files, find, out::CliOutput,
+    restore::CodeOption, session::CliSession, words, workspace::NewCode,
 };
 
 /// Validity of a ticket for a member who lost their devices: a week.
@@ -50,9 +44,7 @@ pub(super) async fn recover_ownership(
     }
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
-    session
-        .call_node(NodeCommand::Recover { workspace: workspace.id, code: code.read(out)? })
-        .await?;
+    session.node().recover(workspace.id, code.read(out)?).await?;
     out.line(format!("You are an owner of “{}” on this device", workspace.name))?;
     out.json(json!({ "workspace": workspace.id, "member": workspace.me, "role": Role::Owner }))
 }
@@ -81,10 +73,7 @@ async fn edit_access(
     workspace: WorkspaceId,
     edit: Edit,
 ) -> Result<Option<String>, Failure> {
-    let reply = session
-        .call_node(NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) })
-        .await?;
-    Ok(if let CommandReply::Created { recovery, .. } = reply { Some(recovery) } else { None })
+    Ok(session.node().commit(workspace, EditPlan::unchecked(vec![edit])).await?.recovery_code)
 }
 
 /// Prints `json`, and before it the `new_code` from [`edit_access`].
@@ -121,27 +110,14 @@ pub(super) async fn set_role(
 }
 
 /// Syncs with all reachable devices before a removal. Returns a warning if the sync failed or didn't finish.
-///
-/// After the removal, changes of the removed member or device count only if this device, an owner or a facilitator had
-/// received them. `author` is how the warning refers to the removed party: “Ben”, “you”, or “it” for a device.
 async fn sync_before_removal(
     session: &CliSession,
     workspace: &Workspace,
-    author: &str,
+    author: RemovedAuthor<'_>,
 ) -> Option<String> {
-    let reason = match session.node().sync_before_removal(workspace.id).await {
-        Ok(None) => return None,
-        Ok(Some(summary)) if summary.reached.is_empty() => {
-            "No other device could be reached".to_owned()
-        }
-        Ok(Some(summary)) if summary.idle => return None,
-        Ok(Some(summary)) => advice::on_unfinished_sync(workspace, &summary).headline,
-        Err(err) => labels::capitalize(&advice::english_error(&err)),
-    };
-    Some(format!(
-        "{reason}. What {author} wrote and neither this device nor an owner or facilitator has received yet will not \
-         count"
-    ))
+    let exchange = session.node().sync_before_removal(workspace.id).await;
+    let exchange = exchange.map_err(|err| advice::on_command(&err));
+    advice::on_sync_before_removal(workspace, &exchange, author)
 }
 
 /// Adds the remedy to a warning from [`sync_before_removal`], for a user who hasn't decided yet.
@@ -159,7 +135,7 @@ pub(super) async fn remove_member(
     let before = session.synced_workspace()?;
     let found = find::member_to_remove(&before.workspace, who)?;
     let is_me = before.workspace.me == Some(found.id);
-    let author = if is_me { "you" } else { found.name.as_str() };
+    let author = if is_me { RemovedAuthor::Me } else { RemovedAuthor::Member(&found.name) };
     let warning = sync_before_removal(session, &before.workspace, author).await;
     // The exchange may have changed the member.
     let synced = session.synced_workspace()?;
@@ -205,7 +181,10 @@ pub(super) async fn remove_with_answers(
     find::check_full_name("member", who, &found.name, &found.id.short())?;
     // Other changes of the member should arrive first, as before any removal.
     let warning = match found.removed {
-        None => sync_before_removal(session, &before.workspace, &found.name).await,
+        None => {
+            sync_before_removal(session, &before.workspace, RemovedAuthor::Member(&found.name))
+                .await
+        }
         Some(_) => None,
     };
     let synced = session.synced_workspace()?;
@@ -292,7 +271,7 @@ pub(super) async fn revoke_device(
 ) -> Result<(), Failure> {
     let before = session.synced_workspace()?;
     find::device_to_revoke(&before.workspace, which)?;
-    let warning = sync_before_removal(session, &before.workspace, "it").await;
+    let warning = sync_before_removal(session, &before.workspace, RemovedAuthor::Device).await;
     // The exchange may have changed the device.
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
@@ -393,9 +372,7 @@ pub(super) async fn reinvite_member(
     if let Some(path) = file {
         files::check_can_write(path, overwrite)?;
     }
-    let command = NodeCommand::InviteBack { workspace, member: id, valid_ms: WEEK_MS };
-    let reply = session.call_node(command).await?;
-    let CommandReply::Ticket(ticket) = reply else { return Err(unexpected_reply(&reply)) };
+    let ticket = session.node().invite_back(workspace, id, WEEK_MS).await?;
     let text = ticket.to_string();
     if let Some(path) = file {
         files::write_file(path, ticket.file_text().as_bytes(), overwrite)?;

@@ -346,6 +346,44 @@ pub fn on_unfinished_sync(workspace: &Workspace, summary: &SyncSummary) -> Advic
     )
 }
 
+/// The author whose changes a removal cuts off.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RemovedAuthor<'a> {
+    /// The user, who leaves.
+    Me,
+    /// The member with this name.
+    Member(&'a str),
+    /// A device that is revoked.
+    Device,
+}
+
+/// Returns a warning, without its full stop, if the exchange before a removal failed, reached no device or didn't
+/// finish. `exchange` is the result of `NodeHandle::sync_before_removal`.
+///
+/// After the removal, changes of `author` count only if this device, an owner or a facilitator had received them.
+pub fn on_sync_before_removal(
+    workspace: &Workspace,
+    exchange: &Result<Option<SyncSummary>, Advice>,
+    author: RemovedAuthor<'_>,
+) -> Option<String> {
+    let reason = match exchange {
+        Ok(None) => return None,
+        Ok(Some(summary)) if summary.reached.is_empty() => {
+            tr!("advice-removal-unreached").to_owned()
+        }
+        Ok(Some(summary)) if summary.idle => return None,
+        Ok(Some(summary)) => on_unfinished_sync(workspace, summary).headline,
+        Err(failure) => failure.headline.clone(),
+    };
+    Some(match author {
+        RemovedAuthor::Me => tr!("advice-removal-unsynced-me", reason = reason),
+        RemovedAuthor::Member(name) => {
+            tr!("advice-removal-unsynced-member", reason = reason, name = name)
+        }
+        RemovedAuthor::Device => tr!("advice-removal-unsynced-device", reason = reason),
+    })
+}
+
 /// Returns whether the disk is full.
 pub fn is_full(err: &std::io::Error) -> bool {
     matches!(

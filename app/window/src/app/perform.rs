@@ -1,15 +1,17 @@
 //! Performs the effects of the pages and the commands of the window.
 
+use muster_model::edit::Edit;
 use muster_model::intent::EditPlan;
-use muster_model::{edit::Edit, ids::WorkspaceId};
-use muster_sync::node::command::{NetworkMode, NodeCommand};
-use muster_view::text::{i18n::tr, screen::Screen};
+use muster_sync::node::command::{Committed, NetworkMode};
+use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
-use super::App;
+use super::{App, replies::ChangeOrigin};
 use crate::{
+    bridge::requests::{SetMode, SetRelay, SyncUntilIdle, Verify},
     command::{Effect, WindowCommand},
     pages::{files, targets::data::describe_new_baselines},
-    state::{Overlay, requests::RequestPurpose, toasts::ToastKind, undo::UndoDirection},
+    state::{Overlay, toasts::ToastKind, undo::UndoDirection},
+    task::Responder,
     theme::{Appearance, Contrast},
     widgets::{filter, palette::PaletteInput},
 };
@@ -22,8 +24,14 @@ impl App {
         let now = ctx.input(|it| it.time);
         match effect {
             Effect::Edit(edit) => self.edit(edit, now),
-            Effect::Commit(plan) => self.commit(plan, now),
-            Effect::CallNode(command, purpose) => self.call_node(command, purpose),
+            Effect::Commit(plan) => self.commit(plan, None, now),
+            Effect::CommitAndRespond(plan, responder) => self.commit(plan, Some(responder), now),
+            Effect::CommitIn(workspace, plan) => {
+                self.send_plan(workspace, plan, ChangeOrigin::Page(None, None))
+            }
+            Effect::Attach(workspace, attached) => self.attach(workspace, attached),
+            Effect::Call(call) => self.bridge.send(call),
+            Effect::ReportFailure(task) => self.pending.unattended.push(task),
             Effect::Run(command) => self.run(ctx, command, now),
             Effect::Go(screen) => self.state.go(screen),
             Effect::Open(workspace) => self.state.open(workspace),
@@ -36,11 +44,7 @@ impl App {
             Effect::SetMode(mode) => self.set_mode(mode, now),
             Effect::UseRelay(relay) => {
                 if let Some(workspace) = self.state.workspace {
-                    let relay = Some(relay);
-                    self.call_node(
-                        NodeCommand::SetRelay { workspace, relay },
-                        RequestPurpose::Network,
-                    );
+                    self.send(SetRelay { workspace, relay: Some(relay) });
                 }
             }
             Effect::ConfirmPublicRelays => {
@@ -73,32 +77,24 @@ impl App {
                 // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
-            Effect::OpenExample => self.create_example(),
-            Effect::ExportAssessment(request) => {
-                self.state.requests.mark_waiting(&RequestPurpose::FinalExport);
-                self.bridge.export_assessment(request);
-            }
-            Effect::ClearResult(purpose) => self.state.requests.clear(&purpose),
         }
     }
 
-    pub(super) fn call_node(&mut self, command: NodeCommand, purpose: RequestPurpose) {
-        self.state.requests.mark_waiting(&purpose);
-        self.bridge.send(command, purpose);
-    }
-
     /// Makes a change that the user can undo.
-    pub(super) fn edit(&mut self, edit: Edit, now: f64) {
+    fn edit(&mut self, edit: Edit, now: f64) {
         let Some(workspace) = self.state.workspace(&self.node_state) else { return };
         if let Some(edit) = self.drafts.clock.admit(workspace, edit, self.bridge.now()) {
-            self.commit(EditPlan::unchecked(vec![edit]), now);
+            self.commit(EditPlan::unchecked(vec![edit]), None, now);
         }
     }
 
     /// Writes a plan as one step that the user can undo.
-    pub(super) fn commit(&mut self, plan: EditPlan, now: f64) {
+    fn commit(&mut self, plan: EditPlan, responder: Option<Responder<Committed>>, now: f64) {
         if let Some(reason) = self.state.read_only.clone() {
-            self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
+            let refusal = Advice::new(tr!("shell-no-change"), &reason);
+            if !responder.is_some_and(|it| it.respond(Err(refusal))) {
+                self.state.toasts.show(ToastKind::Warning, tr!("shell-no-change"), &reason, now);
+            }
             return;
         }
         self.state.toasts.close_replaceable();
@@ -107,21 +103,10 @@ impl App {
         let baseline_change =
             plan.edits().iter().find_map(|it| describe_new_baselines(workspace, it));
         let id = workspace.id;
-        self.send_plan(id, plan, RequestPurpose::Edit { undo });
+        self.send_plan(id, plan, ChangeOrigin::Page(undo, responder));
         if let Some(sentence) = baseline_change {
             self.state.toasts.show_undoable(tr!("shell-asked-changed"), &sentence, now);
         }
-    }
-
-    /// Sends `plan` to the node, as a new change or to undo or repeat one.
-    pub(super) fn send_plan(
-        &mut self,
-        workspace: WorkspaceId,
-        plan: EditPlan,
-        purpose: RequestPurpose,
-    ) {
-        self.state.undo.note_sent(workspace, plan.edits());
-        self.call_node(NodeCommand::Commit { workspace, plan }, purpose);
     }
 
     /// Sets the network mode, or opens the dialog that has to come first.
@@ -137,23 +122,8 @@ impl App {
         } else if mode == NetworkMode::Public && !self.state.settings.public_relays_known {
             self.state.overlay = Overlay::PublicRelays;
         } else if let Some(workspace) = self.state.workspace {
-            self.call_node(NodeCommand::SetMode { workspace, mode }, RequestPurpose::Network);
+            self.send(SetMode { workspace, mode });
         }
-    }
-
-    /// Opens the example workspace, and creates it if there is none.
-    fn create_example(&mut self) {
-        let existing = self
-            .node_state
-            .workspaces
-            .values()
-            .find(|it| muster_demo::is_example(&it.workspace.name));
-        if let Some(existing) = existing {
-            self.state.open(existing.workspace.id);
-            return;
-        }
-        self.state.requests.mark_waiting(&RequestPurpose::Example);
-        self.bridge.create_example();
     }
 
     /// Runs `command`. Undo reverts unsaved input first; otherwise Undo and Redo wait until pending changes are saved.
@@ -238,15 +208,15 @@ impl App {
     fn sync_now(&mut self) {
         self.state.overlay = Overlay::None;
         if let Some(workspace) = self.state.workspace {
-            let command = NodeCommand::SyncUntilIdle { workspace, timeout_ms: SYNC_TIMEOUT_MS };
-            self.call_node(command, RequestPurpose::Sync);
+            self.drafts.exchange =
+                self.call(SyncUntilIdle { workspace, timeout_ms: SYNC_TIMEOUT_MS });
         }
     }
 
     fn verify(&mut self) {
         self.state.overlay = Overlay::None;
         if let Some(workspace) = self.state.workspace {
-            self.call_node(NodeCommand::Verify { workspace }, RequestPurpose::Verify);
+            self.drafts.verification = self.call(Verify { workspace });
         }
     }
 

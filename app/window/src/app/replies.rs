@@ -1,134 +1,193 @@
-//! Handles the replies of the node.
+//! Requests that the window itself waits for, not a page: changes, attachments, Sync now and Verify.
 
-use muster_sync::node::{
-    command::{CommandReply, SyncSummary},
-    state::SyncedWorkspace,
-};
+use std::collections::VecDeque;
+
+use muster_model::{ids::WorkspaceId, intent::EditPlan};
+use muster_sync::node::command::{Attached, AttachedFile, Committed, NewRecoveryCode, SyncSummary};
 use muster_view::text::{
     advice::{self, Advice},
     explain,
     i18n::tr,
-    restore::RestoreSummary,
-    screen::Screen,
 };
 
 use super::App;
 use crate::{
+    bridge::{
+        Call, Request,
+        requests::{Attach, Commit},
+    },
     command::WindowCommand,
     state::{
-        requests::{RequestPurpose, RequestState},
         toasts::ToastKind,
-        undo::UndoDirection,
+        undo::{UndoDirection, UndoStep},
     },
+    task::{Responder, Task},
 };
 
-/// Describes a restored workspace and the next steps.
-fn describe_restored(synced: &SyncedWorkspace) -> String {
-    let summary = RestoreSummary::new(synced);
-    let mut sentences = summary.sentences();
-    sentences.push(if summary.has_colleagues {
-        tr!("welcome-restored-next").to_owned()
-    } else {
-        tr!("welcome-restored-next-alone").to_owned()
-    });
-    sentences.join(". ")
+/// Requests that have no reply yet.
+#[derive(Debug, Default)]
+pub(super) struct PendingRequests {
+    /// In the order in which the node writes them.
+    changes: VecDeque<PendingChange>,
+    attachments: Vec<Task<Attached>>,
+    /// Requests of which only a failure is shown.
+    pub(super) unattended: Vec<Task<()>>,
+}
+
+#[derive(Debug)]
+struct PendingChange {
+    task: Task<Committed>,
+    workspace: WorkspaceId,
+    origin: ChangeOrigin,
+}
+
+/// Origin of a change. Each step reverts the change; it is `None` if the change can't be reverted.
+#[derive(Debug)]
+pub(super) enum ChangeOrigin {
+    /// A new change, with the responder of the page if that waits for it.
+    Page(Option<UndoStep>, Option<Responder<Committed>>),
+    Undo(Option<UndoStep>),
+    Redo(Option<UndoStep>),
 }
 
 impl App {
-    /// Handles the reply to a request: shows a message or stores the result for the page, then runs the undo and redo
-    /// that had to wait for it.
-    pub(super) fn handle_reply(
-        &mut self,
-        ctx: &egui::Context,
-        purpose: RequestPurpose,
-        result: Result<CommandReply, Advice>,
-    ) {
-        let now = ctx.input(|it| it.time);
-        self.state.requests.handle_reply(&purpose);
-        let is_change = purpose.is_change();
-        if is_change {
-            self.state.undo.handle_reply();
-        }
-        match result {
-            Ok(CommandReply::Draft { workspace, draft }) => self.restore_draft(workspace, &draft),
-            Ok(reply) => self.handle_success(purpose, reply, now),
-            Err(problem) => {
-                if is_change {
-                    self.restore_refused();
-                    self.state.toasts.close_replaceable();
-                }
-                if !self.state.requests.store_error(&purpose, &problem) {
-                    self.state.toasts.show(
-                        ToastKind::Error,
-                        &problem.headline,
-                        &problem.remedy,
-                        now,
-                    );
-                }
-            }
-        }
-        while let Some(direction) = self.state.undo.next_ready() {
-            let command = match direction {
-                UndoDirection::Undo => WindowCommand::Undo,
-                UndoDirection::Redo => WindowCommand::Redo,
-            };
-            self.run_now(ctx, command, now);
-            self.state.undo.extend_wait();
-        }
+    /// Sends a request to the node.
+    pub(super) fn call<R: Request>(&mut self, request: R) -> Task<R::Reply> {
+        let (call, task) = Call::start(request);
+        self.bridge.send(call);
+        task
     }
 
-    /// Stores the result of a successful request. Some results also open another page or show a message.
-    fn handle_success(&mut self, purpose: RequestPurpose, reply: CommandReply, now: f64) {
-        if let (RequestPurpose::Example, CommandReply::Joined { workspace }) = (&purpose, &reply) {
-            self.state.requests.example = RequestState::Ready(*workspace);
-            self.state.open(*workspace);
-            return;
-        }
-        if let (RequestPurpose::Restore, CommandReply::Joined { workspace }) = (&purpose, &reply) {
-            self.state.requests.clear(&purpose);
-            self.drafts.restore = None;
-            self.state.open(*workspace);
-            let synced = self.node_state.workspaces.get(workspace);
-            let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
-            self.state.toasts.show(ToastKind::Done, tr!("welcome-restored"), &text, now);
-            return;
-        }
-        if purpose == RequestPurpose::Create {
-            self.drafts.welcome.clear_workspace();
-        }
-        match (&purpose, &reply) {
-            (RequestPurpose::Create, CommandReply::Created { workspace, .. })
-            | (RequestPurpose::Join, CommandReply::Joined { workspace }) => {
-                self.state.workspace = Some(*workspace);
-                self.state.go(Screen::Overview);
+    /// Sends a request to the node. Only a failure is shown.
+    pub(super) fn send(&mut self, request: impl Request<Reply = ()>) {
+        let task = self.call(request);
+        self.pending.unattended.push(task);
+    }
+
+    /// Sends `plan` to the node, as a new change or to undo or repeat one.
+    pub(super) fn send_plan(
+        &mut self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+        origin: ChangeOrigin,
+    ) {
+        self.state.undo.note_sent(workspace, plan.edits());
+        let task = self.call(Commit { workspace, plan });
+        self.pending.changes.push_back(PendingChange { task, workspace, origin });
+        self.state.saving = self.pending.changes.len();
+    }
+
+    pub(super) fn attach(&mut self, workspace: WorkspaceId, attached: AttachedFile) {
+        let task = self.call(Attach { workspace, attached });
+        self.pending.attachments.push(task);
+        self.state.attaching = self.pending.attachments.len();
+    }
+
+    /// Handles the replies that have arrived, and runs the undo and redo that had to wait for them.
+    pub(super) fn handle_replies(&mut self, ctx: &egui::Context, now: f64) {
+        while self.finish_change(now) {
+            while let Some(direction) = self.state.undo.next_ready() {
+                let command = match direction {
+                    UndoDirection::Undo => WindowCommand::Undo,
+                    UndoDirection::Redo => WindowCommand::Redo,
+                };
+                self.run_now(ctx, command, now);
+                self.state.undo.extend_wait();
             }
-            (RequestPurpose::NewReview, CommandReply::Saved { envelopes }) => {
-                self.state.requests.opened_review = RequestState::Ready(envelopes.clone());
+        }
+        let mut failures = remove_finished(&mut self.pending.attachments);
+        self.state.attaching = self.pending.attachments.len();
+        failures.extend(remove_finished(&mut self.pending.unattended));
+        for failure in failures {
+            self.show_failure(&failure, now);
+        }
+        self.restore_read_drafts(now);
+        self.report_exchange(now);
+        self.report_verification(now);
+    }
+
+    /// Handles the reply to the oldest pending change. Returns `false` if there is none yet.
+    pub(super) fn finish_change(&mut self, now: f64) -> bool {
+        let changes = &mut self.pending.changes;
+        let Some(result) = changes.front_mut().and_then(|it| it.task.take()) else { return false };
+        let Some(PendingChange { workspace, origin, .. }) = changes.pop_front() else {
+            return false;
+        };
+        self.state.saving = changes.len();
+        self.state.undo.handle_reply();
+        let is_shown_by_page = match origin {
+            ChangeOrigin::Page(step, responder) => {
+                if let (Some(step), Ok(_)) = (step, &result) {
+                    self.state.undo.record_edit(step);
+                }
+                responder.is_some_and(|it| it.respond(result.clone()))
             }
-            (RequestPurpose::FinalExport, CommandReply::Done) => {
-                self.state.requests.final_export = RequestState::Ready(());
+            ChangeOrigin::Undo(Some(step)) if result.is_ok() => {
+                self.state.undo.record_undo(step);
+                false
             }
-            (RequestPurpose::Sync, CommandReply::Synced(it)) => {
-                self.state.toasts.show(ToastKind::Done, &describe_exchange(it), "", now);
-                let workspace = self.state.workspace(&self.node_state).filter(|_| !it.idle);
-                let unfinished =
-                    workspace.map(|workspace| advice::on_unfinished_sync(workspace, it));
-                if let Some(Advice { headline, remedy }) = unfinished {
+            ChangeOrigin::Redo(Some(step)) if result.is_ok() => {
+                self.state.undo.record_redo(step);
+                false
+            }
+            ChangeOrigin::Undo(_) | ChangeOrigin::Redo(_) => false,
+        };
+        match result {
+            Ok(Committed { recovery_code: Some(text), .. }) => {
+                self.drafts.recovery_code = Task::Done(Ok(NewRecoveryCode { workspace, text }));
+            }
+            Ok(_) => {}
+            Err(failure) => {
+                self.restore_refused();
+                self.state.toasts.close_replaceable();
+                if !is_shown_by_page {
+                    self.show_failure(&failure, now);
+                }
+            }
+        }
+        true
+    }
+
+    fn report_exchange(&mut self, now: f64) {
+        match self.drafts.exchange.take() {
+            None => {}
+            Some(Err(failure)) => self.show_failure(&failure, now),
+            Some(Ok(summary)) => {
+                self.state.toasts.show(ToastKind::Done, &describe_exchange(&summary), "", now);
+                if !summary.idle
+                    && let Some(workspace) = self.state.workspace(&self.node_state)
+                {
+                    let Advice { headline, remedy } =
+                        advice::on_unfinished_sync(workspace, &summary);
                     self.state.toasts.show(ToastKind::Warning, &headline, &remedy, now);
                 }
             }
-            (RequestPurpose::Verify, CommandReply::Verified(it)) => {
-                let (kind, headline) = match explain::describe_problems(it).first() {
-                    None => (ToastKind::Done, tr!("shell-all-check-out", n = it.envelopes)),
+        }
+    }
+
+    fn report_verification(&mut self, now: f64) {
+        match self.drafts.verification.take() {
+            None => {}
+            Some(Err(failure)) => self.show_failure(&failure, now),
+            Some(Ok(report)) => {
+                let (kind, headline) = match explain::describe_problems(&report).first() {
+                    None => (ToastKind::Done, tr!("shell-all-check-out", n = report.envelopes)),
                     Some(first) => (ToastKind::Error, first.clone()),
                 };
                 self.state.toasts.show(kind, &headline, "", now);
             }
-            _ => {}
         }
-        self.remember_step(purpose);
-        self.state.requests.store_reply(reply);
     }
+
+    fn show_failure(&mut self, failure: &Advice, now: f64) {
+        self.state.toasts.show(ToastKind::Error, &failure.headline, &failure.remedy, now);
+    }
+}
+
+/// Removes the tasks that have ended, and returns the errors among their results.
+fn remove_finished<T>(tasks: &mut Vec<Task<T>>) -> Vec<Advice> {
+    let finished = tasks.extract_if(.., |it| !it.poll().is_running());
+    finished.filter_map(|it| it.error().cloned()).collect()
 }
 
 /// Returns a message about the changes that an exchange received and sent.

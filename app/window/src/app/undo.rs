@@ -7,13 +7,10 @@ use muster_model::{
 };
 use muster_view::text::{i18n::tr, labels};
 
-use super::App;
+use super::{App, replies::ChangeOrigin};
 use crate::{
     command::WindowCommand,
-    state::{
-        requests::RequestPurpose,
-        undo::{UndoDirection, UndoStep, written_answers},
-    },
+    state::undo::{UndoDirection, UndoStep, written_answers},
 };
 
 impl App {
@@ -21,7 +18,7 @@ impl App {
     pub(super) fn undo(&mut self, now: f64) {
         let Some(step) = self.pop_step(UndoDirection::Undo) else { return };
         let headline = self.describe_step(&step, UndoDirection::Undo);
-        self.apply_step(step, now, |redo| RequestPurpose::Undo { redo });
+        self.apply_step(step, now, ChangeOrigin::Undo);
         let keys = WindowCommand::Redo.label().shortcut();
         self.state.toasts.show_replacing(&headline, &tr!("shell-again", keys = keys), now);
     }
@@ -31,19 +28,19 @@ impl App {
         let Some(step) = self.pop_step(UndoDirection::Redo) else { return };
         let headline = self.describe_step(&step, UndoDirection::Redo);
         self.state.toasts.show_replacing(&headline, "", now);
-        self.apply_step(step, now, |undo| RequestPurpose::Redo { undo });
+        self.apply_step(step, now, ChangeOrigin::Redo);
     }
 
     fn pop_step(&mut self, direction: UndoDirection) -> Option<UndoStep> {
         self.state.undo.pop(direction, self.state.workspace?)
     }
 
-    /// Sends `step` as a new change. `purpose` builds the purpose of the request from the step that reverts it.
+    /// Sends `step` as a new change. `origin` builds the origin of the change from the step that reverts it.
     fn apply_step(
         &mut self,
         step: UndoStep,
         now: f64,
-        purpose: impl FnOnce(Option<UndoStep>) -> RequestPurpose,
+        origin: impl FnOnce(Option<UndoStep>) -> ChangeOrigin,
     ) {
         for edit in &step.edits {
             self.drafts.answer.note_edit(step.workspace, edit, now);
@@ -51,18 +48,7 @@ impl App {
         let workspace = self.node_state.workspaces.get(&step.workspace);
         let inverse = workspace.and_then(|it| self.state.undo.inverse(&it.workspace, &step.edits));
         let inverse = inverse.map(|it| UndoStep { subject: step.subject.clone(), ..it });
-        self.send_plan(step.workspace, EditPlan::unchecked(step.edits), purpose(inverse));
-    }
-
-    /// Keeps the step that undoes or repeats a change that was saved.
-    pub(super) fn remember_step(&mut self, purpose: RequestPurpose) {
-        if let RequestPurpose::Edit { undo: Some(step) } = purpose {
-            self.state.undo.record_edit(step);
-        } else if let RequestPurpose::Undo { redo: Some(step) } = purpose {
-            self.state.undo.record_undo(step);
-        } else if let RequestPurpose::Redo { undo: Some(step) } = purpose {
-            self.state.undo.record_redo(step);
-        }
+        self.send_plan(step.workspace, EditPlan::unchecked(step.edits), origin(inverse));
     }
 
     /// Returns the message for undoing or redoing `step`. It names the question and its value if one answer changed,

@@ -20,13 +20,11 @@ use muster_model::{
     ids::{MemberId, NodeId, ReviewId},
     time::Date,
 };
-use muster_sync::node::command::NodeCommand;
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use crate::{
     command::Effect,
-    state::requests::RequestPurpose,
     theme::{self, icon},
     widgets::{feedback, layout},
 };
@@ -73,7 +71,7 @@ enum EditorField {
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let node_state = cx.node_state;
     let now = ui.input(|it| it.time);
-    cx.drafts.answer.confirm_saved(node_state, cx.state.requests.saving, now);
+    cx.drafts.answer.confirm_saved(node_state, cx.state.saving, now);
     let pending = cx.drafts.answer.pending.clone();
     let (Some(workspace), Some(review)) =
         (cx.state.workspace(node_state), cx.state.review(node_state))
@@ -338,10 +336,7 @@ fn push_edit(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<Answer
     cx.push_effect(if cx.state.workspace == Some(workspace) {
         Effect::Edit(edit)
     } else {
-        Effect::CallNode(
-            NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) },
-            RequestPurpose::Edit { undo: None },
-        )
+        Effect::CommitIn(workspace, EditPlan::unchecked(vec![edit]))
     });
 }
 
@@ -352,7 +347,7 @@ fn save_typed(
     now: f64,
     is_due: impl Fn(&AnswerPlace, &AnswerFields) -> bool,
 ) {
-    if cx.state.requests.attaching > 0 || cx.read_only().is_some() {
+    if cx.state.attaching > 0 || cx.read_only().is_some() {
         return;
     }
     let places: Vec<AnswerPlace> = cx

@@ -11,10 +11,13 @@ mod replies;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, ScrollArea, Ui};
+use muster_model::workspace::GuestHistory;
+use muster_sync::request_book::RequestBook;
 use muster_view::text::i18n::tr;
 
 use super::{PageContext, files::BackgroundTask};
 use crate::{
+    task::Task,
     theme,
     widgets::{
         Button,
@@ -34,6 +37,10 @@ const DIALOG_WIDTH: f32 = 560.0;
 #[derive(Debug, Default)]
 pub struct AskDraft {
     stage: AskStage,
+    /// The requests to guests, as the node last read or recorded them.
+    book: Task<Arc<RequestBook>>,
+    /// Answers that were recorded for guests, to compare replies with.
+    history: Task<Arc<GuestHistory>>,
 }
 
 /// Step of the dialog: first those of asking, then those of receiving replies.
@@ -51,9 +58,6 @@ enum AskStage {
     Picking(BackgroundTask<PathBuf>),
     /// Replies were opened with Muster. They are read as soon as a workspace is shown.
     Opened(Vec<PathBuf>),
-    /// The requests to guests are read or recorded by the node after this frame. This stage lasts one frame, so that
-    /// the results of an earlier request aren't mistaken for the new ones.
-    Requesting(AskStep),
     /// The node's results are awaited.
     Waiting(AskStep),
     /// Replies are being read.
@@ -75,6 +79,8 @@ enum AskStep {
 
 /// Draws the dialog, whatever page is shown.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
+    cx.drafts.ask.book.poll();
+    cx.drafts.ask.history.poll();
     let stage = std::mem::take(&mut cx.drafts.ask.stage);
     cx.drafts.ask.stage = match stage {
         AskStage::Closed => AskStage::Closed,
@@ -93,10 +99,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             Some(Some(Err(sentence))) => AskStage::Failed(sentence),
         },
         AskStage::Opened(paths) => replies::request_inputs(ui.ctx(), cx, paths),
-        AskStage::Requesting(step) => {
-            ui.ctx().request_repaint();
-            AskStage::Waiting(step)
-        }
         AskStage::Waiting(step) => continue_with(ui.ctx(), cx, step),
         AskStage::Reading(pending) => match pending.result() {
             None => AskStage::Reading(pending),
@@ -111,14 +113,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 
 /// Takes `step` once the node has sent the requests to guests.
 fn continue_with(ctx: &Context, cx: &PageContext<'_>, step: AskStep) -> AskStage {
-    let requested = &cx.state.requests.request_book;
+    let requested = &cx.drafts.ask.book;
     if let Some(error) = requested.error() {
         return AskStage::Failed(error.headline.clone());
     }
     let (Some(workspace), Some(review)) = (cx.workspace(), cx.review()) else {
         return AskStage::Failed(tr!("ask-no-open-review").to_owned());
     };
-    let Some(book) = requested.result().map(Arc::clone) else { return AskStage::Waiting(step) };
+    let Some(book) = requested.value().map(Arc::clone) else { return AskStage::Waiting(step) };
     match step {
         AskStep::Choose => AskStage::Choosing(data::rows_to_ask(workspace, review, &book)),
         AskStep::Write(medium, rows) => mails::write_requests(ctx, cx, medium, rows, book),

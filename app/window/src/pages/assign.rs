@@ -73,7 +73,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     };
     let now = ui.input(|it| it.time);
     let draft = &mut cx.drafts.assign;
-    if cx.state.requests.saving == 0 && now > draft.sent_at {
+    if cx.state.saving == 0 && now > draft.sent_at {
         draft.pending.clear();
     }
     let mut assigned = data::assigned_dimensions(review, framework);

@@ -9,13 +9,15 @@ mod import;
 
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
-use muster_sync::{node::command::NodeCommand, replica::BundleSummary};
+use muster_sync::{
+    node::command::{ExportedFile, ImportedBundle},
+    replica::BundleSummary,
+};
 use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::{PageContext, files::BackgroundTask};
 use crate::{
-    command::Effect,
-    state::requests::RequestPurpose,
+    task::Task,
     theme,
     widgets::{
         Button,
@@ -47,7 +49,7 @@ enum BundleStage {
     /// The content of a bundle is being chosen.
     Choosing(ExportDialog),
     /// The node packs a file.
-    Packing(PackedKind),
+    Packing(PackedKind, Task<ExportedFile>),
     /// The file is packed, but not saved yet.
     Packed(PackedFile),
     /// A bundle is being read from the disk.
@@ -55,11 +57,11 @@ enum BundleStage {
     /// The user types the passphrase. Holds the reason if the last one was wrong.
     Locked(IncomingBundle, Option<Advice>),
     /// The node computes a preview.
-    Previewing(IncomingBundle),
+    Previewing(IncomingBundle, Task<ImportedBundle>),
     /// The preview is shown. Nothing is changed yet.
     Previewed(IncomingBundle, BundleSummary),
     /// The bundle is being imported.
-    Importing(IncomingBundle),
+    Importing(Task<ImportedBundle>),
     /// The bundle was imported.
     Imported(WorkspaceId, BundleSummary),
     /// The bundle could not be read or imported. Nothing has changed.
@@ -72,28 +74,24 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     cx.drafts.bundles.stage = match stage {
         BundleStage::Closed => BundleStage::Closed,
         BundleStage::Choosing(export) => export::draw_export_dialog(ui, cx, export),
-        BundleStage::Packing(kind) => export::draw_packing(ui, cx, kind),
+        BundleStage::Packing(kind, task) => export::draw_packing(ui, kind, task),
         BundleStage::Packed(packed) => export::draw_packed_file(ui, cx, packed),
         BundleStage::Opening(opening) => import::poll_opening(cx, opening),
         BundleStage::Locked(incoming, problem) => {
             import::draw_passphrase_dialog(ui, cx, incoming, problem)
         }
-        BundleStage::Previewing(incoming) => import::draw_preview_progress(ui, cx, incoming),
+        BundleStage::Previewing(incoming, task) => {
+            import::draw_preview_progress(ui, incoming, task)
+        }
         BundleStage::Previewed(incoming, summary) => {
             import::draw_preview_dialog(ui, cx, incoming, summary)
         }
-        BundleStage::Importing(incoming) => import::draw_import_progress(ui, cx, incoming),
+        BundleStage::Importing(task) => import::draw_import_progress(ui, task),
         BundleStage::Imported(workspace, summary) => {
             import::draw_import_result(ui, cx, workspace, summary)
         }
         BundleStage::Failed(problem) => draw_failure(ui, problem),
     };
-}
-
-/// Sends `command` to the node, and forgets the result of the last one with this purpose.
-fn send_request(cx: &mut PageContext<'_>, command: NodeCommand, purpose: RequestPurpose) {
-    cx.push_effect(Effect::ClearResult(purpose.clone()));
-    cx.push_effect(Effect::CallNode(command, purpose));
 }
 
 fn draw_failure(ui: &mut Ui, problem: Advice) -> BundleStage {

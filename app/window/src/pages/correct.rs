@@ -10,14 +10,12 @@ use muster_model::{
     ids::{MemberId, ReviewId, WorkspaceId},
 };
 use muster_model::{intent::SetDue, rights::Permission};
-use muster_sync::node::command::NodeCommand;
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
 
 use super::{PageContext, day_field};
 use crate::{
     command::Effect,
-    state::requests::RequestPurpose,
     theme::{self, icon},
     widgets::{
         Button,
@@ -129,10 +127,7 @@ fn request_edit(cx: &mut PageContext<'_>, workspace: WorkspaceId, edit: Edit) {
     if cx.state.workspace == Some(workspace) {
         cx.edit(edit);
     } else {
-        cx.push_effect(Effect::CallNode(
-            NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) },
-            RequestPurpose::Quiet,
-        ));
+        cx.push_effect(Effect::CommitIn(workspace, EditPlan::unchecked(vec![edit])));
     }
 }
 

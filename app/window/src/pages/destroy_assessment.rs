@@ -21,9 +21,9 @@ use super::{
     files::{self, BackgroundTask},
 };
 use crate::{
-    bridge::FinalExportRequest,
+    bridge::requests::{ExportAssessment, Progress},
     command::Effect,
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, card,
@@ -52,8 +52,10 @@ struct DestroyDialog {
     skips_export: bool,
     /// The file dialog that chooses the folder, while it is open.
     choosing: Option<BackgroundTask<String>>,
-    /// Whether the export is being written. The assessment is destroyed after it.
-    is_exporting: bool,
+    /// The export. The assessment is destroyed after it.
+    export: Task<()>,
+    /// The file that is being written.
+    progress: Progress,
 }
 
 impl DestroyDialog {
@@ -64,13 +66,14 @@ impl DestroyDialog {
             folder: String::new(),
             skips_export: false,
             choosing: None,
-            is_exporting: false,
+            export: Task::Idle,
+            progress: Progress::default(),
         }
     }
 
     /// Returns the reason why the assessment called `title` can't be destroyed yet, if there is one.
     fn why_not(&self, title: &str) -> Option<&'static str> {
-        if self.is_exporting {
+        if self.export.is_running() {
             Some(tr!("destroyed-underway"))
         } else if !self.skips_export && self.folder.trim().is_empty() {
             Some(tr!("destroyed-where-first"))
@@ -106,7 +109,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
                     .then_some(tr!("destroyed-owners-only"));
                 let button = tr!("destroyed-button", title = &assessment.title);
                 if Button::ghost(&button).icon(icon::TRASH_2).why_not(why_not).ui(ui).clicked() {
-                    cx.push_effect(Effect::ClearResult(RequestPurpose::FinalExport));
                     cx.drafts.destroy_assessment.dialog = Some(DestroyDialog::new(assessment.id));
                 }
             }
@@ -178,16 +180,16 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
     let result = dialog::show(ui, tr!("destroyed-dialog"), 480.0, |ui| {
         let title = tr!("destroyed-dialog-title", title = &assessment.title);
         dialog::head(ui, &title, tr!("destroyed-dialog-text"));
-        ui.add_enabled_ui(!dialog.is_exporting, |ui| draw_export_choice(ui, &mut dialog));
+        ui.add_enabled_ui(!dialog.export.is_running(), |ui| draw_export_choice(ui, &mut dialog));
         if let Some(warning) = final_export::secret_reviews_warning(workspace, assessment.id) {
             feedback::warning_card(ui, &warning, "");
         }
         field::field(ui, tr!("destroyed-dialog-type"), &assessment.title, &mut dialog.typed_title);
-        if let Some(problem) = cx.state.requests.final_export.error() {
+        if let Some(problem) = dialog.export.error() {
             feedback::error_card(ui, &problem.headline, &problem.remedy, None);
         }
-        if dialog.is_exporting {
-            feedback::waiting(ui, &tr!("destroyed-writing", file = &cx.state.requests.progress));
+        if dialog.export.is_running() {
+            feedback::waiting(ui, &tr!("destroyed-writing", file = dialog.progress.step()));
         }
         let destroy = Button::danger(tr!("destroyed-do"))
             .icon(icon::TRASH_2)
@@ -201,14 +203,11 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
         }
         DialogResult::With(true) => {
             let folder = PathBuf::from(dialog.folder.trim());
-            let assessment = dialog.assessment;
-            cx.push_effect(Effect::ExportAssessment(FinalExportRequest {
-                workspace: workspace.id,
-                assessment,
-                folder,
-            }));
-            cx.drafts.destroy_assessment.dialog =
-                Some(DestroyDialog { is_exporting: true, ..dialog });
+            let (assessment, progress) = (dialog.assessment, Progress::default());
+            dialog.progress = progress.clone();
+            dialog.export =
+                cx.call(ExportAssessment { workspace: workspace.id, assessment, folder, progress });
+            cx.drafts.destroy_assessment.dialog = Some(dialog);
         }
         // An export that has begun continues, but nothing is destroyed.
         DialogResult::With(false) | DialogResult::Dismissed => {}
@@ -242,17 +241,12 @@ fn finish_export(cx: &mut PageContext<'_>, dialog: &mut DestroyDialog) -> bool {
             dialog.folder = folder;
         }
     }
-    match &cx.state.requests.final_export {
-        RequestState::Ready(()) if dialog.is_exporting => {
-            let headline = tr!("destroyed-written", folder = dialog.folder.trim());
-            let folder = PathBuf::from(dialog.folder.trim());
-            cx.push_effect(Effect::ShowSavedFile(folder, headline, String::new()));
-            cx.push_effect(Effect::ClearResult(RequestPurpose::FinalExport));
-            cx.edit(Edit::Destroy(dialog.assessment));
-            return true;
-        }
-        RequestState::Failed(_) => dialog.is_exporting = false,
-        RequestState::Ready(()) | RequestState::Idle | RequestState::Waiting => {}
+    if dialog.export.take_value().is_none() {
+        return false;
     }
-    false
+    let headline = tr!("destroyed-written", folder = dialog.folder.trim());
+    let folder = PathBuf::from(dialog.folder.trim());
+    cx.push_effect(Effect::ShowSavedFile(folder, headline, String::new()));
+    cx.edit(Edit::Destroy(dialog.assessment));
+    true
 }

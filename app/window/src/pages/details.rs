@@ -9,7 +9,6 @@ use muster_model::{
     ids::{EditId, MemberId, NodeId, ReviewId, WorkspaceId},
     workspace::{LaneView, QuestionHistory, Review, Workspace, decisions::AgreementStatus},
 };
-use muster_sync::node::command::NodeCommand;
 use muster_view::text::{
     explain,
     i18n::tr,
@@ -20,8 +19,9 @@ use muster_view::text::{
 
 use super::{PageContext, people};
 use crate::{
-    command::Effect,
-    state::{requests::RequestPurpose, sync_status},
+    bridge::requests::History,
+    state::sync_status,
+    task::Task,
     theme,
     widgets::{feedback, layout, prose::prose, text},
 };
@@ -30,9 +30,10 @@ use crate::{
 const MAX_LISTED: usize = 60;
 
 /// The question whose history was last requested from the node, with the `HistoryKey` at that time.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct DetailsDraft {
     requested: Option<(WorkspaceId, ReviewId, NodeId, HistoryKey)>,
+    history: Task<QuestionHistory>,
 }
 
 /// Identifies the current values of a question. If they change, its history is requested again.
@@ -96,6 +97,7 @@ fn draw_answer_history(
     text::heading(ui, tr!("details-said"));
     let lane = workspace.me.and_then(|it| review.lanes.get(&it));
     let key = HistoryKey::Own(answer_changes(lane, &question.id));
+    let now = cx.now;
     let Some(history) = requested_history(ui, cx, workspace, shown, key) else { return };
     let mut has_answers = false;
     for past in history.lanes.iter().flat_map(|(_, answers)| answers.iter().rev()) {
@@ -111,7 +113,7 @@ fn draw_answer_history(
             }
 
             let from = labels::device_name(workspace, past.value.device);
-            let when = sync_status::format_ago(past.value.at, cx.now);
+            let when = sync_status::format_ago(past.value.at, now);
             let description = match (past.counts, past.is_late) {
                 (true, _) => tr!("details-counts", when = when, from = from),
                 (false, true) => tr!("details-late", when = when, from = from),
@@ -128,7 +130,7 @@ fn draw_answer_history(
 /// Returns the history of a question. Requests it first if the question or its values changed.
 fn requested_history<'a>(
     ui: &mut Ui,
-    cx: &mut PageContext<'a>,
+    cx: &'a mut PageContext<'_>,
     workspace: &Workspace,
     shown: CurrentQuestionView<'_>,
     key: HistoryKey,
@@ -138,14 +140,15 @@ fn requested_history<'a>(
     if cx.drafts.details.requested != needed {
         cx.drafts.details.requested = needed;
         let (workspace, of) = (workspace.id, workspace.me);
-        let command = NodeCommand::History { workspace, review, question: question.clone(), of };
-        cx.push_effect(Effect::CallNode(command, RequestPurpose::History));
+        cx.drafts.details.history =
+            cx.call(History { workspace, review, question: question.clone(), of });
         return None;
     }
-    if let Some(it) = cx.state.requests.question_history.error() {
+    let history = cx.drafts.details.history.poll();
+    if let Some(it) = history.error() {
         feedback::error_card(ui, &it.headline, &it.remedy, None);
     }
-    cx.state.requests.question_history.result()
+    history.value()
 }
 
 /// Draws every agreed answer that the group recorded for the question, the latest first.
@@ -157,6 +160,7 @@ fn draw_agreement_history(
 ) {
     text::heading(ui, tr!("details-agreed"));
     let key = HistoryKey::Agreed(shown.review.inputs_hash.clone());
+    let now = cx.now;
     let Some(history) = requested_history(ui, cx, workspace, shown, key) else { return };
     let name = |it: MemberId| labels::member_label(workspace, it).name;
     let framework = shown.framework;
@@ -169,7 +173,7 @@ fn draw_agreement_history(
             let agreement = agreed.map(|it| formatter.describe_agreement(&past.question, it));
             let agreement = agreement.unwrap_or_else(|| tr!("words-taken-back").to_owned());
             text::body(ui, &labels::capitalize(&agreement));
-            let when = sync_status::format_ago(past.at, cx.now);
+            let when = sync_status::format_ago(past.at, now);
             let from = past.by.map_or_else(|| tr!("explain-somebody").to_owned(), name);
             let description = match past.status {
                 AgreementStatus::Current => tr!("details-counts", when = when, from = from),

@@ -4,13 +4,13 @@ pub mod data;
 
 use egui::Ui;
 use muster_model::{control::op::RenameTarget, ids::WorkspaceId};
-use muster_sync::{bundle::Passphrase, node::command::NodeCommand};
+use muster_sync::bundle::Passphrase;
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{PageContext, correct, welcome::restore};
 use crate::{
+    bridge::requests::{RemoveWorkspace, Unlock},
     command::Effect,
-    state::requests::RequestPurpose,
     theme::{self, ColorPair, icon},
     widgets::{
         Button,
@@ -134,9 +134,7 @@ fn draw_unlock_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
     });
     match result {
         DialogResult::With(true) => {
-            let command =
-                NodeCommand::Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+            cx.send(Unlock { workspace: id, passphrase: Passphrase::new(&passphrase) });
             // If the passphrase was wrong, the user can type it again.
             cx.drafts.home.unlocking = Some((id, String::new()));
         }
@@ -160,8 +158,7 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
         dialog::choice(ui, Button::secondary(tr!("home-keep")), remove)
     });
     if result == DialogResult::With(true) {
-        let command = NodeCommand::RemoveWorkspace { workspace: id };
-        cx.push_effect(Effect::CallNode(command, RequestPurpose::Remove));
+        cx.send(RemoveWorkspace { workspace: id });
     }
     if result != DialogResult::Open {
         cx.drafts.home.removing = None;

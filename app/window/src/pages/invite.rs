@@ -4,19 +4,14 @@ pub mod data;
 
 use egui::{Align, Layout, Ui};
 use muster_model::{control::op::Role, edit::Edit};
-use muster_sync::{
-    node::command::{NetworkMode, NodeCommand},
-    ticket::Ticket,
-};
+use muster_sync::{node::command::NetworkMode, ticket::Ticket};
 use muster_view::text::i18n::tr;
 
 use super::{PageContext, files, join_file, people};
 use crate::{
+    bridge::requests::MakeTicket,
     command::Effect,
-    state::{
-        requests::{RequestPurpose, RequestState},
-        toasts::ToastKind,
-    },
+    state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{
         Button, card, feedback, field, form,
@@ -38,10 +33,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     report_saved(cx);
     let page = InvitePage::new(synced, &cx.drafts.invite, cx.now);
     let head = PageHead { title: tr!("invite-title"), subtitle: tr!("invite-subtitle") };
-    let requests = &cx.state.requests;
-    let new_ticket = requests.ticket.result().and_then(|ticket| {
+    let new_ticket = cx.drafts.invite.ticket.poll().value().and_then(|ticket| {
         let new_ticket = NewTicket::new(&synced.workspace, ticket, cx.now)?;
-        Some((ticket, new_ticket))
+        Some((ticket.clone(), new_ticket))
     });
     layout::page(
         ui,
@@ -215,12 +209,11 @@ fn draw_limits(ui: &mut Ui, draft: &mut InviteDraft, page: &InvitePage) {
 }
 
 fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
-    let requests = &cx.state.requests;
-    if let Some(error) = requests.ticket.error() {
+    if let Some(error) = cx.drafts.invite.ticket.error() {
         feedback::error_card(ui, &error.headline, &error.remedy, None);
         ui.add_space(theme::XS);
     }
-    let is_waiting = matches!(requests.ticket, RequestState::Waiting);
+    let is_waiting = cx.drafts.invite.ticket.is_running();
     let why_not =
         cx.read_only().or(is_waiting.then_some(tr!("invite-being-made"))).or(page.missing);
     let button = Button::primary(tr!("invite-make")).icon(icon::TICKET).why_not(why_not);
@@ -235,17 +228,13 @@ fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) 
         && let (Some(ticket), Some(workspace)) =
             (cx.drafts.invite.ticket_options(), cx.state.workspace)
     {
-        cx.push_effect(Effect::CallNode(
-            NodeCommand::MakeTicket { workspace, ticket },
-            RequestPurpose::Ticket,
-        ));
+        cx.drafts.invite.ticket = cx.call(MakeTicket { workspace, ticket });
     }
 }
 
 /// Clears the form and the ticket shown.
 fn reset_form(cx: &mut PageContext<'_>) {
     cx.drafts.invite = InviteDraft::default();
-    cx.push_effect(Effect::ClearResult(RequestPurpose::Ticket));
 }
 
 fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, ticket: &Ticket, new_ticket: &NewTicket) {

@@ -6,13 +6,14 @@ use std::time::Duration;
 
 use egui::Ui;
 use muster_model::ids::WorkspaceId;
-use muster_sync::{node::command::NodeCommand, ticket::Ticket};
+use muster_sync::ticket::Ticket;
 use muster_view::text::i18n::tr;
 
 use super::{PageContext, files, join_file};
 use crate::{
+    bridge::requests::{Join, PreviewTicket},
     command::Effect,
-    state::requests::RequestPurpose,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, card, dialog, feedback, field, form,
@@ -29,15 +30,9 @@ const REQUEST_INTERVAL: f64 = 20.0;
 
 /// Draws Join.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
-    let requests = &cx.state.requests;
     cx.drafts.join.suggest(&cx.state.settings.me, &cx.state.settings.device);
-    if cx.drafts.join.update_request(requests) {
-        cx.push_effect(Effect::ClearResult(RequestPurpose::Join));
-        cx.push_effect(Effect::ClearResult(RequestPurpose::PreviewTicket));
-        return;
-    }
     read_opened_file(cx);
-    let stage = JoinStage::new(&cx.drafts.join, &cx.state.requests, cx.node_state);
+    let stage = JoinStage::new(&cx.drafts.join, cx.node_state);
     let head = PageHead { title: tr!("join-title"), subtitle: tr!("join-subtitle") };
     layout::page(
         ui,
@@ -128,11 +123,8 @@ fn draw_ticket(ui: &mut Ui, cx: &mut PageContext<'_>, stage: &JoinStage) {
     if is_pressed {
         draft.previewed = Some(ticket.clone());
         let (ticket, mode) = (ticket.clone(), ticket.required_mode());
-        cx.push_effect(Effect::ClearResult(RequestPurpose::Join));
-        cx.push_effect(Effect::CallNode(
-            NodeCommand::PreviewTicket { ticket, mode },
-            RequestPurpose::PreviewTicket,
-        ));
+        cx.drafts.join.joining = Task::Idle;
+        cx.drafts.join.preview = cx.call(PreviewTicket { ticket, mode });
     }
 }
 
@@ -239,10 +231,7 @@ fn send_request(ui: &Ui, cx: &mut PageContext<'_>, ticket: Ticket) {
     let (name, device) = (draft.me.trim().to_owned(), draft.device_or_default());
     let mode = ticket.required_mode();
     cx.push_effect(Effect::RememberNames { me: name.clone(), device: device.clone() });
-    cx.push_effect(Effect::CallNode(
-        NodeCommand::Join { ticket, name, device, mode },
-        RequestPurpose::Join,
-    ));
+    cx.drafts.join.joining = cx.call(Join { ticket, name, device, mode });
 }
 
 /// Draws a join request that waits for a decision, and repeats it from time to time.
@@ -252,7 +241,7 @@ fn draw_waiting(
     request: &JoinRequest,
     problem: Option<&muster_view::text::advice::Advice>,
 ) {
-    let is_sending = cx.state.requests.join.is_waiting();
+    let is_sending = cx.drafts.join.joining.is_running();
     layout::callout(ui, theme::colors(ui).selected, icon::CLOCK, |ui| {
         text::heading(ui, &request.headline());
         text::body(ui, tr!("join-they-see"));
@@ -278,7 +267,7 @@ fn draw_waiting(
         }
         if Button::ghost(tr!("join-stop")).ui(ui).clicked() {
             cx.drafts.join.waiting = None;
-            cx.push_effect(Effect::ClearResult(RequestPurpose::Join));
+            cx.drafts.join.joining = Task::Idle;
         }
     });
     text::small(ui, tr!("join-asks-itself"));

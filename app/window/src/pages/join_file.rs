@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use egui::{Context, Ui};
 use muster_sync::{
-    node::command::{JoinByFile, JoinDecision, JoinFile, NodeCommand},
+    node::command::{JoinDecision, JoinFile},
     ticket::{self, Ticket},
 };
 use muster_view::text::{advice::Advice, i18n::tr};
@@ -16,8 +16,9 @@ use super::{
     people::data::join_requests,
 };
 use crate::{
+    bridge::requests::{AnswerRequestFile, WriteRequestFile},
     command::Effect,
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::icon,
     widgets::{
         Button,
@@ -43,7 +44,7 @@ enum JoinFileStage {
     /// A request file is being read from the disk.
     Opening(BackgroundTask<FileContent>),
     /// The node writes or answers a request.
-    Working(JoinSide),
+    Working(JoinSide, Task<JoinFile>),
     /// The node is done: a file can be saved, the request has to be accepted first, or there is an error.
     Finished(FinishedFile),
 }
@@ -80,8 +81,8 @@ enum JoinFileAction {
 /// Writes a request to join with `ticket`.
 pub fn write_request(cx: &mut PageContext<'_>, ticket: Ticket, name: String, device: String) {
     cx.push_effect(Effect::RememberNames { me: name.clone(), device: device.clone() });
-    let command = NodeCommand::JoinByFile(JoinByFile::Request { ticket, name, device });
-    cx.drafts.join_file.stage = call_node(cx, command, JoinSide::Joiner);
+    let task = cx.call(WriteRequestFile { ticket, name, device });
+    cx.drafts.join_file.stage = JoinFileStage::Working(JoinSide::Joiner, task);
 }
 
 /// Asks for a request file and answers it.
@@ -95,20 +96,14 @@ pub fn answer_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     cx.drafts.join_file.stage = JoinFileStage::Opening(files::read_dropped(ctx, path));
 }
 
-fn call_node(cx: &mut PageContext<'_>, command: NodeCommand, side: JoinSide) -> JoinFileStage {
-    cx.push_effect(Effect::ClearResult(RequestPurpose::JoinFile));
-    cx.push_effect(Effect::CallNode(command, RequestPurpose::JoinFile));
-    JoinFileStage::Working(side)
-}
-
 /// Answers the request in a file with the content `bytes`.
 fn answer_request(
     cx: &mut PageContext<'_>,
     bytes: Vec<u8>,
     decision: JoinDecision,
 ) -> JoinFileStage {
-    let answer = JoinByFile::Answer { bytes: bytes.clone(), decision };
-    call_node(cx, NodeCommand::JoinByFile(answer), JoinSide::Member(bytes))
+    let task = cx.call(AnswerRequestFile { bytes: bytes.clone(), decision });
+    JoinFileStage::Working(JoinSide::Member(bytes), task)
 }
 
 /// Draws the dialog, whatever page is shown.
@@ -123,7 +118,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 finish(JoinSide::Member(Vec::new()), Err(Advice::new(sentence, "")))
             }
         },
-        JoinFileStage::Working(side) => draw_progress(ui, cx, side),
+        JoinFileStage::Working(side, task) => draw_progress(ui, side, task),
         JoinFileStage::Finished(finished) => draw_finished(ui, cx, finished),
     };
     cx.drafts.join_file.stage = next;
@@ -133,20 +128,15 @@ fn finish(side: JoinSide, result: Result<JoinFile, Advice>) -> JoinFileStage {
     JoinFileStage::Finished(FinishedFile { side, result, saving: None, problem: None })
 }
 
-fn draw_progress(ui: &mut Ui, cx: &mut PageContext<'_>, side: JoinSide) -> JoinFileStage {
-    let result = match &cx.state.requests.join_file {
-        RequestState::Idle | RequestState::Waiting => {
-            dialog::show(ui, tr!("join-file"), WIDTH, |ui| {
-                feedback::waiting(ui, tr!("join-file-working"));
-                None::<()>
-            });
-            return JoinFileStage::Working(side);
-        }
-        RequestState::Ready(it) => Ok(it.clone()),
-        RequestState::Failed(it) => Err(it.clone()),
-    };
-    cx.push_effect(Effect::ClearResult(RequestPurpose::JoinFile));
-    finish(side, result)
+fn draw_progress(ui: &mut Ui, side: JoinSide, mut task: Task<JoinFile>) -> JoinFileStage {
+    if let Some(result) = task.take() {
+        return finish(side, result);
+    }
+    dialog::show(ui, tr!("join-file"), WIDTH, |ui| {
+        feedback::waiting(ui, tr!("join-file-working"));
+        None::<()>
+    });
+    JoinFileStage::Working(side, task)
 }
 
 fn draw_finished(

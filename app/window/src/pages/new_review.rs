@@ -18,17 +18,16 @@ use muster_model::{
     ids::{ReviewId, WorkspaceId},
     workspace::Workspace,
 };
-use muster_sync::node::command::NodeCommand;
+use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::PageContext;
 use crate::{
+    bridge::requests::Commit,
     command::Effect,
-    state::{
-        requests::{RequestPurpose, RequestState},
-        toasts::ToastKind,
-    },
+    state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, ToggleState, card, feedback, form,
@@ -48,8 +47,8 @@ pub struct NewReviewDraft {
     /// Shipped and imported frameworks.
     available: Vec<Arc<Framework>>,
     /// Time of the frame in which the last edit was requested, in seconds of the window's clock. Until the next frame,
-    /// `opened_review` still holds the result of an earlier request.
-    requested_at: f64,
+    /// The edit that is being saved to open the review.
+    saving: Task<Committed>,
     /// Number of times “Next” was refused. It is part of the form's id: with a new id the first field gets the focus
     /// again.
     refusals: usize,
@@ -160,32 +159,31 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Opens the review once its assessment was created, and reports when the review is open. Called in every frame.
-pub fn continue_opening(ui: &Ui, cx: &mut PageContext<'_>) {
-    let (node_state, state) = (cx.node_state, cx.state);
+pub fn continue_opening(cx: &mut PageContext<'_>) {
+    let node_state = cx.node_state;
     let draft = &mut cx.drafts.new_review;
     let (opening, Some(id)) = (draft.form.opening, draft.form.workspace) else { return };
-    if opening == OpeningProgress::Idle || ui.input(|it| it.time) <= draft.requested_at {
+    if opening == OpeningProgress::Idle {
         return;
     }
     let Some(workspace) = node_state.workspaces.get(&id).map(|it| it.workspace.as_ref()) else {
         draft.form = data::NewReviewForm::default();
         return;
     };
-    let envelopes = match &state.requests.opened_review {
-        RequestState::Waiting => return,
-        RequestState::Idle | RequestState::Failed(_) => {
+    let Some(committed) = draft.saving.take_value() else {
+        if !draft.saving.is_running() {
             draft.form.opening = OpeningProgress::Idle;
-            return;
         }
-        RequestState::Ready(envelopes) => envelopes,
+        return;
     };
+    let envelopes = &committed.envelopes;
     if opening == OpeningProgress::Review {
         finish_opening(cx, workspace, data::opened_review(workspace, envelopes));
         return;
     }
     let assessment = data::created_assessment(workspace, envelopes);
     match assessment.and_then(|it| draft.form.open_review_edit(it)) {
-        Some(edit) => send_edit(ui, cx, id, OpeningProgress::Review, edit),
+        Some(edit) => send_edit(cx, id, OpeningProgress::Review, edit),
         None => draft.form.opening = OpeningProgress::Idle,
     }
 }
@@ -195,11 +193,8 @@ fn finish_opening(cx: &mut PageContext<'_>, workspace: &Workspace, review_id: Op
     let form = std::mem::take(&mut cx.drafts.new_review.form);
     let review = review_id.and_then(|it| workspace.reviews.get(&it));
     if let Some(edit) = review.and_then(|it| form.baseline_edit(it)) {
-        let command =
-            NodeCommand::Commit { workspace: workspace.id, plan: EditPlan::unchecked(vec![edit]) };
-        cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+        cx.push_effect(Effect::CommitIn(workspace.id, EditPlan::unchecked(vec![edit])));
     }
-    cx.push_effect(Effect::ClearResult(RequestPurpose::NewReview));
     if cx.state.workspace == Some(workspace.id) && cx.state.screen == Screen::NewReview {
         cx.effects.extend(review_id.map(Effect::ShowReview));
         cx.push_effect(Effect::Go(Screen::Overview));
@@ -210,7 +205,6 @@ fn finish_opening(cx: &mut PageContext<'_>, workspace: &Workspace, review_id: Op
 
 /// Sends one of the edits that open the review. `opening` is the state until the node has confirmed it.
 fn send_edit(
-    ui: &Ui,
     cx: &mut PageContext<'_>,
     workspace: WorkspaceId,
     opening: OpeningProgress,
@@ -218,11 +212,8 @@ fn send_edit(
 ) {
     let draft = &mut cx.drafts.new_review;
     draft.form.opening = opening;
-    draft.requested_at = ui.input(|it| it.time);
-    cx.push_effect(Effect::CallNode(
-        NodeCommand::Commit { workspace, plan: EditPlan::unchecked(vec![edit]) },
-        RequestPurpose::NewReview,
-    ));
+    cx.drafts.new_review.saving =
+        cx.call(Commit { workspace, plan: EditPlan::unchecked(vec![edit]) });
 }
 
 /// Draws the four steps. The user can go to every step that was reached before.
@@ -375,7 +366,7 @@ fn draw_summary(ui: &mut Ui, page: &NewReviewPage) {
 fn draw_refusal(ui: &mut Ui, cx: &PageContext<'_>) {
     let form = &cx.drafts.new_review.form;
     if form.step == NewReviewStep::Check
-        && let Some(error) = cx.state.requests.opened_review.error()
+        && let Some(error) = cx.drafts.new_review.saving.error()
     {
         let headline = tr!("new-review-not-opened", why = &error.headline);
         feedback::error_card(ui, &headline, &error.remedy, None);
@@ -433,7 +424,7 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
     if opens {
         let draft = &cx.drafts.new_review;
         if let Some((opening, edit)) = draft.form.next_edit(workspace, &draft.available) {
-            send_edit(ui, cx, workspace.id, opening, edit);
+            send_edit(cx, workspace.id, opening, edit);
         }
     }
 }

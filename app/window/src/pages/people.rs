@@ -12,7 +12,7 @@ pub mod teams;
 
 use egui::{Align, Layout, ScrollArea, Ui};
 use muster_model::edit::Edit;
-use muster_sync::node::command::{NetworkMode, NodeCommand};
+use muster_sync::node::command::NetworkMode;
 use muster_view::text::{
     i18n::tr,
     labels,
@@ -23,8 +23,8 @@ use muster_view::text::{
 
 use super::{PageContext, ask, bundles, join_file};
 use crate::{
+    bridge::requests::Dial,
     command::{Effect, WindowCommand},
-    state::requests::RequestPurpose,
     theme::{
         self,
         icon::{self, Icon},
@@ -48,7 +48,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let page = PeoplePage::new(synced, cx.now);
     let head = PageHead { title: tr!("people-title"), subtitle: tr!("people-subtitle") };
     let (mut syncs, mut invites) = (false, false);
-    let syncing = cx.state.requests.sync.is_waiting().then_some(tr!("people-under-way"));
+    let syncing = cx.drafts.exchange.is_running().then_some(tr!("people-under-way"));
     let why_not_sync = WindowCommand::SyncNow.why_not(cx.state, cx.node_state).or(syncing);
     let actions = |ui: &mut Ui| {
         let button = Button::secondary(tr!("people-sync-now")).icon(icon::REFRESH_CW).key("F5");
@@ -402,10 +402,7 @@ fn draw_address_field(ui: &mut Ui, cx: &mut PageContext<'_>, mode: NetworkMode) 
     let pressed = button.ui(ui).clicked() || (is_entered && why_not.is_none());
     if pressed && let (Some(Ok(address)), Some(workspace)) = (address, cx.state.workspace) {
         cx.drafts.people.address.clear();
-        cx.push_effect(Effect::CallNode(
-            NodeCommand::Dial { workspace, address },
-            RequestPurpose::Network,
-        ));
+        cx.send(Dial { workspace, address });
     }
 }
 

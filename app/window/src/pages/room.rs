@@ -15,16 +15,17 @@ use muster_model::{
     ids::WorkspaceId,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_sync::node::{
-    command::{NetworkMode, NodeCommand},
-    state::SyncedWorkspace,
+use muster_sync::{
+    answer_opener::AnswerOpener,
+    node::{command::NetworkMode, state::SyncedWorkspace},
 };
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{PageContext, keys, overview::OverviewDialog, rights};
 use crate::{
+    bridge::requests::{GoOnline, ReadAnswerOpener},
     command::Effect,
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, feedback, field,
@@ -50,7 +51,7 @@ pub enum RoomDraft {
     #[default]
     Closed,
     /// The room of this workspace waits for a network address, and for the key that decrypts the guests' answers.
-    Starting(WorkspaceId),
+    Starting(WorkspaceId, Task<AnswerOpener>),
     Open(Box<OpenRoom>),
     /// The server didn't start, for this reason.
     Failed(String),
@@ -114,7 +115,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 }
             }
         }
-        RoomDraft::Closed | RoomDraft::Starting(_) | RoomDraft::Failed(_) | RoomDraft::Open(_) => {
+        RoomDraft::Closed | RoomDraft::Starting(..) | RoomDraft::Failed(_) | RoomDraft::Open(_) => {
             draw_start(ui, cx, synced, review);
         }
     });
@@ -213,7 +214,7 @@ fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, r
     let network_off =
         (is_offline && synced.sync.is_mode_chosen).then_some(tr!("room-why-not-network"));
     let why_not = cx.read_only().or_else(|| why_not(&synced.workspace, review)).or(network_off);
-    if matches!(cx.drafts.room, RoomDraft::Starting(_)) {
+    if matches!(cx.drafts.room, RoomDraft::Starting(..)) {
         feedback::waiting(ui, tr!("room-starting"));
     } else if Button::primary(tr!("room-start"))
         .icon(icon::QR_CODE)
@@ -223,14 +224,10 @@ fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, r
     {
         let workspace = synced.workspace.id;
         if is_offline {
-            let command = NodeCommand::GoOnline { workspace, mode: NetworkMode::Lan };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Network));
+            cx.send(GoOnline { workspace, mode: NetworkMode::Lan });
         }
-        cx.push_effect(Effect::CallNode(
-            NodeCommand::AnswerOpener { workspace },
-            RequestPurpose::AnswerOpener,
-        ));
-        cx.drafts.room = RoomDraft::Starting(workspace);
+        let opener = cx.call(ReadAnswerOpener { workspace });
+        cx.drafts.room = RoomDraft::Starting(workspace, opener);
     }
 }
 
@@ -239,9 +236,9 @@ fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, r
 pub fn continue_room(ui: &Ui, cx: &mut PageContext<'_>) {
     let draft = std::mem::take(&mut cx.drafts.room);
     cx.drafts.room = match draft {
-        RoomDraft::Starting(workspace) => {
+        RoomDraft::Starting(workspace, opener) => {
             ui.ctx().request_repaint_after(POLL_INTERVAL);
-            start_server(cx, workspace)
+            start_server(cx, workspace, opener)
         }
         RoomDraft::Open(room) => {
             ui.ctx().request_repaint_after(POLL_INTERVAL);
@@ -252,22 +249,20 @@ pub fn continue_room(ui: &Ui, cx: &mut PageContext<'_>) {
 }
 
 /// Starts the server if everything is ready. Returns the next state of the room.
-fn start_server(cx: &PageContext<'_>, id: WorkspaceId) -> RoomDraft {
+fn start_server(cx: &PageContext<'_>, id: WorkspaceId, mut task: Task<AnswerOpener>) -> RoomDraft {
     let Some(synced) = cx.node_state.workspaces.get(&id) else { return RoomDraft::Closed };
     if let Some(problem) = &synced.sync.network_problem {
         return RoomDraft::Failed(problem.clone());
     }
-    let opener = match &cx.state.requests.answer_opener {
-        RequestState::Ready((workspace, opener)) if *workspace == id => opener.clone(),
-        RequestState::Failed(err) => return RoomDraft::Failed(err.headline.clone()),
-        RequestState::Ready(_) | RequestState::Idle | RequestState::Waiting => {
-            return RoomDraft::Starting(id);
-        }
+    let opener = match task.poll() {
+        Task::Done(Ok(opener)) => opener.clone(),
+        Task::Done(Err(err)) => return RoomDraft::Failed(err.headline.clone()),
+        Task::Idle | Task::Running(_) => return RoomDraft::Starting(id, task),
     };
     let address = synced.sync.address.as_ref().and_then(room::local_address);
     let (Some(address), Some(review), Some(framework)) = (address, cx.review(), cx.framework())
     else {
-        return RoomDraft::Starting(id);
+        return RoomDraft::Starting(id, task);
     };
     let request = PageRequest::for_room(&synced.workspace, review, framework);
     match RoomServer::for_review(&request, opener, address) {
@@ -297,8 +292,7 @@ fn record_answers(cx: &mut PageContext<'_>, mut room: Box<OpenRoom>) -> RoomDraf
         room.intake.receive(answers, receipt);
     }
     for edit in room.intake.take_edits(&synced.workspace, cx.now) {
-        let command = NodeCommand::Commit { workspace: id, plan: EditPlan::unchecked(vec![edit]) };
-        cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+        cx.push_effect(Effect::CommitIn(id, EditPlan::unchecked(vec![edit])));
     }
     RoomDraft::Open(room)
 }

@@ -10,7 +10,7 @@ use muster_model::{
     site_card::{CardBuildError, SiteCard, latest_finished},
     workspace::Workspace,
 };
-use muster_sync::{answer_opener::AnswerOpener, node::command::NodeCommand};
+use muster_sync::{answer_opener::AnswerOpener, identity::SignedStatement};
 use muster_view::{
     library::site_cards::{self, EXTENSION, ImportedCards, ReceivedCard, ReceivedCards},
     review::sites::{EditionOverview, SiteRow, SiteScore, summarize_sites},
@@ -22,8 +22,10 @@ use super::{
     files::{self, BackgroundTask},
 };
 use crate::{
+    bridge::requests::{ReadAnswerOpener, Sign},
     command::Effect,
-    state::{requests::RequestPurpose, toasts::ToastKind},
+    state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, dialog, feedback, field, focus, form,
@@ -44,9 +46,8 @@ const REMOVE_WIDTH: f32 = 40.0;
 pub struct SitesDraft {
     /// Folder of the workspace that the cards belong to.
     folder: Option<PathBuf>,
-    /// Key that opens the cards, once the node has sent it.
-    opener: Option<AnswerOpener>,
-    is_opener_requested: bool,
+    /// Key that opens the cards.
+    opener: Task<AnswerOpener>,
     cards: ReceivedCards,
     /// Whether reading the cards has begun since they changed last.
     is_reading_requested: bool,
@@ -67,6 +68,7 @@ struct CardForm {
     site: String,
     /// Card that waits for its signature.
     unsigned: Option<SiteCard>,
+    signature: Task<SignedStatement>,
     saving: Option<BackgroundTask<PathBuf>>,
     /// Verification words of the saved card, which headquarters compares to check its sender.
     words: String,
@@ -94,13 +96,16 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         adds = Button::primary(tr!("sites-add")).icon(icon::FOLDER_OPEN).ui(ui).clicked();
     };
     layout::page(ui, theme::WIDE, &head, actions, |ui| {
+        if let Some(failure) = cx.drafts.sites.opener.error() {
+            feedback::error_card(ui, &failure.headline, &failure.remedy, None);
+        }
         draw_last_import(ui, &cx.drafts.sites);
         draw_sites(ui, cx, workspace);
         draw_code(ui, cx, workspace);
         draw_export(ui, cx, workspace);
     });
     if adds && let Some(folder) = cx.drafts.sites.folder.clone() {
-        let opener = cx.drafts.sites.opener.clone();
+        let opener = cx.drafts.sites.opener.value().cloned();
         let import = move |path: &Path| {
             let opener = opener.ok_or_else(|| tr!("sites-not-ready").to_owned())?;
             Ok(site_cards::import_cards(&folder, &[path.to_owned()], &opener))
@@ -118,18 +123,12 @@ fn update_cards(ctx: &egui::Context, cx: &mut PageContext<'_>, workspace: &Works
         let dropped_paths = std::mem::take(&mut draft.dropped_paths);
         *draft = SitesDraft { folder, dropped_paths, ..SitesDraft::default() };
     }
-    if draft.opener.is_none() {
-        let opener = cx.state.requests.answer_opener.result();
-        draft.opener = opener.filter(|it| it.0 == workspace.id).map(|it| it.1.clone());
+    if matches!(draft.opener, Task::Idle) {
+        cx.drafts.sites.opener = cx.call(ReadAnswerOpener { workspace: workspace.id });
     }
-    let (Some(folder), Some(opener)) = (draft.folder.clone(), draft.opener.clone()) else {
-        if !draft.is_opener_requested {
-            draft.is_opener_requested = true;
-            let command = NodeCommand::AnswerOpener { workspace: workspace.id };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::AnswerOpener));
-        }
-        return;
-    };
+    let draft = &mut cx.drafts.sites;
+    let opener = draft.opener.poll().value().cloned();
+    let (Some(folder), Some(opener)) = (draft.folder.clone(), opener) else { return };
     draft.import_dropped_paths(ctx, &folder, &opener);
     draft.read_cards(ctx, folder, opener);
 }
@@ -358,9 +357,9 @@ fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
     let site = if draft.site.trim().is_empty() { &workspace.name } else { &draft.site };
     match SiteCard::from_review(workspace, finished.unwrap_or(review), site, cx.now) {
         Ok(card) => {
-            let command = NodeCommand::Sign { workspace: workspace.id, bytes: card.to_bytes() };
+            let request = Sign { workspace: workspace.id, bytes: card.to_bytes() };
             draft.unsigned = Some(card);
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+            cx.drafts.sites.form.signature = cx.call(request);
         }
         Err(err) => {
             let why = match err {
@@ -374,11 +373,15 @@ fn draw_export(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
 
 /// Saves the card once it is signed, and shows a message once it is saved.
 fn update_export(ctx: &egui::Context, cx: &mut PageContext<'_>) {
+    let signed = cx.drafts.sites.form.signature.take();
+    if let Some(Err(failure)) = signed {
+        return cx.show_failure(failure);
+    }
     let draft = &mut cx.drafts.sites.form;
-    if let Some(statement) = &cx.state.requests.signature
-        && let Some(card) = draft.unsigned.take_if(|it| statement.is_valid_for(&it.to_bytes()))
+    if let Some(Ok(statement)) = signed
+        && let Some(card) = draft.unsigned.take()
     {
-        let Ok(bytes) = site_cards::seal_card(&card, statement, &draft.code) else {
+        let Ok(bytes) = site_cards::seal_card(&card, &statement, &draft.code) else {
             let headline = tr!("sites-own-not-saved").to_owned();
             return show_error(cx, headline, tr!("sites-own-bad-code"));
         };

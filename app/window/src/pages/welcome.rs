@@ -4,16 +4,14 @@ pub mod data;
 pub(super) mod restore;
 
 use egui::Ui;
-use muster_sync::node::command::NodeCommand;
 use muster_view::text::{i18n::tr, labels::capitalize, screen::Screen};
 
 use super::PageContext;
 use crate::{
+    bridge::requests::{CreateExample, CreateWorkspace, Progress},
     command::{Effect, WindowCommand},
-    state::{
-        requests::{RequestPurpose, RequestState},
-        toasts::ToastKind,
-    },
+    state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{Button, card, dialog, feedback, field, form, layout, text},
 };
@@ -47,6 +45,19 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     restore::ui(ui, cx);
 }
 
+/// Opens the workspace that was created or restored, or the example.
+pub(super) fn finish_tasks(cx: &mut PageContext<'_>) {
+    if let Some(code) = cx.drafts.welcome.creating.take_value() {
+        cx.drafts.welcome.workspace.clear();
+        cx.push_effect(Effect::Open(code.workspace));
+        cx.drafts.recovery_code = Task::Done(Ok(code));
+    }
+    if let Some(example) = cx.drafts.welcome.example.take_value() {
+        cx.push_effect(Effect::Open(example));
+    }
+    restore::finish_restoring(cx);
+}
+
 fn draw_start_form(ui: &mut Ui, cx: &mut PageContext<'_>) {
     card(ui, |ui| {
         text::heading(ui, tr!("welcome-start"));
@@ -72,20 +83,18 @@ fn draw_start_form(ui: &mut Ui, cx: &mut PageContext<'_>) {
             cx.effects.push(Effect::Run(WindowCommand::Go(Screen::Join)));
         }
         let draft = &cx.drafts.welcome;
-        if let Some(problem) = cx.state.requests.recovery_code.error() {
+        if let Some(problem) = draft.creating.error() {
             feedback::error_card(ui, &problem.headline, &problem.remedy, None);
         }
         ui.add_space(theme::XS);
-        let waiting =
-            cx.state.requests.recovery_code.is_waiting().then_some(tr!("welcome-being-made"));
+        let waiting = draft.creating.is_running().then_some(tr!("welcome-being-made"));
         let why_not = cx.state.read_only.as_deref().or(waiting).or(draft.missing());
         let button = Button::primary(tr!("welcome-start")).icon(icon::ARROW_RIGHT).why_not(why_not);
         if button.ui(ui).clicked() {
             let (name, me) = (draft.workspace.trim().to_owned(), draft.me.trim().to_owned());
             let device = draft.device_or_default();
             cx.effects.push(Effect::RememberNames { me: me.clone(), device: device.clone() });
-            let command = NodeCommand::CreateWorkspace { name, me, device };
-            cx.effects.push(Effect::CallNode(command, RequestPurpose::Create));
+            cx.drafts.welcome.creating = cx.call(CreateWorkspace { name, me, device });
         }
     });
 }
@@ -103,25 +112,36 @@ fn draw_other_ways(ui: &mut Ui, cx: &mut PageContext<'_>) {
         if opens_example && let Some(reason) = &cx.state.read_only {
             let headline = tr!("welcome-look-not-here").to_owned();
             cx.effects.push(Effect::ShowMessage(ToastKind::Warning, headline, capitalize(reason)));
-        } else if opens_example && !cx.state.requests.example.is_waiting() {
-            cx.effects.push(Effect::OpenExample);
+        } else if opens_example && !cx.drafts.welcome.example.is_running() {
+            open_example(cx);
         }
     });
 }
 
+/// Opens the example workspace, and creates it if there is none.
+fn open_example(cx: &mut PageContext<'_>) {
+    let mut workspaces = cx.node_state.workspaces.values().map(|it| &it.workspace);
+    if let Some(existing) = workspaces.find(|it| muster_demo::is_example(&it.name)) {
+        return cx.push_effect(Effect::Open(existing.id));
+    }
+    let progress = Progress::default();
+    cx.drafts.welcome.example_progress = progress.clone();
+    cx.drafts.welcome.example = cx.call(CreateExample { progress });
+}
+
 /// Draws the progress of creating the example.
 fn draw_example_progress(ui: &mut Ui, cx: &PageContext<'_>) {
-    match &cx.state.requests.example {
-        RequestState::Idle | RequestState::Ready(_) => {}
-        RequestState::Waiting => {
+    match &cx.drafts.welcome.example {
+        Task::Idle | Task::Done(Ok(_)) => {}
+        Task::Running(_) => {
             ui.add_space(theme::S);
             feedback::waiting(ui, tr!("welcome-example-being-made"));
             ui.horizontal(|ui| {
                 ui.add_space(theme::XL + 2.0);
-                text::small(ui, &cx.state.requests.progress);
+                text::small(ui, &cx.drafts.welcome.example_progress.step());
             });
         }
-        RequestState::Failed(error) => {
+        Task::Done(Err(error)) => {
             feedback::error_card(ui, &error.headline, &error.remedy, None);
         }
     }

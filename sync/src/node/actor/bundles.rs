@@ -3,23 +3,23 @@
 use super::NodeActor;
 use crate::{
     bundle::{BundleCover, BundleError, Passphrase},
-    node::command::{BundleImportMode, CommandError, CommandReply, CommandResult},
+    node::command::{BundleImportMode, CommandError, ImportedBundle},
 };
 
 impl NodeActor {
     /// Imports a bundle, or previews the import. If the workspace isn't on this device yet and the bundle answers this
     /// device's request file, the device joins first.
-    pub(super) fn import_bundle(
+    pub(in crate::node) fn import_bundle(
         &mut self,
         bytes: &[u8],
         passphrase: Option<&Passphrase>,
         mode: BundleImportMode,
-    ) -> CommandResult {
+    ) -> Result<ImportedBundle, CommandError> {
         let (BundleCover { workspace, .. }, _locked) = BundleCover::parse_cover(bytes)?;
         if matches!(self.open_workspace(workspace), Err(CommandError::NoWorkspace)) {
             let summary = self.join_with_bundle(workspace, bytes, passphrase, mode)?;
             if mode == BundleImportMode::DryRun {
-                return Ok(CommandReply::BundleImported { workspace, summary });
+                return Ok(ImportedBundle { workspace, summary });
             }
         }
         let open = self.open_workspace(workspace)?;
@@ -46,6 +46,6 @@ impl NodeActor {
                 summary
             }
         };
-        Ok(CommandReply::BundleImported { workspace, summary })
+        Ok(ImportedBundle { workspace, summary })
     }
 }

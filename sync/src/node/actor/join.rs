@@ -26,7 +26,9 @@ use crate::{
     net::{self, NetError, NetworkEndpoint, NetworkPolicy},
     node::{
         clock,
-        command::{CommandError, CommandReply, DeviceAddress, NetworkMode, RestoreRequest},
+        command::{
+            CommandError, DeviceAddress, InvitePreview, JoinProgress, NetworkMode, RestoreRequest,
+        },
         context::NodeMessage,
         open_workspace::OpenWorkspace,
         opening,
@@ -57,17 +59,51 @@ pub(super) struct JoinAttempt {
 #[derive(Debug)]
 pub(in crate::node) struct JoinOutcome {
     attempt: JoinAttempt,
-    reply_sender: ReplySender,
+    reply_sender: ReplySender<JoinReply>,
     outcome: Result<(NetworkEndpoint, JoinAnswer), CommandError>,
+}
+
+/// Result of a join request. The host chooses the kind of its answer, so that may not fit the request.
+#[derive(Debug)]
+pub(in crate::node) enum JoinReply {
+    Preview(InvitePreview),
+    Progress(JoinProgress),
+}
+
+impl JoinReply {
+    pub(in crate::node) fn joined(workspace: WorkspaceId) -> Self {
+        Self::Progress(JoinProgress::Joined(workspace))
+    }
+
+    pub(in crate::node) fn into_preview(self) -> Result<InvitePreview, CommandError> {
+        match self {
+            Self::Preview(preview) => Ok(preview),
+            Self::Progress(_) => Err(unreadable_answer()),
+        }
+    }
+
+    pub(in crate::node) fn into_progress(self) -> Result<JoinProgress, CommandError> {
+        match self {
+            Self::Progress(progress) => Ok(progress),
+            Self::Preview(_) => Err(unreadable_answer()),
+        }
+    }
+
+    pub(in crate::node) fn into_workspace(self) -> Result<WorkspaceId, CommandError> {
+        match self.into_progress()? {
+            JoinProgress::Joined(workspace) => Ok(workspace),
+            JoinProgress::AwaitingApproval { .. } => Err(unreadable_answer()),
+        }
+    }
 }
 
 impl NodeActor {
     /// Sends a join request, which `new_request` makes, to the devices that a ticket names.
-    pub(super) fn begin_join(
+    pub(in crate::node) fn begin_join(
         &mut self,
         ticket: Ticket,
         mode: NetworkMode,
-        reply_sender: ReplySender,
+        reply_sender: ReplySender<JoinReply>,
         new_request: impl FnOnce(&Ticket, &Identity) -> JoinRequest,
     ) {
         if mode == NetworkMode::Off {
@@ -86,7 +122,11 @@ impl NodeActor {
     }
 
     /// Sends the request of `attempt` in a background task. [`Self::finish_join`] handles the answer.
-    pub(super) fn send_attempt(&mut self, attempt: JoinAttempt, reply_sender: ReplySender) {
+    pub(super) fn send_attempt(
+        &mut self,
+        attempt: JoinAttempt,
+        reply_sender: ReplySender<JoinReply>,
+    ) {
         let messages = self.context.messages.clone();
         self.tasks.spawn(async move {
             let outcome = send_join_request(&attempt).await;
@@ -164,9 +204,9 @@ impl NodeActor {
         };
         let reply = outcome.and_then(|(net, answer)| {
             let reply = match answer {
-                JoinAnswer::Preview(preview) => Ok(CommandReply::Preview(preview)),
+                JoinAnswer::Preview(preview) => Ok(JoinReply::Preview(preview)),
                 JoinAnswer::Waiting { words, .. } => {
-                    Ok(CommandReply::AwaitingApproval { workspace, words })
+                    Ok(JoinReply::Progress(JoinProgress::AwaitingApproval { workspace, words }))
                 }
                 JoinAnswer::Refused(reason) if attempt.restore.is_some() => {
                     Err(RestoreError::Refused(reason).into())
@@ -181,7 +221,7 @@ impl NodeActor {
                             .enter_recovery_code(&restore.code)?;
                     }
                     self.connect_joined(&attempt, net)?;
-                    return Ok(CommandReply::Joined { workspace });
+                    return Ok(JoinReply::joined(workspace));
                 }
             };
             self.close_network(net);
@@ -190,7 +230,7 @@ impl NodeActor {
         let now = self.context.now();
         match (reply, self.open_workspace(workspace)) {
             // The reply waits until the workspace has arrived.
-            (Ok(CommandReply::Joined { .. }), Ok(open)) => {
+            (Ok(JoinReply::Progress(JoinProgress::Joined(_))), Ok(open)) => {
                 open.pending_replies.wait_for_admission(reply_sender, now, JOIN_TIMEOUT);
             }
             (reply, _) => send_reply(reply_sender, reply),

@@ -12,10 +12,7 @@ use crate::{
     identity::Identity,
     node::{
         clock,
-        command::{
-            BundleImportMode, CommandError, CommandReply, CommandResult, JoinByFile, JoinDecision,
-            JoinFile,
-        },
+        command::{BundleImportMode, CommandError, JoinDecision, JoinFile},
         randomness,
     },
     replica::{BundleSummary, JoinAnswer, JoinRequest, Replica},
@@ -28,18 +25,14 @@ use crate::{
 pub(super) const TICKET_EXTENSION: &str = "ticket";
 
 impl NodeActor {
-    pub(super) fn join_by_file(&mut self, step: JoinByFile) -> CommandResult {
-        match step {
-            JoinByFile::Request { ticket, name, device } => {
-                self.write_request_file(&ticket, &name, &device)
-            }
-            JoinByFile::Answer { bytes, decision } => self.answer_request_file(&bytes, decision),
-        }
-    }
-
     /// Writes a join request for a member to accept. Saves the ticket's workspace and hosts, which are needed when the
     /// answering bundle is imported.
-    fn write_request_file(&self, ticket: &Ticket, name: &str, device: &str) -> CommandResult {
+    pub(in crate::node) fn write_request_file(
+        &self,
+        ticket: &Ticket,
+        name: &str,
+        device: &str,
+    ) -> Result<JoinFile, CommandError> {
         self.check_ticket(ticket)?;
         let identity = self.joining_identity(ticket)?;
         let card = identity.device_card(device);
@@ -60,13 +53,16 @@ impl NodeActor {
                 .map_err(|source| CommandError::DataDir { path, source })?;
         }
         let JoinRequest { workspace, card, name, .. } = request;
-        let file = JoinFile { workspace, device: card.device, name, bytes: Some(bytes) };
-        Ok(CommandReply::JoinFile(file))
+        Ok(JoinFile { workspace, device: card.device, name, bytes: Some(bytes) })
     }
 
     /// Handles a join request that came by file like one over the network, and packs a bundle for its device once that
     /// is admitted. Handling the same file again gives the same answer.
-    fn answer_request_file(&mut self, bytes: &[u8], decision: JoinDecision) -> CommandResult {
+    pub(in crate::node) fn answer_request_file(
+        &mut self,
+        bytes: &[u8],
+        decision: JoinDecision,
+    ) -> Result<JoinFile, CommandError> {
         let file = RequestFile::parse(bytes)?;
         let workspace = file.workspace;
         let context = self.context.clone();
@@ -94,7 +90,7 @@ impl NodeActor {
                 return Err(CommandError::Request(reason.to_owned()));
             }
         };
-        Ok(CommandReply::JoinFile(JoinFile { workspace, device, name, bytes }))
+        Ok(JoinFile { workspace, device, name, bytes })
     }
 
     /// Joins the workspace of a bundle that answers a request file of this device. The caller imports the content

@@ -7,7 +7,10 @@ use std::path::Path;
 
 use muster_model::{control::op::Role, ids::WorkspaceId, refusal::Refusal};
 
-use super::{NodeActor, join::JoinAttempt};
+use super::{
+    NodeActor,
+    join::{JoinAttempt, JoinReply},
+};
 use crate::{
     bundle::{self, BundleCover, BundleError, BundleKeys, Passphrase},
     envelope::{SealedEnvelope, VerifiedEnvelope},
@@ -17,8 +20,8 @@ use crate::{
     node::{
         clock,
         command::{
-            CommandError, CommandReply, CommandResult, DeviceAddress, NetworkMode, Relay,
-            RelayToken, RestoreRequest, RestoreSource,
+            CommandError, DeviceAddress, NetworkMode, Relay, RelayToken, RestoreRequest,
+            RestoreSource,
         },
         pending_replies::{ReplySender, send_reply},
         randomness,
@@ -92,7 +95,11 @@ impl WorkspaceCopy {
 }
 
 impl NodeActor {
-    pub(super) fn restore(&mut self, request: RestoreRequest, reply_sender: ReplySender) {
+    pub(in crate::node) fn restore(
+        &mut self,
+        request: RestoreRequest,
+        reply_sender: ReplySender<JoinReply>,
+    ) {
         let copy = match &request.source {
             RestoreSource::Bundle { bytes, passphrase } => {
                 WorkspaceCopy::of_bundle(bytes, passphrase.as_ref(), &request.code)
@@ -108,7 +115,7 @@ impl NodeActor {
         };
         let reply = copy.and_then(|it| self.restore_copy(it, &request));
         self.publish_state();
-        send_reply(reply_sender, reply);
+        send_reply(reply_sender, reply.map(JoinReply::joined));
     }
 
     /// Returns whether this device is in `workspace` already. Fails if it was removed from it.
@@ -124,7 +131,11 @@ impl NodeActor {
         RestoreError::AlreadyHere(name.unwrap_or_default()).into()
     }
 
-    fn restore_copy(&mut self, copy: WorkspaceCopy, request: &RestoreRequest) -> CommandResult {
+    fn restore_copy(
+        &mut self,
+        copy: WorkspaceCopy,
+        request: &RestoreRequest,
+    ) -> Result<WorkspaceId, CommandError> {
         let WorkspaceCopy { preview, genesis, records, files } = copy;
         let workspace = preview.workspace;
         let owner = if !self.is_member_of(workspace)? {
@@ -157,7 +168,7 @@ impl NodeActor {
         for file in files {
             open.files.import_files(&[file?], &mut BundleSummary::default())?;
         }
-        Ok(CommandReply::Joined { workspace })
+        Ok(workspace)
     }
 
     /// Prepares the request that asks the host which workspace the code restores. It is made with keys of its own, so
@@ -185,7 +196,7 @@ impl NodeActor {
         &mut self,
         first: JoinAttempt,
         preview: &RestorePreview,
-        reply_sender: ReplySender,
+        reply_sender: ReplySender<JoinReply>,
     ) {
         match self.second_attempt(first, preview) {
             Ok(attempt) => self.send_attempt(attempt, reply_sender),

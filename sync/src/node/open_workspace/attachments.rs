@@ -16,7 +16,7 @@ use crate::{
     keys::ContentKey,
     node::{
         clock,
-        command::{AttachedFile, CommandError, CommandReply, CommandResult},
+        command::{Attached, AttachedFile, CommandError, OpenedFile},
         randomness,
     },
     wire::SyncMessage,
@@ -68,14 +68,17 @@ impl OpenWorkspace {
     }
 
     /// Encrypts and stores a file, then adds it to the answer.
-    pub(in crate::node) fn attach_file(&mut self, attached: AttachedFile) -> CommandResult {
+    pub(in crate::node) fn attach_file(
+        &mut self,
+        attached: AttachedFile,
+    ) -> Result<Attached, CommandError> {
         self.check_writable()?;
         self.replica.refresh()?;
         self.update_snapshot();
         let respondent = attached.guest.or(self.workspace.me).ok_or(CommandError::NoWorkspace)?;
         let mut answer = self.current_answer(respondent, &attached)?;
         if let Some(file) = self.find_attached(&answer, &attached) {
-            return Ok(CommandReply::Attached { file, envelopes: Vec::new() });
+            return Ok(Attached { file, envelopes: Vec::new() });
         }
         let AttachedFile { review, guest, question, name, bytes, kind, date } = attached;
         let key = randomness::random_bytes()?;
@@ -85,7 +88,7 @@ impl OpenWorkspace {
         let now = clock::now();
         let edit = Edit::correct_answer(review, guest, question, answer, now.date());
         match self.write(|it| it.commit_edit(edit, now)) {
-            Ok(envelopes) => Ok(CommandReply::Attached { file, envelopes }),
+            Ok(envelopes) => Ok(Attached { file, envelopes }),
             Err(err) => {
                 self.files.discard_unreferenced(file)?;
                 Err(err)
@@ -117,18 +120,18 @@ impl OpenWorkspace {
             .iter()
             .filter(|it| it.is_of_kind(&wanted.kind) && it.date() == wanted.date);
         let files = candidates.filter_map(Evidence::file_ref).filter(|it| Some(it.size) == size);
-        files.map(|it| it.id).find(|file| {
-            matches!(self.open_file(*file), Ok(CommandReply::File { bytes, .. }) if bytes == wanted.bytes)
-        })
+        files
+            .map(|it| it.id)
+            .find(|file| self.open_file(*file).is_ok_and(|it| it.bytes == wanted.bytes))
     }
 
     /// Opens a file that a readable answer refers to.
-    pub(in crate::node) fn open_file(&mut self, file: FileId) -> CommandResult {
+    pub(in crate::node) fn open_file(&mut self, file: FileId) -> Result<OpenedFile, CommandError> {
         self.files.refresh();
         self.has_changed = true;
         let reference = self.files.referenced_files().get(&file).ok_or(Refusal::FileUnnamed)?;
         let FileRef { key, name, .. } = reference.file.clone();
         let bytes = self.files.read_file(file, &ContentKey::from_bytes(key))?;
-        Ok(CommandReply::File { name, bytes })
+        Ok(OpenedFile { name, bytes })
     }
 }

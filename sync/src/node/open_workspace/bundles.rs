@@ -7,7 +7,7 @@ use crate::{
     bundle::{NeedFile, Passphrase},
     node::{
         clock,
-        command::{CommandError, CommandReply, CommandResult},
+        command::{CommandError, ExportedFile},
         exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
     },
     wire::DisconnectReason,
@@ -19,14 +19,14 @@ impl OpenWorkspace {
         &mut self,
         need: Option<&NeedFile>,
         passphrase: Option<&Passphrase>,
-    ) -> CommandResult {
+    ) -> Result<ExportedFile, CommandError> {
         self.write_due_operations()?;
         let packed = self.files.pack_files(need);
         let bundle = self.replica.pack_bundle(need, passphrase, clock::now(), &packed.files)?;
         let (bytes, envelopes) = bundle;
         self.log_bundle(envelopes, 0);
         let (files, left_out) = (packed.files.len(), packed.left_out);
-        Ok(CommandReply::FileCreated { bytes, envelopes, files, left_out })
+        Ok(ExportedFile { bytes, envelopes, files, left_out })
     }
 
     /// Packs everything for a device that was just admitted. Files that don't fit come with a later exchange.
@@ -49,11 +49,11 @@ impl OpenWorkspace {
         Ok(())
     }
 
-    pub(in crate::node) fn need_file(&mut self) -> CommandResult {
+    pub(in crate::node) fn need_file(&mut self) -> Result<ExportedFile, CommandError> {
         self.replica.refresh()?;
         let envelopes = usize::try_from(self.replica.index().count()).unwrap_or(usize::MAX);
         let need = self.replica.need_file().with_files(self.files.local_files().keys());
-        Ok(CommandReply::FileCreated { bytes: need.encode()?, envelopes, files: 0, left_out: 0 })
+        Ok(ExportedFile { bytes: need.encode()?, envelopes, files: 0, left_out: 0 })
     }
 
     /// Remembers that this device was removed, if `bundle` proves that. Returns whether this device is known to be

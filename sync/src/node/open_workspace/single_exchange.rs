@@ -11,7 +11,7 @@ use super::{OpenWorkspace, connections::PeerLink};
 use crate::{
     engine::{peers::PeerInput, session::SessionInput},
     node::{
-        command::{CommandError, DeviceAddress, NetworkMode},
+        command::{CommandError, DeviceAddress, NetworkMode, SyncSummary},
         pending_replies::{ReplySender, SyncProgress, send_reply},
     },
 };
@@ -43,7 +43,7 @@ impl OpenWorkspace {
     pub(in crate::node) fn sync_until_idle(
         &mut self,
         time_limit: Duration,
-        reply_sender: ReplySender,
+        reply_sender: ReplySender<SyncSummary>,
     ) {
         let order = self.endpoints_by_last_seen();
         let now = self.context.now();

@@ -105,7 +105,7 @@ fn an_interrupted_transfer_is_not_taken_for_complete() {
                 round_trip,
             });
             match receiver.try_recv() {
-                Ok(Ok(CommandReply::Synced(it))) => Some((now, it.idle, it.interrupted)),
+                Ok(Ok(it)) => Some((now, it.idle, it.interrupted)),
                 Ok(_) | Err(_) => None,
             }
         })
@@ -133,7 +133,7 @@ fn an_incomplete_sync_does_not_count_as_done() {
             round_trip: ms(0),
         });
         match receiver.try_recv() {
-            Ok(Ok(CommandReply::Synced(it))) => Some(it.idle),
+            Ok(Ok(it)) => Some(it.idle),
             Ok(_) | Err(_) => None,
         }
     };
@@ -161,7 +161,7 @@ fn transfers_just_before_a_wait_are_counted() {
             round_trip: ms(0),
         });
         match receiver.try_recv() {
-            Ok(Ok(CommandReply::Synced(it))) => (it.received, it.sent),
+            Ok(Ok(it)) => (it.received, it.sent),
             other => panic!("{other:?}"),
         }
     };

@@ -12,9 +12,9 @@ use crate::{
     pages::{PageContext, files, timeline},
     state::{
         Overlay,
-        requests::RequestPurpose,
         toasts::{ToastKind, ToastMessage, ToastOffer},
     },
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -30,8 +30,8 @@ const MAX_EVENTS: usize = 20;
 
 /// Draws the overlay, if there is one.
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut PaletteInput) {
-    if let Some((workspace, code)) = cx.state.requests.recovery_code.result().cloned() {
-        draw_recovery_code(ui, cx, workspace, &code);
+    if let Some(code) = cx.drafts.recovery_code.value().cloned() {
+        draw_recovery_code(ui, cx, code.workspace, &code.text);
         return;
     }
     match cx.state.overlay {
@@ -73,7 +73,7 @@ fn draw_recovery_code(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: Workspac
     });
     // Escape and a click beside the dialog don't close it.
     if result == DialogResult::With(()) {
-        cx.effects.push(Effect::ClearResult(RequestPurpose::Create));
+        cx.drafts.recovery_code = Task::Idle;
     }
 }
 

@@ -33,7 +33,7 @@ fn draw_sync_status(ui: &mut Ui, cx: &PageContext<'_>) {
         }
         return;
     };
-    let saving = cx.state.requests.saving;
+    let saving = cx.state.saving;
     text::icon(ui, if saving == 0 { icon::CIRCLE_CHECK } else { icon::LOADER });
     let line = sync_status::status_line(&workspace.workspace, &workspace.sync, saving, cx.now);
     text::small_line(ui, &line);

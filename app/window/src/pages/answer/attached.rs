@@ -9,7 +9,7 @@ use muster_model::{
     ids::{FileId, MemberId, NodeId, ReviewId},
 };
 use muster_sync::node::{
-    command::{AttachedFile, NodeCommand},
+    command::{AttachedFile, OpenedFile},
     state::SyncedWorkspace,
 };
 use muster_view::text::{file_status, i18n::tr};
@@ -21,15 +21,14 @@ use super::{
     save_answer,
 };
 use crate::{
+    bridge::requests::OpenFile,
     command::Effect,
     pages::{
         PageContext,
         files::{self, BackgroundTask, FileContent},
     },
-    state::{
-        requests::{RequestPurpose, RequestState},
-        toasts::ToastKind,
-    },
+    state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{Button, text},
 };
@@ -43,6 +42,8 @@ pub(super) struct AttachmentDraft {
     chosen_file: Option<(AnswerPlace, BackgroundTask<FileContent>)>,
     /// A copy of an attached file that is being saved where the user chose.
     saving: Option<BackgroundTask<PathBuf>>,
+    /// An attached file that the node reads.
+    reading: Task<OpenedFile>,
     /// Whether the file requested from the node is opened after it arrives; otherwise a copy is saved.
     opens_file: bool,
     /// A temporary copy that is being written: its folder and path.
@@ -124,7 +125,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
             let chosen = files::open_with(ui.ctx(), tr!("answer-attach"), read_file);
             cx.drafts.answer.attached.chosen_file = Some((question.place.clone(), chosen));
         }
-        if cx.state.requests.attaching > 0 {
+        if cx.state.attaching > 0 {
             text::icon(ui, icon::LOADER);
             text::small(ui, tr!("answer-sealing"));
         }
@@ -141,7 +142,7 @@ fn why_not<'a>(cx: &PageContext<'_>, question: &CurrentQuestion<'a>) -> Option<&
         return Some(tr!("answer-level-first"));
     }
     let is_choosing = cx.drafts.answer.attached.chosen_file.is_some();
-    (is_choosing || cx.state.requests.attaching > 0).then_some(tr!("answer-attaching"))
+    (is_choosing || cx.state.attaching > 0).then_some(tr!("answer-attaching"))
 }
 
 fn draw_attachment(
@@ -160,7 +161,7 @@ fn draw_attachment(
         text::small(ui, &row.status);
     }
     let draft = &cx.drafts.answer.attached;
-    let is_busy = draft.saving.is_some() || cx.state.requests.attached_file.is_waiting();
+    let is_busy = draft.saving.is_some() || draft.reading.is_running();
     let why_not = is_busy.then_some(tr!("answer-saving-another"));
     if let (Some(file), Some(workspace)) = (row.file_id, cx.workspace().map(|it| it.id)) {
         let name = tr!("answer-open-file", file = &row.text);
@@ -170,8 +171,7 @@ fn draw_attachment(
         let saves_file = Button::icon_only(icon::SAVE, &name).why_not(why_not).ui(ui).clicked();
         if opens_file || saves_file {
             cx.drafts.answer.attached.opens_file = opens_file;
-            let command = NodeCommand::OpenFile { workspace, file };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::OpenFile));
+            cx.drafts.answer.attached.reading = cx.call(OpenFile { workspace, file });
         }
     }
     let name = tr!("answer-take-out", file = &row.text);
@@ -231,23 +231,23 @@ fn attach_chosen_file(cx: &mut PageContext<'_>) {
                 let kind = expected_kind(cx, review, &question).unwrap_or_default();
                 let attached =
                     AttachedFile { review, guest, question, name, bytes, kind, date: None };
-                let command = NodeCommand::Attach { workspace, attached };
-                cx.push_effect(Effect::CallNode(command, RequestPurpose::Attach));
+                cx.push_effect(Effect::Attach(workspace, attached));
             }
         }
     }
 }
 
 fn start_opening_or_saving(ctx: &Context, cx: &mut PageContext<'_>) {
-    if let RequestState::Ready((name, bytes)) = &cx.state.requests.attached_file {
-        let draft = &mut cx.drafts.answer.attached;
-        if draft.opens_file {
-            draft.opening = Some(files::copy_read_only(ctx, name, bytes.clone()));
-        } else if draft.saving.is_none() {
-            let saving = files::save_bytes(ctx, name, bytes.clone());
-            draft.saving = Some(saving);
+    let draft = &mut cx.drafts.answer.attached;
+    match draft.reading.take() {
+        None => {}
+        Some(Ok(OpenedFile { name, bytes })) if draft.opens_file => {
+            draft.opening = Some(files::copy_read_only(ctx, &name, bytes));
         }
-        cx.push_effect(Effect::ClearResult(RequestPurpose::OpenFile));
+        Some(Ok(OpenedFile { name, bytes })) => {
+            draft.saving = Some(files::save_bytes(ctx, &name, bytes))
+        }
+        Some(Err(failure)) => cx.show_failure(failure),
     }
 }
 

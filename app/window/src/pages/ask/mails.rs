@@ -4,10 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use egui::{Context, Ui};
 use muster_model::control::op::Secrecy;
-use muster_sync::{
-    node::command::NodeCommand,
-    request_book::{AskedMember, RequestBook},
-};
+use muster_sync::request_book::{AskedMember, RequestBook};
 use muster_view::text::i18n::tr;
 
 use super::{
@@ -16,9 +13,9 @@ use super::{
     draw_list,
 };
 use crate::{
+    bridge::requests::{ReadRequestBook, RecordRequests},
     command::Effect,
     pages::{PageContext, files},
-    state::requests::RequestPurpose,
     theme::{self, icon},
     widgets::{
         Button,
@@ -30,9 +27,8 @@ use crate::{
 /// Opens the dialog with the members who still have to answer.
 pub fn begin(cx: &mut PageContext<'_>) {
     let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
-    let command = NodeCommand::RequestBook { workspace };
-    cx.push_effect(Effect::CallNode(command, RequestPurpose::RequestBook));
-    cx.drafts.ask.stage = AskStage::Requesting(AskStep::Choose);
+    cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
+    cx.drafts.ask.stage = AskStage::Waiting(AskStep::Choose);
 }
 
 /// Draws the members who can be asked, each with a field for their address.
@@ -85,9 +81,8 @@ fn record_requests(cx: &mut PageContext<'_>, medium: RequestMedium, rows: Vec<As
     let asked =
         rows.iter().map(|it| AskedMember { member: it.member, address: Some(it.address.clone()) });
     let (workspace, review) = (workspace.id, review.id);
-    let command = NodeCommand::RecordRequests { workspace, review, asked: asked.collect() };
-    cx.push_effect(Effect::CallNode(command, RequestPurpose::RequestBook));
-    AskStage::Requesting(AskStep::Write(medium, rows))
+    cx.drafts.ask.book = cx.call(RecordRequests { workspace, review, asked: asked.collect() });
+    AskStage::Waiting(AskStep::Write(medium, rows))
 }
 
 /// Begins to write the files for the requests to `rows`, which `book` contains.

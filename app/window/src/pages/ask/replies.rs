@@ -4,7 +4,7 @@ use std::{path::PathBuf, sync::Arc};
 
 use egui::{ComboBox, Context, Ui};
 use muster_model::ids::MemberId;
-use muster_sync::{node::command::NodeCommand, request_book::RequestBook};
+use muster_sync::request_book::RequestBook;
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{
@@ -13,9 +13,10 @@ use super::{
     draw_list,
 };
 use crate::{
+    bridge::requests::{ReadGuestHistory, ReadRequestBook},
     command::Effect,
     pages::{PageContext, files},
-    state::{requests::RequestPurpose, toasts::ToastKind},
+    state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{
         Button,
@@ -88,14 +89,10 @@ pub(super) fn request_inputs(
     paths: Vec<PathBuf>,
 ) -> AskStage {
     let Some(workspace) = cx.workspace().map(|it| it.id) else { return AskStage::Opened(paths) };
-    cx.push_effect(Effect::CallNode(
-        NodeCommand::RequestBook { workspace },
-        RequestPurpose::RequestBook,
-    ));
-    let history = NodeCommand::GuestHistory { workspace };
-    cx.push_effect(Effect::CallNode(history, RequestPurpose::GuestHistory));
+    cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
+    cx.drafts.ask.history = cx.call(ReadGuestHistory { workspace });
     ctx.request_repaint();
-    AskStage::Requesting(AskStep::Read(DroppedReplies { paths, now: cx.now, review: None }))
+    AskStage::Waiting(AskStep::Read(DroppedReplies { paths, now: cx.now, review: None }))
 }
 
 /// Begins to read replies, or waits for data from the node.
@@ -108,11 +105,11 @@ pub(super) fn read_replies(
     let (Some(synced), Some(review)) = (cx.synced_workspace(), cx.review()) else {
         return AskStage::Failed(tr!("ask-no-open-review").to_owned());
     };
-    let history = &cx.state.requests.guest_history;
+    let history = &cx.drafts.ask.history;
     if let Some(error) = history.error() {
         return AskStage::Failed(error.headline.clone());
     }
-    let Some(history) = history.result() else { return AskStage::Waiting(AskStep::Read(dropped)) };
+    let Some(history) = history.value() else { return AskStage::Waiting(AskStep::Read(dropped)) };
     let inputs = IntakeInputs { requests, history: Arc::clone(history) };
     let (workspace, review) = (Arc::clone(&synced.workspace), review.id);
     let read = move || Some(Ok(data::read_replies(&workspace, &inputs, review, &dropped)));
@@ -184,8 +181,7 @@ fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) {
     }
     if replies.attaches_originals {
         for attached in replies.preview.originals() {
-            let command = NodeCommand::Attach { workspace, attached };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Attach));
+            cx.push_effect(Effect::Attach(workspace, attached));
         }
     }
 }

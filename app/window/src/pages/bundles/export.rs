@@ -7,22 +7,23 @@ use std::path::PathBuf;
 use egui::{ScrollArea, Ui};
 use muster_sync::{
     bundle::{LockKind, NeedFile},
-    node::command::NodeCommand,
+    node::command::ExportedFile,
 };
 use muster_view::text::{advice::Advice, i18n::tr};
 
 use super::{
     BundleStage, DIALOG_WIDTH,
     data::{self, BundleContent, BundleForm},
-    draw_progress, send_request,
+    draw_progress,
 };
 use crate::{
+    bridge::requests::{CreateNeedFile, ExportBundle},
     command::Effect,
     pages::{
         PageContext,
         files::{self, BackgroundTask},
     },
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, ToggleState,
@@ -82,8 +83,8 @@ impl PackedKind {
 #[derive(Debug)]
 pub(super) struct PackedFile {
     kind: PackedKind,
-    /// Content and number of envelopes, or the reason why it couldn't be packed.
-    result: Result<(Vec<u8>, usize), Advice>,
+    /// The file, or the reason why it couldn't be packed.
+    result: Result<ExportedFile, Advice>,
     saving: Option<BackgroundTask<PathBuf>>,
     /// Reason why the last attempt to save it failed.
     problem: Option<String>,
@@ -97,8 +98,8 @@ pub fn begin_export(cx: &mut PageContext<'_>) {
 /// Writes a need file: a list of the changes that this device already has.
 pub fn write_need(cx: &mut PageContext<'_>) {
     let Some(workspace) = cx.state.workspace else { return };
-    send_request(cx, NodeCommand::CreateNeedFile { workspace }, RequestPurpose::ExportBundle);
-    cx.drafts.bundles.stage = BundleStage::Packing(PackedKind::NeedFile);
+    cx.drafts.bundles.stage =
+        BundleStage::Packing(PackedKind::NeedFile, cx.call(CreateNeedFile { workspace }));
 }
 
 pub(super) fn draw_export_dialog(
@@ -150,12 +151,7 @@ pub(super) fn draw_export_dialog(
             } else {
                 PackedKind::ForMembers
             };
-            send_request(
-                cx,
-                NodeCommand::ExportBundle { workspace, need, passphrase },
-                RequestPurpose::ExportBundle,
-            );
-            BundleStage::Packing(kind)
+            BundleStage::Packing(kind, cx.call(ExportBundle { workspace, need, passphrase }))
         }
         (DialogResult::Dismissed | DialogResult::With(_) | DialogResult::Open, _) => {
             BundleStage::Closed
@@ -217,16 +213,15 @@ fn draw_lock_choice(ui: &mut Ui, form: &mut BundleForm) {
     }
 }
 
-pub(super) fn draw_packing(ui: &mut Ui, cx: &mut PageContext<'_>, kind: PackedKind) -> BundleStage {
-    let result = match &cx.state.requests.exported_bundle {
-        RequestState::Idle | RequestState::Waiting => {
-            draw_progress(ui, tr!("bundles-packing"));
-            return BundleStage::Packing(kind);
-        }
-        RequestState::Ready(it) => Ok(it.clone()),
-        RequestState::Failed(it) => Err(it.clone()),
+pub(super) fn draw_packing(
+    ui: &mut Ui,
+    kind: PackedKind,
+    mut task: Task<ExportedFile>,
+) -> BundleStage {
+    let Some(result) = task.take() else {
+        draw_progress(ui, tr!("bundles-packing"));
+        return BundleStage::Packing(kind, task);
     };
-    cx.push_effect(Effect::ClearResult(RequestPurpose::ExportBundle));
     BundleStage::Packed(PackedFile { kind, result, saving: None, problem: None })
 }
 
@@ -253,7 +248,7 @@ pub(super) fn draw_packed_file(
     }
     let result = dialog::show(ui, tr!("bundles-save-title"), DIALOG_WIDTH, |ui| {
         match &packed.result {
-            Ok((bytes, envelopes)) => {
+            Ok(ExportedFile { bytes, envelopes, .. }) => {
                 dialog::head(ui, packed.kind.headline(), packed.kind.sentence());
                 let (n, size) = (*envelopes, bytes.len().div_ceil(1024));
                 let sentence = match packed.kind {
@@ -285,7 +280,7 @@ pub(super) fn draw_packed_file(
         })
     });
     match (result, &packed.result) {
-        (DialogResult::With(true), Ok((bytes, _))) => {
+        (DialogResult::With(true), Ok(ExportedFile { bytes, .. })) => {
             packed.problem = None;
             packed.saving =
                 Some(files::save_bytes(ui.ctx(), packed.kind.file_name(), bytes.clone()));

@@ -6,7 +6,7 @@ use egui::{Context, Key, Ui};
 use muster_model::ids::WorkspaceId;
 use muster_sync::{
     bundle::{LockKind, Passphrase},
-    node::command::{BundleImportMode, NodeCommand},
+    node::command::{BundleImportMode, ImportedBundle},
     replica::BundleSummary,
 };
 use muster_view::text::{
@@ -16,15 +16,16 @@ use muster_view::text::{
 use super::{
     BundleStage, DIALOG_WIDTH,
     data::{self, LockedBundle},
-    draw_progress, send_request,
+    draw_progress,
 };
 use crate::{
+    bridge::requests::ImportBundle,
     command::Effect,
     pages::{
         PageContext,
         files::{self, BackgroundTask},
     },
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -57,7 +58,7 @@ pub fn choose_bundle(ctx: &Context, cx: &mut PageContext<'_>) {
 pub fn preview_bundle(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
     if matches!(
         cx.drafts.bundles.stage,
-        BundleStage::Importing(_) | BundleStage::Previewing(_) | BundleStage::Packing(_)
+        BundleStage::Importing(_) | BundleStage::Previewing(..) | BundleStage::Packing(..)
     ) {
         return;
     }
@@ -94,19 +95,19 @@ pub(super) fn poll_opening(
 
 fn begin_preview(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleStage {
     let (bytes, passphrase) = (incoming.bundle.bytes.clone(), incoming.passphrase());
-    send_request(
-        cx,
-        NodeCommand::ImportBundle { bytes, passphrase, mode: BundleImportMode::DryRun },
-        RequestPurpose::ImportBundle,
-    );
-    BundleStage::Previewing(incoming)
+    BundleStage::Previewing(
+        incoming,
+        cx.call(ImportBundle { bytes, passphrase, mode: BundleImportMode::DryRun }),
+    )
 }
 
-fn begin_import(cx: &mut PageContext<'_>, mut incoming: IncomingBundle) -> BundleStage {
-    let (passphrase, bytes) = (incoming.passphrase(), std::mem::take(&mut incoming.bundle.bytes));
-    let command = NodeCommand::ImportBundle { bytes, passphrase, mode: BundleImportMode::Apply };
-    send_request(cx, command, RequestPurpose::ImportBundle);
-    BundleStage::Importing(incoming)
+fn begin_import(cx: &mut PageContext<'_>, incoming: IncomingBundle) -> BundleStage {
+    let (passphrase, bytes) = (incoming.passphrase(), incoming.bundle.bytes);
+    BundleStage::Importing(cx.call(ImportBundle {
+        bytes,
+        passphrase,
+        mode: BundleImportMode::Apply,
+    }))
 }
 
 /// Returns the name of the file, the workspace that it belongs to, and the time at which it was made.
@@ -150,23 +151,21 @@ pub(super) fn draw_passphrase_dialog(
 
 pub(super) fn draw_preview_progress(
     ui: &mut Ui,
-    cx: &mut PageContext<'_>,
     incoming: IncomingBundle,
+    mut task: Task<ImportedBundle>,
 ) -> BundleStage {
-    let next = match &cx.state.requests.bundle_result {
-        RequestState::Idle | RequestState::Waiting => {
+    match task.take() {
+        None => {
             draw_progress(ui, tr!("bundles-looking"));
-            return BundleStage::Previewing(incoming);
+            BundleStage::Previewing(incoming, task)
         }
-        RequestState::Ready((_, summary)) => BundleStage::Previewed(incoming, summary.clone()),
+        Some(Ok(preview)) => BundleStage::Previewed(incoming, preview.summary),
         // The passphrase can be typed again; other errors are final.
-        RequestState::Failed(advice) if incoming.bundle.cover.lock_kind == LockKind::Passphrase => {
-            BundleStage::Locked(incoming, Some(advice.clone()))
+        Some(Err(advice)) if incoming.bundle.cover.lock_kind == LockKind::Passphrase => {
+            BundleStage::Locked(incoming, Some(advice))
         }
-        RequestState::Failed(advice) => BundleStage::Failed(advice.clone()),
-    };
-    cx.push_effect(Effect::ClearResult(RequestPurpose::ImportBundle));
-    next
+        Some(Err(advice)) => BundleStage::Failed(advice),
+    }
 }
 
 /// Draws the details of a bundle, and its refused parts.
@@ -212,23 +211,15 @@ pub(super) fn draw_preview_dialog(
     }
 }
 
-pub(super) fn draw_import_progress(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    incoming: IncomingBundle,
-) -> BundleStage {
-    let next = match &cx.state.requests.bundle_result {
-        RequestState::Idle | RequestState::Waiting => {
+pub(super) fn draw_import_progress(ui: &mut Ui, mut task: Task<ImportedBundle>) -> BundleStage {
+    match task.take() {
+        None => {
             draw_progress(ui, tr!("bundles-taking"));
-            return BundleStage::Importing(incoming);
+            BundleStage::Importing(task)
         }
-        RequestState::Ready((workspace, summary)) => {
-            BundleStage::Imported(*workspace, summary.clone())
-        }
-        RequestState::Failed(advice) => BundleStage::Failed(advice.clone()),
-    };
-    cx.push_effect(Effect::ClearResult(RequestPurpose::ImportBundle));
-    next
+        Some(Ok(imported)) => BundleStage::Imported(imported.workspace, imported.summary),
+        Some(Err(advice)) => BundleStage::Failed(advice),
+    }
 }
 
 pub(super) fn draw_import_result(

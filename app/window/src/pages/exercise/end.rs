@@ -17,7 +17,7 @@ use muster_report::{
     document::Document,
     exercise::{RecordFormat, attached_record, compose_record, record_file_name, write_record},
 };
-use muster_sync::node::command::{AttachedFile, NodeCommand};
+use muster_sync::node::command::AttachedFile;
 use muster_system::local_time;
 use muster_view::{
     review::exercise::{self, Exercise, TriedAnswer},
@@ -35,7 +35,7 @@ use crate::{
         PageContext,
         files::{self, BackgroundTask},
     },
-    state::{requests::RequestPurpose, toasts::ToastKind},
+    state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{Button, feedback, field, layout::section, text},
 };
@@ -94,7 +94,7 @@ pub(super) fn ui(
 }
 
 fn is_attaching_record(cx: &PageContext<'_>) -> bool {
-    cx.drafts.exercise.records.attaching.is_some() || cx.state.requests.attaching > 0
+    cx.drafts.exercise.records.attaching.is_some() || cx.state.attaching > 0
 }
 
 /// Draws the confirmation that the exercise is finished, with the tier once the record counts.
@@ -320,7 +320,6 @@ fn attach_record(cx: &mut PageContext<'_>, record: RecordToAttach, bytes: &[u8])
     let workspace = record.workspace;
     for file in record.files {
         let attached = AttachedFile { bytes: bytes.to_vec(), ..file };
-        let command = NodeCommand::Attach { workspace, attached };
-        cx.push_effect(Effect::CallNode(command, RequestPurpose::Attach));
+        cx.push_effect(Effect::Attach(workspace, attached));
     }
 }

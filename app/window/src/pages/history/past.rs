@@ -1,6 +1,8 @@
 //! Section of History that shows the result of a review at an earlier time. It is computed from what was written by
 //! then, and can't be changed.
 
+use std::sync::Arc;
+
 use egui::Ui;
 use muster_model::{
     framework::Framework,
@@ -8,13 +10,12 @@ use muster_model::{
     time::Timestamp,
     workspace::{Review, Workspace},
 };
-use muster_sync::node::command::NodeCommand;
 use muster_view::text::{day, i18n::tr, labels};
 
 use crate::{
-    command::Effect,
+    bridge::requests::WorkspaceAt,
     pages::PageContext,
-    state::requests::{RequestPurpose, RequestState},
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button, card, feedback, field,
@@ -30,6 +31,8 @@ pub(super) struct PastDraft {
     typed: String,
     /// The result that is shown, if any.
     requested: Option<PastMoment>,
+    /// The workspace as it was at the requested moment.
+    workspace: Task<Arc<Workspace>>,
 }
 
 /// Time of a result.
@@ -56,8 +59,8 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, r
             if let Some(chosen) = draw_moment_choice(ui, cx, workspace, review) {
                 cx.drafts.history.past.requested = Some(chosen);
                 if let PastMoment::Moment(moment) = chosen {
-                    let command = NodeCommand::WorkspaceAt { workspace: workspace.id, moment };
-                    cx.push_effect(Effect::CallNode(command, RequestPurpose::Past));
+                    cx.drafts.history.past.workspace =
+                        cx.call(WorkspaceAt { workspace: workspace.id, moment });
                 }
             }
             let Some(framework) = workspace.framework_of(review) else { return };
@@ -68,15 +71,15 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace, r
                 }
                 None => return,
             };
-            match &cx.state.requests.past_workspace {
-                RequestState::Idle => {}
-                RequestState::Waiting => {
+            match cx.drafts.history.past.workspace.poll() {
+                Task::Idle => {}
+                Task::Running(_) => {
                     feedback::waiting(ui, tr!("history-past-computing"));
                 }
-                RequestState::Failed(it) => {
+                Task::Done(Err(it)) => {
                     feedback::error_card(ui, &it.headline, &it.remedy, None);
                 }
-                RequestState::Ready(past_workspace) => {
+                Task::Done(Ok(past_workspace)) => {
                     let past = past_workspace.reviews.get(&review.id).map(AsRef::as_ref);
                     draw_past_result(ui, framework, past, review, moment);
                 }

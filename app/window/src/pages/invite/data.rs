@@ -16,7 +16,10 @@ use muster_sync::{
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
 
-use crate::pages::{files, people::data as people, rights};
+use crate::{
+    pages::{files, people::data as people, rights},
+    task::Task,
+};
 
 /// Input on Invite.
 #[derive(Debug)]
@@ -33,6 +36,8 @@ pub struct InviteDraft {
     pub days: u64,
     /// Optional note. Members who may invite see it beside the invitation.
     pub note: String,
+    /// The request for the ticket, which is shown once it is made.
+    pub ticket: Task<Ticket>,
     /// The dialog that saves the ticket, while it is open.
     pub saving: Option<files::BackgroundTask<PathBuf>>,
 }
@@ -46,6 +51,7 @@ impl Default for InviteDraft {
             uses: "1".to_owned(),
             days: 7,
             note: String::new(),
+            ticket: Task::Idle,
             saving: None,
         }
     }
@@ -369,7 +375,9 @@ impl InviteDraft {
         if self.workspace != Some(workspace.id) {
             let mut choices = audience_choices(workspace).into_iter();
             let audience = choices.find(|it| it.why_not.is_none()).map(|it| it.audience);
-            *self = Self { workspace: Some(workspace.id), audience, ..Self::default() };
+            // People & sync may have requested a ticket before this page was first shown.
+            let ticket = std::mem::take(&mut self.ticket);
+            *self = Self { workspace: Some(workspace.id), audience, ticket, ..Self::default() };
         }
     }
 

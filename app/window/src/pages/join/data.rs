@@ -5,7 +5,10 @@
 
 use muster_model::{control::op::Role, ids::WorkspaceId};
 use muster_sync::{
-    node::{command::InvitePreview, state::NodeState},
+    node::{
+        command::{InvitePreview, JoinProgress},
+        state::NodeState,
+    },
     ticket::{Ticket, TicketError},
 };
 use muster_view::text::{
@@ -14,10 +17,7 @@ use muster_view::text::{
     labels,
 };
 
-use crate::{
-    pages::files,
-    state::requests::{JoinProgress, RequestResults, RequestState},
-};
+use crate::{pages::files, task::Task};
 
 /// Input on Join.
 #[derive(Debug, Default)]
@@ -32,6 +32,10 @@ pub struct JoinDraft {
     pub has_suggestions: bool,
     /// The ticket for which a preview was requested last.
     pub previewed: Option<Ticket>,
+    /// The request for the preview of that ticket.
+    pub preview: Task<InvitePreview>,
+    /// The latest request to join.
+    pub joining: Task<JoinProgress>,
     /// The file dialog, while it is open.
     pub opening: Option<files::BackgroundTask<files::FileContent>>,
     /// Reason why the file can't be used.
@@ -103,9 +107,9 @@ pub struct TicketPreview {
 
 impl JoinStage {
     /// Determines the step from the input and the requests.
-    pub fn new(draft: &JoinDraft, requests: &RequestResults, node_state: &NodeState) -> Self {
+    pub fn new(draft: &JoinDraft, node_state: &NodeState) -> Self {
         if let Some(waiting) = &draft.waiting {
-            return Self::Waiting(waiting.clone(), requests.join.error().cloned());
+            return Self::Waiting(waiting.clone(), draft.joining.error().cloned());
         }
         if draft.text.trim().is_empty() {
             return Self::Empty;
@@ -124,12 +128,12 @@ impl JoinStage {
         if draft.previewed.as_ref() != Some(&ticket) {
             return Self::Ready(ticket);
         }
-        match &requests.ticket_preview {
-            RequestState::Idle => Self::Ready(ticket),
-            RequestState::Waiting => Self::Previewing,
-            RequestState::Failed(advice) => Self::Failed(ticket, advice.clone()),
-            RequestState::Ready(preview) => {
-                Self::Previewed(ticket, Box::new(TicketPreview::new(preview, requests)))
+        match &draft.preview {
+            Task::Idle => Self::Ready(ticket),
+            Task::Running(_) => Self::Previewing,
+            Task::Done(Err(advice)) => Self::Failed(ticket, advice.clone()),
+            Task::Done(Ok(preview)) => {
+                Self::Previewed(ticket, Box::new(TicketPreview::new(preview, draft)))
             }
         }
     }
@@ -151,7 +155,7 @@ impl JoinStage {
 }
 
 impl TicketPreview {
-    fn new(preview: &InvitePreview, requests: &RequestResults) -> Self {
+    fn new(preview: &InvitePreview, draft: &JoinDraft) -> Self {
         let dimensions: Vec<&str> = preview.dimensions.iter().map(String::as_str).collect();
         Self {
             workspace: preview.workspace.clone(),
@@ -173,8 +177,8 @@ impl TicketPreview {
             } else {
                 tr!("join-compare-now")
             },
-            is_joining: requests.join.is_waiting(),
-            problem: requests.join.error().cloned(),
+            is_joining: draft.joining.is_running(),
+            problem: draft.joining.error().cloned(),
         }
     }
 }
@@ -208,27 +212,27 @@ impl JoinDraft {
         }
     }
 
-    /// Updates the input after a reply to the join request. Returns whether the user has joined.
-    pub fn update_request(&mut self, requests: &RequestResults) -> bool {
-        match requests.join.result() {
-            Some(JoinProgress::Joined(_)) => {
+    /// Updates the input after replies of the node. Returns the workspace if the user has just joined it.
+    pub fn update_request(&mut self) -> Option<WorkspaceId> {
+        self.preview.poll();
+        match self.joining.take_value()? {
+            JoinProgress::Joined(workspace) => {
                 let (me, device) = (self.me.clone(), self.device.clone());
                 *self = Self { me, device, has_suggestions: true, ..Self::default() };
-                true
+                Some(workspace)
             }
-            Some(JoinProgress::Waiting { words, .. }) => {
+            JoinProgress::AwaitingApproval { words, .. } => {
                 if let (None, Some(ticket)) = (&self.waiting, &self.previewed) {
-                    let preview = requests.ticket_preview.result();
+                    let preview = self.preview.value();
                     self.waiting = Some(JoinRequest {
                         ticket: ticket.clone(),
                         workspace: preview.map(|it| it.workspace.clone()).unwrap_or_default(),
                         inviter: preview.map(|it| it.inviter.clone()).unwrap_or_default(),
-                        words: words.clone(),
+                        words,
                     });
                 }
-                false
+                None
             }
-            None => false,
         }
     }
 
@@ -309,7 +313,7 @@ mod tests {
     /// Returns the stage after `text` was pasted.
     fn stage(text: &str) -> JoinStage {
         let draft = JoinDraft { text: text.to_owned(), ..JoinDraft::default() };
-        JoinStage::new(&draft, &RequestResults::default(), &NodeState::default())
+        JoinStage::new(&draft, &NodeState::default())
     }
 
     #[test]

@@ -4,13 +4,14 @@ pub mod data;
 
 use egui::Ui;
 use muster_model::control::op::Role;
-use muster_sync::{identity::RecoverySecret, node::command::NodeCommand};
+use muster_sync::{identity::RecoverySecret, node::command::SyncSummary};
 use muster_view::text::{advice, i18n::tr, labels, screen::Screen};
 
 use super::super::PageContext;
 use crate::{
+    bridge::requests::{Recover, SyncBeforeRemoval},
     command::Effect,
-    state::requests::RequestPurpose,
+    task::Task,
     theme::{self, icon},
     widgets::{Button, dialog, feedback, field, layout, text},
 };
@@ -28,6 +29,8 @@ pub struct MemberActionDraft {
     role: Option<Role>,
     /// Recovery code, as typed.
     code: String,
+    /// The exchange that comes before a removal.
+    exchange: Task<Option<SyncSummary>>,
 }
 
 impl MemberActionDraft {
@@ -55,8 +58,15 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         cx.drafts.people.member_actions = MemberActionDraft::default();
         return;
     };
-    let read_only = cx.read_only();
-    let unsynced_warning = cx.synced_workspace().and_then(|it| action.unsynced_warning(&it.sync));
+    let unsynced_warning = sync_before_removal(cx, action);
+    let syncing = cx
+        .drafts
+        .people
+        .member_actions
+        .exchange
+        .is_running()
+        .then_some(tr!("people-syncing-first"));
+    let why_not = cx.read_only().or(syncing);
     let draft = &mut cx.drafts.people.member_actions;
     let result = dialog::show(ui, &texts.title, 540.0, |ui| {
         dialog::head(ui, &texts.title, "");
@@ -67,10 +77,13 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             draw_roles(ui, draft, |role| why_not_role(workspace, member, role));
         }
         let code = (action == MemberAction::BecomeOwner).then(|| draw_code(ui, draft)).flatten();
-        let warnings = std::iter::once(texts.warning.as_str()).chain(unsynced_warning);
+        let warnings = std::iter::once(texts.warning.as_str()).chain(unsynced_warning.as_deref());
         for warning in warnings.filter(|it| !it.is_empty()) {
             ui.add_space(theme::XS);
             feedback::warning_card(ui, warning, "");
+        }
+        if let Some(sentence) = syncing {
+            feedback::waiting(ui, sentence);
         }
         ui.add_space(theme::XS);
         text::muted(ui, texts.undo);
@@ -86,7 +99,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 action.to_request(workspace.id, draft.role).map(MemberDialogButton::Confirm)
             }
         };
-        draw_buttons(ui, &texts, action, confirmation, read_only)
+        draw_buttons(ui, &texts, action, confirmation, why_not)
     });
     match result {
         dialog::DialogResult::Open => return,
@@ -95,19 +108,34 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Edit(edit))) => {
             cx.edit(edit);
         }
-        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Ticket(command))) => {
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Ticket));
+        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Ticket(request))) => {
+            cx.drafts.invite.ticket = cx.call(request);
             cx.push_effect(Effect::Go(Screen::Invite));
         }
-        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Code(command))) => {
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Code(request))) => {
+            cx.drafts.recovery_code = cx.call(request);
         }
         dialog::DialogResult::With(MemberDialogButton::UseCode(code)) => {
-            let command = NodeCommand::Recover { workspace: workspace.id, code };
-            cx.push_effect(Effect::CallNode(command, RequestPurpose::Quiet));
+            cx.send(Recover { workspace: workspace.id, code });
         }
     }
     cx.drafts.people.member_actions = MemberActionDraft::default();
+}
+
+/// Syncs once with all reachable devices if `action` is a removal. Returns a warning if that didn't succeed; there is
+/// none if the only other device is being revoked.
+fn sync_before_removal(cx: &mut PageContext<'_>, action: MemberAction) -> Option<String> {
+    let synced = cx.synced_workspace()?;
+    let author = action.removed_author(synced)?;
+    if matches!(cx.drafts.people.member_actions.exchange, Task::Idle) {
+        let request = SyncBeforeRemoval { workspace: synced.workspace.id };
+        cx.drafts.people.member_actions.exchange = cx.call(request);
+    }
+    let Task::Done(exchange) = cx.drafts.people.member_actions.exchange.poll() else { return None };
+    if matches!(action, MemberAction::RevokeDevice(it) if !synced.sync.has_peer_besides(it)) {
+        return None;
+    }
+    advice::on_sync_before_removal(&synced.workspace, exchange, author).map(|it| format!("{it}."))
 }
 
 fn draw_roles(
@@ -157,7 +185,7 @@ fn draw_buttons(
     texts: &MemberDialogTexts,
     action: MemberAction,
     confirmation: Option<MemberDialogButton>,
-    read_only: Option<&str>,
+    why_not: Option<&str>,
 ) -> Option<MemberDialogButton> {
     let missing = match action {
         MemberAction::BecomeOwner => tr!("people-code-first"),
@@ -169,7 +197,7 @@ fn draw_buttons(
         | MemberAction::RenewInvitation(_)
         | MemberAction::ReplaceCode => tr!("people-role-first"),
     };
-    let why_not = read_only.or(confirmation.is_none().then_some(missing));
+    let why_not = why_not.or(confirmation.is_none().then_some(missing));
     let button = match action {
         MemberAction::Remove(_)
         | MemberAction::RemoveWithAnswers(_)

@@ -1,11 +1,13 @@
 //! Form on Welcome, and its checks.
 
+use muster_model::ids::WorkspaceId;
+use muster_sync::node::command::NewRecoveryCode;
 use muster_view::text::i18n::tr;
 
-use crate::pages::join::data::is_ticket;
+use crate::{bridge::requests::Progress, pages::join::data::is_ticket, task::Task};
 
 /// Input on Welcome.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct WelcomeDraft {
     /// Name of the user.
     pub me: String,
@@ -15,14 +17,17 @@ pub struct WelcomeDraft {
     pub workspace: String,
     /// Whether the names used last were filled in.
     pub has_suggestions: bool,
+    /// Creation of the new workspace.
+    pub creating: Task<NewRecoveryCode>,
+    /// Restoring of a workspace. It goes on if its dialog is closed.
+    pub restoring: Task<WorkspaceId>,
+    /// Creation of the example workspace.
+    pub example: Task<WorkspaceId>,
+    /// Latest step of creating the example.
+    pub example_progress: Progress,
 }
 
 impl WelcomeDraft {
-    /// Clears the name of the organisation after its workspace was created.
-    pub fn clear_workspace(&mut self) {
-        self.workspace.clear();
-    }
-
     /// Fills in the names of person and device that were used last, the first time it is called.
     pub fn suggest(&mut self, me: &str, device: &str) {
         if !self.has_suggestions {

@@ -7,18 +7,22 @@ use egui::Ui;
 use muster_sync::{
     bundle::{LockKind, Passphrase},
     identity::RecoverySecret,
-    node::command::{DeviceAddress, NodeCommand, RestoreRequest, RestoreSource},
+    node::{
+        command::{DeviceAddress, RestoreRequest, RestoreSource},
+        state::SyncedWorkspace,
+    },
 };
-use muster_view::text::{advice, i18n::tr};
+use muster_view::text::{advice, i18n::tr, restore::RestoreSummary};
 
 use crate::{
+    bridge::requests::Restore,
     command::Effect,
     pages::{
         PageContext,
         bundles::data::{LockedBundle, read_bundle_file},
         files::{self, BackgroundTask},
     },
-    state::requests::RequestPurpose,
+    state::toasts::ToastKind,
     theme::{self, icon},
     widgets::{
         Button,
@@ -109,7 +113,7 @@ pub(in crate::pages) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         draft.opening = None;
         draft.backup = outcome.or(draft.backup.take());
     }
-    let request = &cx.state.requests.restore;
+    let request = &cx.drafts.welcome.restoring;
     let result = dialog::show(ui, tr!("welcome-restore"), 540.0, |ui| {
         dialog::head(ui, tr!("welcome-restore"), tr!("welcome-restore-about"));
         draw_source(ui, draft);
@@ -127,7 +131,7 @@ pub(in crate::pages) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         if let Some(error) = request.error() {
             feedback::error_card(ui, &error.headline, &error.remedy, None);
         }
-        let waiting = request.is_waiting().then_some(tr!("welcome-restoring"));
+        let waiting = request.is_running().then_some(tr!("welcome-restoring"));
         if let Some(sentence) = waiting {
             feedback::waiting(ui, sentence);
         }
@@ -146,17 +150,46 @@ pub(in crate::pages) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         DialogResult::Open => {}
         DialogResult::With(RestoreButton::Restore) => {
             if let Some(request) = draft.to_request(cx.drafts.welcome.device_or_default()) {
-                cx.push_effect(Effect::CallNode(
-                    NodeCommand::Restore(request),
-                    RequestPurpose::Restore,
-                ));
+                cx.drafts.welcome.restoring = cx.call(Restore { request });
             }
         }
         DialogResult::Dismissed | DialogResult::With(RestoreButton::Cancel) => {
             cx.drafts.restore = None;
-            cx.push_effect(Effect::ClearResult(RequestPurpose::Restore));
+            // The dialog has shown a failure already.
+            drop(cx.drafts.welcome.restoring.take());
         }
     }
+}
+
+/// Closes the dialog and opens the workspace once it is restored. A failure becomes a message if the dialog is closed.
+pub(super) fn finish_restoring(cx: &mut PageContext<'_>) {
+    if let Some(workspace) = cx.drafts.welcome.restoring.take_value() {
+        cx.drafts.restore = None;
+        cx.push_effect(Effect::Open(workspace));
+        let synced = cx.node_state.workspaces.get(&workspace);
+        let text = synced.map(|it| describe_restored(it)).unwrap_or_default();
+        cx.push_effect(Effect::ShowMessage(
+            ToastKind::Done,
+            tr!("welcome-restored").to_owned(),
+            text,
+        ));
+    } else if cx.drafts.restore.is_none()
+        && let Some(Err(failure)) = cx.drafts.welcome.restoring.take()
+    {
+        cx.show_failure(failure);
+    }
+}
+
+/// Describes a restored workspace and the next steps.
+fn describe_restored(synced: &SyncedWorkspace) -> String {
+    let summary = RestoreSummary::new(synced);
+    let mut sentences = summary.sentences();
+    sentences.push(if summary.has_colleagues {
+        tr!("welcome-restored-next").to_owned()
+    } else {
+        tr!("welcome-restored-next-alone").to_owned()
+    });
+    sentences.join(". ")
 }
 
 /// Draws the buttons that choose a backup, and the fields that the chosen source needs.

@@ -9,13 +9,16 @@ use muster_model::{
     time::Timestamp,
     workspace::{Member, Workspace, warning::Warning},
 };
-use muster_sync::node::{command::NodeCommand, state::SyncState};
+use muster_sync::node::state::SyncedWorkspace;
 use muster_view::{
     review::participation::{sealed_answers_warning, senior_owner_warning},
-    text::{i18n::tr, labels, remarks},
+    text::{advice::RemovedAuthor, i18n::tr, labels, remarks},
 };
 
-use crate::pages::rights;
+use crate::{
+    bridge::requests::{InviteBack, ReplaceRecoveryCode},
+    pages::rights,
+};
 
 /// Validity of a ticket for a member who lost their devices: a week.
 const WEEK_MS: u64 = 7 * 24 * 3_600_000;
@@ -47,9 +50,9 @@ pub enum MemberRequest {
     /// Edits the workspace.
     Edit(Edit),
     /// Creates a ticket.
-    Ticket(NodeCommand),
+    Ticket(InviteBack),
     /// Creates a recovery code.
-    Code(NodeCommand),
+    Code(ReplaceRecoveryCode),
 }
 
 /// Texts of the dialog that confirms an action.
@@ -146,13 +149,22 @@ impl MemberAction {
         }
     }
 
-    /// Returns a warning if a member or device is to be removed while no other device is connected. Their changes that
-    /// haven't reached this device would stop counting. There is none if the only other device is being revoked.
-    pub fn unsynced_warning(self, sync: &SyncState) -> Option<&'static str> {
-        let removes = matches!(self, Self::Remove(_) | Self::RemoveWithAnswers(_))
-            || matches!(self, Self::RevokeDevice(it) if sync.has_peer_besides(it));
-        let is_alone = !sync.peers.is_empty() && !sync.peers.values().any(|it| it.online);
-        (removes && is_alone).then_some(tr!("people-unsynced"))
+    /// Returns the author whose changes the action cuts off, if it removes a member or a device.
+    pub fn removed_author(self, synced: &SyncedWorkspace) -> Option<RemovedAuthor<'_>> {
+        match self {
+            Self::Remove(member) | Self::RemoveWithAnswers(member) => {
+                let member =
+                    synced.workspace.members.get(&member).filter(|it| it.removed.is_none())?;
+                let is_me = synced.workspace.me == Some(member.id);
+                Some(if is_me { RemovedAuthor::Me } else { RemovedAuthor::Member(&member.name) })
+            }
+            Self::RevokeDevice(_) => Some(RemovedAuthor::Device),
+            Self::ChangeRole(_)
+            | Self::InviteBack(_)
+            | Self::RenewInvitation(_)
+            | Self::BecomeOwner
+            | Self::ReplaceCode => None,
+        }
     }
 
     /// Returns the request to the node; `None` if a role has to be chosen first, or a recovery code entered.
@@ -163,14 +175,10 @@ impl MemberAction {
             Self::RemoveWithAnswers(member) => MemberRequest::Edit(Edit::RemoveWithAnswers(member)),
             Self::RevokeDevice(device) => MemberRequest::Edit(Edit::RevokeDevice(device)),
             Self::RenewInvitation(invite) => MemberRequest::Edit(Edit::RenewInvite(invite)),
-            Self::InviteBack(member) => MemberRequest::Ticket(NodeCommand::InviteBack {
-                workspace,
-                member,
-                valid_ms: WEEK_MS,
-            }),
-            Self::ReplaceCode => {
-                MemberRequest::Code(NodeCommand::ReplaceRecoveryCode { workspace })
+            Self::InviteBack(member) => {
+                MemberRequest::Ticket(InviteBack { workspace, member, valid_ms: WEEK_MS })
             }
+            Self::ReplaceCode => MemberRequest::Code(ReplaceRecoveryCode { workspace }),
             Self::BecomeOwner => return None,
         })
     }

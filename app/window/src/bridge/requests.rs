@@ -1,0 +1,183 @@
+//! The requests that the window sends to the node. Most call one method of [`NodeHandle`] with their fields.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use muster_model::{
+    ids::{AssessmentId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    intent::EditPlan,
+    time::Timestamp,
+    workspace::{GuestHistory, QuestionHistory, Workspace},
+};
+use muster_report::final_export::{FinalExport, FinalExportError};
+use muster_sync::{
+    answer_opener::AnswerOpener,
+    bundle::{NeedFile, Passphrase},
+    identity::{RecoverySecret, SignedStatement},
+    node::{
+        NodeHandle,
+        command::{
+            Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
+            ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile, JoinProgress,
+            NetworkMode, NewRecoveryCode, OpenedFile, Relay, RestoreRequest, SyncSummary,
+            TicketOptions, VerifyReport,
+        },
+    },
+    request_book::{AskedMember, RequestBook},
+    ticket::Ticket,
+};
+use muster_view::text::{advice::Advice, i18n::tr};
+use tokio::sync::watch;
+
+use super::{Request, RequestContext};
+use crate::task::window_advice;
+
+/// Defines a request for each line `Name { arguments } = method -> Reply;`.
+macro_rules! requests {
+    (is_change: $is_change:literal; $($name:ident { $($field:ident: $type:ty),* } = $method:ident -> $reply:ty;)*) => {$(
+        #[doc = concat!("Calls [`NodeHandle::", stringify!($method), "`].")]
+        #[derive(Debug)]
+        pub struct $name {
+            $(pub $field: $type,)*
+        }
+
+        impl Request for $name {
+            type Reply = $reply;
+            const IS_CHANGE: bool = $is_change;
+
+            async fn run(self, context: RequestContext) -> Result<$reply, Advice> {
+                let result = NodeHandle::$method(&context.node, $(self.$field),*).await;
+                result.map_err(|err| window_advice(&err))
+            }
+        }
+    )*};
+}
+
+requests! {
+    is_change: true;
+    Commit { workspace: WorkspaceId, plan: EditPlan } = commit -> Committed;
+    Attach { workspace: WorkspaceId, attached: AttachedFile } = attach -> Attached;
+}
+
+requests! {
+    is_change: false;
+    CreateWorkspace { name: String, me: String, device: String } = create_workspace -> NewRecoveryCode;
+    RemoveWorkspace { workspace: WorkspaceId } = remove_workspace -> ();
+    Unlock { workspace: WorkspaceId, passphrase: Passphrase } = unlock -> ();
+    Verify { workspace: WorkspaceId } = verify -> VerifyReport;
+    ReadDraft { workspace: WorkspaceId } = read_draft -> Vec<u8>;
+
+    History { workspace: WorkspaceId, review: ReviewId, question: NodeId, of: Option<MemberId> }
+        = history -> QuestionHistory;
+    ReadGuestHistory { workspace: WorkspaceId } = guest_history -> Arc<GuestHistory>;
+    WorkspaceAt { workspace: WorkspaceId, moment: Timestamp } = workspace_at -> Arc<Workspace>;
+    ReadRequestBook { workspace: WorkspaceId } = request_book -> Arc<RequestBook>;
+    RecordRequests { workspace: WorkspaceId, review: ReviewId, asked: Vec<AskedMember> }
+        = record_requests -> Arc<RequestBook>;
+    OpenFile { workspace: WorkspaceId, file: FileId } = open_file -> OpenedFile;
+    Sign { workspace: WorkspaceId, bytes: Vec<u8> } = sign -> SignedStatement;
+    ReadAnswerOpener { workspace: WorkspaceId } = answer_opener -> AnswerOpener;
+
+    MakeTicket { workspace: WorkspaceId, ticket: TicketOptions } = make_ticket -> Ticket;
+    InviteBack { workspace: WorkspaceId, member: MemberId, valid_ms: u64 } = invite_back -> Ticket;
+    PreviewTicket { ticket: Ticket, mode: NetworkMode } = preview_ticket -> InvitePreview;
+    Join { ticket: Ticket, name: String, device: String, mode: NetworkMode } = join -> JoinProgress;
+    WriteRequestFile { ticket: Ticket, name: String, device: String } = write_request_file -> JoinFile;
+    AnswerRequestFile { bytes: Vec<u8>, decision: JoinDecision } = answer_request_file -> JoinFile;
+    Restore { request: RestoreRequest } = restore -> WorkspaceId;
+    Recover { workspace: WorkspaceId, code: RecoverySecret } = recover -> ();
+    ReplaceRecoveryCode { workspace: WorkspaceId } = replace_recovery_code -> NewRecoveryCode;
+
+    SetMode { workspace: WorkspaceId, mode: NetworkMode } = set_mode -> ();
+    GoOnline { workspace: WorkspaceId, mode: NetworkMode } = go_online -> ();
+    SetRelay { workspace: WorkspaceId, relay: Option<Relay> } = set_relay -> ();
+    Dial { workspace: WorkspaceId, address: DeviceAddress } = dial -> ();
+    SyncUntilIdle { workspace: WorkspaceId, timeout_ms: u64 } = sync_until_idle -> SyncSummary;
+    SyncBeforeRemoval { workspace: WorkspaceId } = sync_before_removal -> Option<SyncSummary>;
+    ExportBundle { workspace: WorkspaceId, need: Option<NeedFile>, passphrase: Option<Passphrase> }
+        = export_bundle -> ExportedFile;
+    CreateNeedFile { workspace: WorkspaceId } = create_need_file -> ExportedFile;
+    ImportBundle { bytes: Vec<u8>, passphrase: Option<Passphrase>, mode: BundleImportMode }
+        = import_bundle -> ImportedBundle;
+}
+
+/// The latest step of a long request, as a sentence; empty before the first. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub struct Progress(watch::Sender<String>);
+
+impl Progress {
+    /// Returns the latest step.
+    pub fn step(&self) -> String {
+        self.0.borrow().clone()
+    }
+
+    /// Replaces the latest step.
+    pub fn report(&self, step: String) {
+        self.0.send_replace(step);
+    }
+}
+
+/// Creates the example workspace.
+#[derive(Debug)]
+pub struct CreateExample {
+    /// Receives the steps of the example's story.
+    pub progress: Progress,
+}
+
+impl Request for CreateExample {
+    type Reply = WorkspaceId;
+
+    async fn run(self, context: RequestContext) -> Result<WorkspaceId, Advice> {
+        let RequestContext { node, data_dir, wake } = context;
+        // The example runs several nodes. A separate thread keeps them apart from the node of the window.
+        let runtime = tokio::runtime::Handle::current();
+        let created = tokio::task::spawn_blocking(move || {
+            let mut report_step = |step: &str| {
+                self.progress.report(step.to_owned());
+                wake();
+            };
+            let created = muster_demo::create_example_workspace(&data_dir, &mut report_step);
+            runtime.block_on(created).map_err(|err| err.advice())
+        });
+        let failure = Advice::new(tr!("state-example-not-made"), tr!("state-start-again"));
+        let workspace = created.await.unwrap_or(Err(failure))?;
+        node.refresh().await.map_err(|err| window_advice(&err))?;
+        Ok(workspace)
+    }
+}
+
+/// Exports an assessment into a folder before it is destroyed.
+#[derive(Debug)]
+pub struct ExportAssessment {
+    /// The workspace concerned.
+    pub workspace: WorkspaceId,
+    /// The assessment to export.
+    pub assessment: AssessmentId,
+    /// Target folder.
+    pub folder: PathBuf,
+    /// Receives the path of each file that is written.
+    pub progress: Progress,
+}
+
+impl Request for ExportAssessment {
+    type Reply = ();
+
+    async fn run(self, context: RequestContext) -> Result<(), Advice> {
+        let node = &context.node;
+        let synced = node.watch_state().borrow().workspaces.get(&self.workspace).cloned();
+        let synced = synced.ok_or_else(|| window_advice(&CommandError::NoWorkspace))?;
+        let mut report_file = |path: &Path| {
+            self.progress.report(path.display().to_string());
+            (context.wake)();
+        };
+        let (workspace, assessment, folder) = (&*synced.workspace, self.assessment, &*self.folder);
+        let export = FinalExport { node, workspace, assessment, folder };
+        match export.write(&mut report_file).await {
+            Ok(_) => Ok(()),
+            Err(FinalExportError::Command(err)) => Err(window_advice(&err)),
+            Err(err) => Err(err.advice()),
+        }
+    }
+}

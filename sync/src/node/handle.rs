@@ -1,0 +1,557 @@
+//! The interface of the node: one typed method for each command.
+//!
+//! A method sends a closure to the node's task, which runs one closure at a time, in the order of their arrival.
+//!
+//! **Invariant:** the published state contains a change before the method that made it returns.
+
+use std::{future, pin::Pin, sync::Arc, time::Duration};
+
+use muster_model::{
+    ids::{FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
+    intent::EditPlan,
+    time::Timestamp,
+    workspace::{GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement},
+};
+use tokio::sync::{broadcast, mpsc, oneshot, watch};
+
+use super::{
+    actor::{JoinReply, NodeActor},
+    clock,
+    command::{
+        Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
+        ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile, JoinProgress,
+        NetworkMode, NewRecoveryCode, OpenedFile, Relay, RestoreRequest, SyncSummary,
+        TicketOptions, VerifyReport,
+    },
+    open_workspace::OpenWorkspace,
+    pending_replies::{ReplySender, send_reply},
+    state::{NodeEvent, NodeState},
+};
+use crate::{
+    answer_opener::AnswerOpener,
+    bundle::{NeedFile, Passphrase},
+    identity::{RecoverySecret, SignedStatement},
+    replica::JoinRequest,
+    request_book::{AskedMember, RequestBook},
+    ticket::Ticket,
+};
+
+/// Maximum duration of the exchange before a removal, in milliseconds.
+const SYNC_BEFORE_REMOVAL_MS: u64 = 10_000;
+
+type ActorFuture<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+type Job = Box<dyn for<'a> FnOnce(&'a mut NodeActor) -> ActorFuture<'a, ()> + Send>;
+
+/// Message from a handle to the node's task.
+pub(super) enum NodeRequest {
+    /// Runs a job once all logs are read.
+    Run(Job),
+    /// Runs a job that needs no log, so that workspaces can still be shown from their cached snapshots.
+    RunCached(Job),
+    Stop(ReplySender<()>),
+}
+
+/// Handle to the node. Clones refer to the same node.
+///
+/// Every command fails with [`CommandError::Stopped`] once the node has stopped. A command that names a workspace fails
+/// with [`CommandError::NoWorkspace`] or [`CommandError::Unopened`] if that isn't open.
+#[derive(Debug, Clone)]
+pub struct NodeHandle {
+    pub(super) requests: mpsc::Sender<NodeRequest>,
+    pub(super) node_state: watch::Receiver<Arc<NodeState>>,
+    pub(super) events: broadcast::Sender<NodeEvent>,
+}
+
+/// The node and its workspaces.
+impl NodeHandle {
+    /// Returns a receiver that always holds the latest state.
+    pub fn watch_state(&self) -> watch::Receiver<Arc<NodeState>> {
+        self.node_state.clone()
+    }
+
+    /// Returns a receiver of future events.
+    pub fn subscribe_events(&self) -> broadcast::Receiver<NodeEvent> {
+        self.events.subscribe()
+    }
+
+    /// Returns once every workspace can be shown or has failed to open, or once the node has stopped.
+    pub async fn wait_until_loaded(&self) {
+        if self.watch_state().wait_for(|it| it.loading_count == 0).await.is_err() {
+            tracing::debug!("the node stopped before all logs were read");
+        }
+    }
+
+    /// Reads changes of other processes on this data directory.
+    pub async fn refresh(&self) -> Result<(), CommandError> {
+        self.run_async(|actor| Box::pin(actor.refresh())).await
+    }
+
+    /// Closes connections and files, and waits until that is done. No command is answered after this.
+    pub async fn stop(&self) {
+        if let Err(gone) = self.request(NodeRequest::Stop).await {
+            tracing::debug!(%gone, "the node has stopped already");
+        }
+    }
+
+    /// Creates a workspace called `name`. `me` is the founder's name, `device` the name of this device.
+    pub async fn create_workspace(
+        &self,
+        name: String,
+        me: String,
+        device: String,
+    ) -> Result<NewRecoveryCode, CommandError> {
+        self.run_async(|actor| {
+            Box::pin(async move { actor.create_workspace(&name, &me, &device).await })
+        })
+        .await
+    }
+
+    /// Deletes a workspace from this device for good.
+    pub async fn remove_workspace(&self, workspace: WorkspaceId) -> Result<(), CommandError> {
+        self.run_async(move |actor| Box::pin(actor.remove_workspace(workspace))).await
+    }
+
+    /// Opens a workspace whose key file is under a passphrase. Does nothing if it is open.
+    pub async fn unlock(
+        &self,
+        workspace: WorkspaceId,
+        passphrase: Passphrase,
+    ) -> Result<(), CommandError> {
+        self.run_async(move |actor| Box::pin(actor.unlock(workspace, passphrase))).await
+    }
+
+    /// Protects the key file of a workspace with a passphrase; `None` removes the protection.
+    pub async fn protect(
+        &self,
+        workspace: WorkspaceId,
+        passphrase: Option<Passphrase>,
+    ) -> Result<(), CommandError> {
+        self.run(move |actor| actor.protect(workspace, passphrase.as_ref())).await
+    }
+
+    /// Checks every signature again, and rebuilds every view from the log.
+    pub async fn verify(&self, workspace: WorkspaceId) -> Result<VerifyReport, CommandError> {
+        self.run_in(workspace, OpenWorkspace::verify).await
+    }
+
+    /// Stores text that the user has typed and not saved yet, in place of the former text. `draft` has the window's own
+    /// format; an empty one removes the stored text.
+    pub async fn save_draft(
+        &self,
+        workspace: WorkspaceId,
+        draft: Vec<u8>,
+    ) -> Result<(), CommandError> {
+        self.run_cached(move |actor| actor.save_draft(workspace, &draft)).await
+    }
+
+    /// Returns the text that [`Self::save_draft`] stored; empty if there is none.
+    pub async fn read_draft(&self, workspace: WorkspaceId) -> Result<Vec<u8>, CommandError> {
+        self.run_cached(move |actor| actor.read_draft(workspace)).await
+    }
+}
+
+/// Changes of a workspace. They are on disk when the method returns.
+impl NodeHandle {
+    /// Writes all edits of `plan` in one transaction. If it fails, nothing has changed.
+    pub async fn commit(
+        &self,
+        workspace: WorkspaceId,
+        plan: EditPlan,
+    ) -> Result<Committed, CommandError> {
+        self.run(move |actor| actor.apply_edits(workspace, plan.into_edits())).await
+    }
+
+    /// Attaches a file to an answer of the user, or of a guest.
+    pub async fn attach(
+        &self,
+        workspace: WorkspaceId,
+        attached: AttachedFile,
+    ) -> Result<Attached, CommandError> {
+        self.run_in(workspace, |open| open.attach_file(attached)).await
+    }
+
+    /// Records that members are asked for their answers by mail, sheet or web page, and returns all requests.
+    pub async fn record_requests(
+        &self,
+        workspace: WorkspaceId,
+        review: ReviewId,
+        asked: Vec<AskedMember>,
+    ) -> Result<Arc<RequestBook>, CommandError> {
+        self.run_in(workspace, move |open| {
+            open.write(|it| it.record_requests(review, &asked, clock::now())).map(Arc::new)
+        })
+        .await
+    }
+}
+
+/// Content that isn't part of the snapshot.
+impl NodeHandle {
+    /// Returns all answers that were ever given to a question by the member `of`; `None` for all members.
+    pub async fn history(
+        &self,
+        workspace: WorkspaceId,
+        review: ReviewId,
+        question: NodeId,
+        of: Option<MemberId>,
+    ) -> Result<QuestionHistory, CommandError> {
+        self.run_in(workspace, move |open| {
+            Ok(open.replica.read_fully(|it| it.history(review, &question, of))?)
+        })
+        .await
+    }
+
+    /// Returns all answers that were recorded for guests in open reviews.
+    pub async fn guest_history(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<Arc<GuestHistory>, CommandError> {
+        self.run_in(workspace, |open| Ok(open.replica.read_fully(|it| it.guest_history())?.into()))
+            .await
+    }
+
+    /// Returns all agreed answers, including replaced ones.
+    pub async fn agreement_history(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<Vec<PastAgreement>, CommandError> {
+        self.run_in(workspace, |open| Ok(open.replica.agreement_history())).await
+    }
+
+    /// Returns the workspace as it was at `moment`, according to the times that its members' devices claimed.
+    pub async fn workspace_at(
+        &self,
+        workspace: WorkspaceId,
+        moment: Timestamp,
+    ) -> Result<Arc<Workspace>, CommandError> {
+        self.run_in(workspace, move |open| {
+            Ok(open.replica.read_fully(|it| it.snapshot_at(moment))?.into())
+        })
+        .await
+    }
+
+    /// Returns the requests that facilitators sent, with their secrets and addresses.
+    pub async fn request_book(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<Arc<RequestBook>, CommandError> {
+        self.run_in(workspace, |open| Ok(Arc::new(open.replica.request_book()))).await
+    }
+
+    /// Decrypts a file that an answer refers to.
+    pub async fn open_file(
+        &self,
+        workspace: WorkspaceId,
+        file: FileId,
+    ) -> Result<OpenedFile, CommandError> {
+        self.run_in(workspace, move |open| open.open_file(file)).await
+    }
+
+    /// Returns a lane or board as a plain Automerge file; `None` if this device can read nothing there.
+    pub async fn export_document(
+        &self,
+        workspace: WorkspaceId,
+        stream: StreamId,
+    ) -> Result<Option<Vec<u8>>, CommandError> {
+        self.run_in(workspace, move |open| {
+            Ok(open.replica.read_fully(|it| it.export_document(stream))?)
+        })
+        .await
+    }
+
+    /// Signs an exported file with this device's key, so that outsiders can verify its author.
+    pub async fn sign(
+        &self,
+        workspace: WorkspaceId,
+        bytes: Vec<u8>,
+    ) -> Result<SignedStatement, CommandError> {
+        self.run_in(workspace, move |open| {
+            Ok(SignedStatement::sign(open.replica.identity().signer(), &bytes))
+        })
+        .await
+    }
+
+    /// Returns the keys that decrypt guests' replies and site cards that were encrypted for this device.
+    pub async fn answer_opener(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<AnswerOpener, CommandError> {
+        self.run_in(workspace, |open| Ok(AnswerOpener::new(open.replica.identity()))).await
+    }
+}
+
+/// Inviting, joining and recovery.
+impl NodeHandle {
+    /// Makes a ticket and the invitation behind it.
+    pub async fn make_ticket(
+        &self,
+        workspace: WorkspaceId,
+        options: TicketOptions,
+    ) -> Result<Ticket, CommandError> {
+        self.run(move |actor| actor.invite(workspace, options)).await
+    }
+
+    /// Makes a ticket for a replacement device of another member, who lost theirs. Only owners can make one, and the
+    /// device isn't admitted automatically: an owner has to approve it.
+    pub async fn invite_back(
+        &self,
+        workspace: WorkspaceId,
+        member: MemberId,
+        valid_ms: u64,
+    ) -> Result<Ticket, CommandError> {
+        self.run(move |actor| actor.invite_back(workspace, member, valid_ms)).await
+    }
+
+    /// Asks the hosts of a ticket about its workspace, without joining.
+    pub async fn preview_ticket(
+        &self,
+        ticket: Ticket,
+        mode: NetworkMode,
+    ) -> Result<InvitePreview, CommandError> {
+        let reply = self.run_deferred(move |actor, reply_sender| {
+            actor.begin_join(ticket, mode, reply_sender, |ticket, me| {
+                JoinRequest::for_preview(ticket, me.device_card("?"), me.signer())
+            });
+        });
+        reply.await.and_then(JoinReply::into_preview)
+    }
+
+    /// Joins with a ticket, under a name for the person and one for this device. If the device is admitted, this
+    /// returns once the workspace has arrived.
+    pub async fn join(
+        &self,
+        ticket: Ticket,
+        name: String,
+        device: String,
+        mode: NetworkMode,
+    ) -> Result<JoinProgress, CommandError> {
+        let reply = self.run_deferred(move |actor, reply_sender| {
+            actor.begin_join(ticket, mode, reply_sender, |ticket, me| {
+                JoinRequest::to_join(ticket, me.device_card(&device), &name, me.signer())
+            });
+        });
+        reply.await.and_then(JoinReply::into_progress)
+    }
+
+    /// Writes a request file for a member to accept, with a name for the person and one for this device. Nothing goes
+    /// over the network.
+    pub async fn write_request_file(
+        &self,
+        ticket: Ticket,
+        name: String,
+        device: String,
+    ) -> Result<JoinFile, CommandError> {
+        self.run(move |actor| actor.write_request_file(&ticket, &name, &device)).await
+    }
+
+    /// Answers a request file, which names the workspace. The answer is a bundle for [`Self::import_bundle`].
+    pub async fn answer_request_file(
+        &self,
+        bytes: Vec<u8>,
+        decision: JoinDecision,
+    ) -> Result<JoinFile, CommandError> {
+        self.run(move |actor| actor.answer_request_file(&bytes, decision)).await
+    }
+
+    /// Restores a workspace with the recovery code.
+    pub async fn restore(&self, request: RestoreRequest) -> Result<WorkspaceId, CommandError> {
+        let reply = self.run_deferred(|actor, reply_sender| actor.restore(request, reply_sender));
+        reply.await.and_then(JoinReply::into_workspace)
+    }
+
+    /// Makes the user an owner with the recovery code, and opens what is sealed for the code.
+    pub async fn recover(
+        &self,
+        workspace: WorkspaceId,
+        code: RecoverySecret,
+    ) -> Result<(), CommandError> {
+        self.run_in(workspace, move |open| {
+            open.write(|it| it.recover_ownership(&code, clock::now())).map(drop)
+        })
+        .await
+    }
+
+    /// Replaces the recovery code with a new one.
+    pub async fn replace_recovery_code(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<NewRecoveryCode, CommandError> {
+        let replace = |open: &mut OpenWorkspace| {
+            open.write(|replica| replica.replace_recovery_code(clock::now()))
+        };
+        Ok(NewRecoveryCode { workspace, text: self.run_in(workspace, replace).await? })
+    }
+}
+
+/// Exchange with other devices, over the network or by file.
+impl NodeHandle {
+    /// Sets and stores the network mode, for all processes on this data directory.
+    pub async fn set_mode(
+        &self,
+        workspace: WorkspaceId,
+        mode: NetworkMode,
+    ) -> Result<(), CommandError> {
+        self.run_async(move |actor| Box::pin(actor.set_mode(workspace, mode))).await
+    }
+
+    /// Runs the network in this process until it ends. The stored mode stays as it is.
+    pub async fn go_online(
+        &self,
+        workspace: WorkspaceId,
+        mode: NetworkMode,
+    ) -> Result<(), CommandError> {
+        self.run_async(move |actor| Box::pin(actor.go_online(workspace, mode))).await
+    }
+
+    /// Sets and stores the relay of the user's own organisation, and switches to [`NetworkMode::Relay`]. `None` removes
+    /// the relay, and that mode becomes [`NetworkMode::Lan`].
+    pub async fn set_relay(
+        &self,
+        workspace: WorkspaceId,
+        relay: Option<Relay>,
+    ) -> Result<(), CommandError> {
+        self.run_async(move |actor| Box::pin(actor.set_relay(workspace, relay))).await
+    }
+
+    /// Returns the address of this device.
+    pub async fn address(&self, workspace: WorkspaceId) -> Result<DeviceAddress, CommandError> {
+        self.run_in(workspace, |open| open.own_address()?.ok_or(CommandError::NetworkOff)).await
+    }
+
+    /// Remembers an address typed by a person, and dials it if the mode allows.
+    pub async fn dial(
+        &self,
+        workspace: WorkspaceId,
+        address: DeviceAddress,
+    ) -> Result<(), CommandError> {
+        self.run_in(workspace, |open| open.dial_address(address)).await
+    }
+
+    /// Exchanges with all reachable devices. Returns when nothing is left to exchange, or after `timeout_ms`.
+    pub async fn sync_until_idle(
+        &self,
+        workspace: WorkspaceId,
+        timeout_ms: u64,
+    ) -> Result<SyncSummary, CommandError> {
+        self.run_deferred(move |actor, reply_sender| match actor.open_workspace(workspace) {
+            Ok(open) => open.sync_until_idle(Duration::from_millis(timeout_ms), reply_sender),
+            Err(err) => send_reply(reply_sender, Err(err)),
+        })
+        .await
+    }
+
+    /// Syncs with all reachable devices. Returns `None` if the workspace has no other device.
+    ///
+    /// Call it before removing a member or revoking a device: the removal cuts off that device's log where this
+    /// device's copy ends, so changes that haven't arrived by then may stop counting.
+    pub async fn sync_before_removal(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<Option<SyncSummary>, CommandError> {
+        let node_state = Arc::clone(&self.node_state.borrow());
+        if node_state.workspaces.get(&workspace).is_some_and(|it| it.sync.peers.is_empty()) {
+            return Ok(None);
+        }
+        self.sync_until_idle(workspace, SYNC_BEFORE_REMOVAL_MS).await.map(Some)
+    }
+
+    /// Creates a bundle with the envelopes that the receiver's `need` file doesn't list; without one, everything is
+    /// packed. With a `passphrase`, the bundle is encrypted with it instead of for the members' devices.
+    pub async fn export_bundle(
+        &self,
+        workspace: WorkspaceId,
+        need: Option<NeedFile>,
+        passphrase: Option<Passphrase>,
+    ) -> Result<ExportedFile, CommandError> {
+        self.run_in(workspace, move |open| open.pack_bundle(need.as_ref(), passphrase.as_ref()))
+            .await
+    }
+
+    /// Creates a need file, which lists the envelopes that are here.
+    pub async fn create_need_file(
+        &self,
+        workspace: WorkspaceId,
+    ) -> Result<ExportedFile, CommandError> {
+        self.run_in(workspace, OpenWorkspace::need_file).await
+    }
+
+    /// Imports a bundle, or previews the import. The bundle's unencrypted header names the workspace.
+    pub async fn import_bundle(
+        &self,
+        bytes: Vec<u8>,
+        passphrase: Option<Passphrase>,
+        mode: BundleImportMode,
+    ) -> Result<ImportedBundle, CommandError> {
+        self.run(move |actor| actor.import_bundle(&bytes, passphrase.as_ref(), mode)).await
+    }
+}
+
+impl NodeHandle {
+    /// Runs `work` on an open workspace.
+    async fn run_in<T: Send + 'static>(
+        &self,
+        workspace: WorkspaceId,
+        work: impl FnOnce(&mut OpenWorkspace) -> Result<T, CommandError> + Send + 'static,
+    ) -> Result<T, CommandError> {
+        self.run(move |actor| work(actor.open_workspace(workspace)?)).await
+    }
+
+    /// Like [`Self::run_async`], for work that never awaits.
+    async fn run<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut NodeActor) -> Result<T, CommandError> + Send + 'static,
+    ) -> Result<T, CommandError> {
+        self.run_async(|actor| Box::pin(future::ready(work(actor)))).await
+    }
+
+    /// Runs `work` in the node's task, publishes the new state, and returns the result.
+    async fn run_async<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut NodeActor) -> ActorFuture<'_, Result<T, CommandError>> + Send + 'static,
+    ) -> Result<T, CommandError> {
+        self.request(|reply_sender| {
+            NodeRequest::Run(Box::new(|actor| {
+                Box::pin(async move {
+                    let result = work(actor).await;
+                    actor.publish_state();
+                    send_reply(reply_sender, result);
+                })
+            }))
+        })
+        .await
+    }
+
+    /// Runs `begin`, which keeps the sender of the reply until other devices have responded.
+    async fn run_deferred<T: Send + 'static>(
+        &self,
+        begin: impl FnOnce(&mut NodeActor, ReplySender<T>) + Send + 'static,
+    ) -> Result<T, CommandError> {
+        self.request(|reply_sender| NodeRequest::Run(job(|actor| begin(actor, reply_sender)))).await
+    }
+
+    /// Runs `work`, which needs no log and changes nothing in the published state.
+    async fn run_cached<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&NodeActor) -> Result<T, CommandError> + Send + 'static,
+    ) -> Result<T, CommandError> {
+        self.request(|reply_sender| {
+            NodeRequest::RunCached(job(|actor| send_reply(reply_sender, work(actor))))
+        })
+        .await
+    }
+
+    /// Sends a request to the node's task, and waits for the reply.
+    async fn request<T>(
+        &self,
+        new_request: impl FnOnce(ReplySender<T>) -> NodeRequest,
+    ) -> Result<T, CommandError> {
+        let (reply_sender, reply) = oneshot::channel();
+        let sent = self.requests.send(new_request(reply_sender)).await;
+        sent.map_err(|_gone| CommandError::Stopped)?;
+        reply.await.map_err(|_gone| CommandError::Stopped)?
+    }
+}
+
+/// Makes a job of work that never awaits.
+fn job(work: impl FnOnce(&mut NodeActor) + Send + 'static) -> Job {
+    Box::new(|actor| Box::pin(async move { work(actor) }))
+}
