@@ -167,7 +167,7 @@ fn before_the_reveal_a_result_is_marked_as_based_on_own_answers_only() {
     ben.ok(&["--offline", "answer", "S2", "2"]);
     for args in [&["result"][..], &["result", "--at", "2100-01-01"], &["lift"], &["gaps"]] {
         let output = ben.ok(&[&["--offline"], args].concat());
-        assert!(output.contains("computed from your own answers only"), "{args:?}: {output}");
+        assert!(output.contains("computed from your answers only"), "{args:?}: {output}");
         assert!(!output.contains("Fingerprint"), "{args:?}: {output}");
     }
     assert_eq!(ben.json(&["--offline", "result"])["sealed"], true);

@@ -243,13 +243,14 @@ fn decisions_made_before_the_closing_arrived_are_listed_as_late() {
         assert!(xray.contains("Changed too late to count (1): S2"), "{xray}");
         let question = device.ok(&["history", "--question", QUESTION]);
         let lines = [
-            "recorded by Ana: 1 (Ad hoc), agreed: first draft\n",
-            "recorded by Ana: 2 (Partial), agreed: second draft; in place of 1 (Ad hoc)  stands\n",
-            "recorded by Ben: 4 (Managed), agreed: minutes, item 3  too late to count\n",
+            "recorded by Ana: level 1, Ad hoc, agreed: first draft\n",
+            "recorded by Ana: level 2, Partial, agreed: second draft; in place of level 1, Ad hoc  stands\n",
+            "recorded by Ben: level 4, Managed, agreed: minutes, item 3  too late to count\n",
         ];
         assert!(lines.iter().all(|it| question.contains(it)), "{question}");
         let history = device.ok(&["history"]);
-        let line = "Ana recorded the agreed answer to S2 in “2026 H2”: 2 (Partial), agreed: second";
+        let line =
+            "Ana recorded the agreed answer to S2 in “2026 H2”: level 2, Partial, agreed: second";
         assert!(history.contains(line) && history.contains("minutes, item 3"), "{history}");
         let report = device.ok(&["report", "--out", "-", "--format", "md"]);
         assert!(report.contains("minutes, item 3"), "{report}");
@@ -292,7 +293,7 @@ fn a_late_answer_is_marked_wherever_it_is_shown() {
         assert!(lines.all(|it| it.ends_with(mark)) && history.contains(answer), "{history}");
     }
     let shown = ben.ok(&["answer", QUESTION]);
-    assert!(shown.contains("too late to count. What counts: 3 ("), "{shown}");
+    assert!(shown.contains("too late to count. What counts: level 3, "), "{shown}");
 }
 
 #[test]

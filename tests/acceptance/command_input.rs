@@ -25,10 +25,10 @@ fn a_digit_means_the_same_level_in_every_command_file_and_report() {
     let question = "3.1.20";
     let output = ana.ok(&["answer", question]);
     assert!(output.contains("  1  Not met") && output.contains("  2  Met"), "{output}");
-    assert!(ana.ok(&["answer", question, "1"]).contains("1 (Not met)"));
+    assert!(ana.ok(&["answer", question, "1"]).contains("level 1, Not met"));
     assert_eq!(chosen_level(&ana, question), json!("not-met"));
-    assert!(ana.ok(&["target", question, "2"]).contains("2 (Met)"));
-    assert!(ana.ok(&["agree", question, "1", "--kind", "agreed"]).contains("1 (Not met)"));
+    assert!(ana.ok(&["target", question, "2"]).contains("level 2, Met"));
+    assert!(ana.ok(&["agree", question, "1", "--kind", "agreed"]).contains("level 1, Not met"));
     let refused = ana.run(&["answer", question, "0"]);
     assert!(refused.err.contains("Levels are 1 (Not met), 2 (Met)"), "{refused:?}");
 

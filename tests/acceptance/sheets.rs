@@ -110,7 +110,7 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
         }
         assert_eq!(levels()[0], newer[0]);
         ana.ok(&[&import[..], &["--yes"]].concat());
-        assert!(levels()[0].contains("3 (Defined)"), "{}", levels()[0]);
+        assert!(levels()[0].contains("level 3, Defined"), "{}", levels()[0]);
         assert_eq!(levels()[1], newer[1], "its row wasn't edited");
     }
 }

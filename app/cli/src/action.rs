@@ -21,16 +21,16 @@ use muster_sync::node::{clock, randomness::new_action_id};
 use muster_system::local_time;
 use muster_view::{
     review::exercise::{self, Exercise},
-    text::{advice::headlines::plan_headline, i18n::tr},
+    text::{advice::headlines::plan_headline, i18n::tr, labels},
 };
 use serde_json::json;
 
 use super::{
+    arguments,
     failure::Failure,
-    files, find,
+    files, find, notes,
     out::CliOutput,
     session::{CliSession, PlanningContext},
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -93,7 +93,7 @@ struct ActionOptions {
     #[arg(long, value_name = "NAME")]
     owner: Option<String>,
     /// Due date
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     due: Option<Date>,
     /// Effort
     #[arg(long, value_enum)]
@@ -205,7 +205,7 @@ pub(super) struct ListActions {
     #[arg(long)]
     all: bool,
     /// Reference date for overdue actions [default: today]
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     as_of: Option<Date>,
 }
 
@@ -238,7 +238,7 @@ pub(super) struct CloseAction {
     #[arg(long)]
     dropped: bool,
     /// Day on which it was closed [default: today]
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     on: Option<Date>,
 }
 
@@ -339,14 +339,14 @@ impl PlanSession<'_> {
         if let Some(name) = &fields.owner {
             out.line(match self.owner(name) {
                 ActionAssignee::Member(id) => {
-                    format!("Owner: {}", words::member(self.planning.workspace(), id))
+                    format!("Owner: {}", labels::member_name(self.planning.workspace(), id))
                 }
                 ActionAssignee::Named(name) => {
                     format!("Owner: {}", self.describe_non_member(&name))
                 }
             })?;
         }
-        words::note_past_due(fields.due, out)
+        notes::note_past_due(fields.due, out)
     }
 
     /// Explains that `name` is no member, and suggests members with similar names.
@@ -495,12 +495,12 @@ fn current_plan(planning: &PlanningContext) -> Option<&ActionPlan> {
 fn new_answer_advice(planning: &PlanningContext, node: &NodeId) -> Vec<String> {
     let node = planning.framework.node(node).filter(|_| planning.review.is_some());
     let Some(node) = node else { return Vec::new() };
-    let name = words::node(&planning.framework, node);
+    let name = labels::node_name(&planning.framework, node);
     if node.is_question() {
         vec![
             format!(
                 "Does this change the answer to {name}? {}",
-                words::title(&planning.framework, node)
+                planning.framework.localized(&node.text)
             ),
             format!("If so: muster answer {name} LEVEL --note \"what changed\""),
         ]

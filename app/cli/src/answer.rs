@@ -19,17 +19,17 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_system::local_time;
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{
+    arguments,
     conflicts::nothing_to_choose,
     failure::Failure,
     find,
     guest::ForGuest,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Basis of an answer, as an argument.
@@ -82,7 +82,7 @@ pub(super) struct AnswerCommand {
     #[arg(long, value_enum)]
     basis: Option<BasisArgument>,
     /// Day of the test, with --basis tested
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     date: Option<Date>,
     /// Link or text to add as evidence; can be repeated. `muster evidence remove` removes an item
     #[arg(long)]
@@ -131,14 +131,14 @@ impl AnswerCommand {
         }
         let answers = vec![(question.id.clone(), answer.clone())];
         let saved = session.edit(context.workspace().id, context.answer_edit(answers)).await?;
-        let (name, saved_here) = (words::name(question), context.saved_notice());
+        let (name, saved_here) = (labels::short_name(question), context.saved_notice());
         let name = match &context.guest {
             Some(guest) => format!("{}, {name}", guest.name),
             None => name,
         };
         match &answer {
             Some(answer) => {
-                let text = words::answer(&context.framework, Some(question), answer);
+                let text = labels::describe_full_answer(&context.framework, Some(question), answer);
                 out.line(format!("{name}: {}. {saved_here}", text.trim_end_matches('.')))?;
                 if let Some(meaning) = level_text_excerpt(&context.framework, question, answer) {
                     out.line(format!("  {meaning}"))?;
@@ -166,7 +166,8 @@ impl AnswerCommand {
         previous: Option<&PreviousAnswer>,
     ) -> Result<Answer, Failure> {
         let Some(PreviousAnswer { answer, .. }) = previous else {
-            let headline = format!("“{}” has no answer of yours to confirm", words::name(question));
+            let headline =
+                format!("“{}” has no answer of yours to confirm", labels::short_name(question));
             return Err(Failure::usage(headline, "Answer it with a level"));
         };
         Ok(Answer {
@@ -267,7 +268,7 @@ impl AnswerCommand {
                 return Err(Failure::usage("Why does it not apply?", "Give a reason with --na"));
             }
             if framework.scale_of(question).is_some_and(|it| it.na == Permission::Deny) {
-                let headline = format!("“{}” always applies", words::name(question));
+                let headline = format!("“{}” always applies", labels::short_name(question));
                 return Err(Failure::usage(headline, "Answer it, or use --dont-know"));
             }
             return Ok(Some(AnswerValue::NotApplicable { reason: reason.clone() }));
@@ -285,7 +286,7 @@ impl AnswerCommand {
         question: &Node,
     ) -> Result<Option<AnswerValue>, Failure> {
         let Some(given) = self.text.as_ref().or(self.number.as_ref()) else { return Ok(None) };
-        let name = words::name(question);
+        let name = labels::short_name(question);
         let refuse =
             |headline: String| Err(Failure::usage(headline, "See `muster framework questions`"));
         if framework.scale_of(question).is_some() {
@@ -313,7 +314,7 @@ fn read_level(framework: &Framework, question: &Node, given: &str) -> Result<Ans
             read_number(question, given, kind)
         }
         Some(OpenAnswerKind::Text) => {
-            let headline = format!("“{}” is answered in words", words::name(question));
+            let headline = format!("“{}” is answered in words", labels::short_name(question));
             Err(Failure::usage(headline, "Give them with --text \"WORDS\""))
         }
         None => Ok(AnswerValue::Option(find::level(framework, question, given)?.id.clone())),
@@ -327,7 +328,7 @@ fn read_number(
     kind: &OpenAnswerKind,
 ) -> Result<AnswerValue, Failure> {
     parse_number_answer(kind, given).map(AnswerValue::Number).ok_or_else(|| {
-        let (name, expected) = (words::name(question), number_in_words(kind));
+        let (name, expected) = (labels::short_name(question), number_in_words(kind));
         let headline = format!("“{given}” is not {expected}");
         Failure::usage(headline, format!("“{name}” takes {expected}"))
     })
@@ -350,7 +351,7 @@ fn missing_record(context: &ReviewContext, question: &Node, answer: &Answer) -> 
     let kind = &question.evidence.as_ref()?.kind;
     let is_tested = matches!(answer.basis, AnswerBasis::Tested(_));
     (is_tested && answer.record_days(kind).is_empty()).then(|| {
-        let (name, whose) = (words::name(question), context.respondent_option());
+        let (name, whose) = (labels::short_name(question), context.respondent_option());
         let command = format!("muster evidence add {name} FILE{whose}");
         format!("{name} asks for a record ({kind}), and there is none yet. Attach it: `{command}`")
     })
@@ -418,7 +419,7 @@ fn show_question(
     question: &Node,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    out.line(format!("{}  {}", words::name(question), words::title(framework, question)))?;
+    out.line(format!("{}  {}", labels::short_name(question), framework.localized(&question.text)))?;
     if let Some(scale) = framework.scale_of(question) {
         for (number, level) in scale.numbered_levels() {
             let anchor = question.anchors.get(&level.id).map(|it| framework.pack().in_english(it));
@@ -444,7 +445,7 @@ fn show_previous_answer(
     previous: &PreviousAnswer,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let text = words::answer(framework, Some(question), &previous.answer);
+    let text = labels::describe_full_answer(framework, Some(question), &previous.answer);
     let changed =
         if previous.change == QuestionChange::Same { "" } else { "; the question is not the same" };
     out.line(format!("Last time: {text}{changed}"))
@@ -470,7 +471,9 @@ fn show_answer(
     let mut json: Vec<Value> = Vec::new();
     for (number, version) in (1..).zip(&versions) {
         let text = match &version.answer {
-            Some(answer) => words::answer(&context.framework, Some(question), answer),
+            Some(answer) => {
+                labels::describe_full_answer(&context.framework, Some(question), answer)
+            }
             None => "taken back".to_owned(),
         };
         let device = version.device.and_then(|device| {
@@ -484,7 +487,7 @@ fn show_answer(
         } else if version.answer.is_some() {
             let who = match &context.guest {
                 Some(it) => {
-                    words::respondent(context.workspace(), it.id, version.answer.as_deref())
+                    labels::respondent_name(context.workspace(), it.id, version.answer.as_deref())
                 }
                 None => "You".to_owned(),
             };
@@ -519,7 +522,7 @@ fn show_answer(
 }
 
 fn conflict_failure(context: &ReviewContext, question: &Node) -> Failure {
-    let name = words::name(question);
+    let name = labels::short_name(question);
     let headline = match &context.guest {
         Some(guest) => format!("Two answers of {} to “{name}” were recorded", guest.name),
         None => format!("Your devices have different answers to “{name}”"),
@@ -540,7 +543,7 @@ fn note_late_answer(
     let counted = lane.counted.get(&question.id).and_then(|it| it.now.answer.as_deref());
     let counted = counted.map_or_else(
         || "no answer".to_owned(),
-        |it| words::answer(&context.framework, Some(question), it),
+        |it| labels::describe_full_answer(&context.framework, Some(question), it),
     );
     out.line(format!("This came too late to count. What counts: {counted}"))?;
     super::review::late::late_advice(context, lane.member).map_or(Ok(()), |it| out.line(it))

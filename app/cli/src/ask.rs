@@ -17,7 +17,10 @@ use muster_sync::{
     node::clock,
     request_book::{AskedMember, RequestBook},
 };
-use muster_view::text::i18n::{self, tr};
+use muster_view::text::{
+    i18n::{self, tr},
+    labels,
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -26,7 +29,6 @@ use super::{
     language::LanguageOption,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Ask guests by mail or sheet, and remind members who still have to answer
@@ -101,7 +103,7 @@ impl AskCommand {
             let recipient = recipients.iter().find(|it| Some(it.member.id) == file.member);
             let subject = recipient.map_or_else(
                 || "the day on which answers are due".to_owned(),
-                |it| words::count(it.questions.len(), "question", "questions"),
+                |it| labels::count(it.questions.len(), "question", "questions"),
             );
             let address = file.member.map(|it| requests.address(context.review.id, it));
             let no_address = self.sheets.is_none() && address == Some("");
@@ -155,7 +157,7 @@ impl AskCommand {
             Some(guest) => request::questions_for(review, framework, guest.id),
             None => review.questions(framework),
         };
-        let n = words::count(questions.len(), "question", "questions");
+        let n = labels::count(questions.len(), "question", "questions");
         let members = Vec::from_iter(guest.map(|it| it.id));
         let requests = self.record_requests(session, context, &members).await?;
         let destination = PageDestination::Reply(&requests);

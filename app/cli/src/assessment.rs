@@ -11,9 +11,10 @@ use muster_model::{
     ids::AssessmentId,
 };
 use muster_system::local_time;
+use muster_view::text::labels;
 use serde_json::{Value, json};
 
-use super::{correct, failure::Failure, framework, out::CliOutput, session::CliSession, words};
+use super::{correct, failure::Failure, framework, out::CliOutput, session::CliSession};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AssessmentCommand {
@@ -99,9 +100,9 @@ impl AssessmentCommand {
                 let created = created.rfind(|it| synced.workspace.assessments.contains_key(it));
                 let questions = framework.questions();
                 let scored = questions.iter().filter(|it| framework.scale_of(it).is_some()).count();
-                let n = words::count(scored, "question", "questions");
+                let n = labels::count(scored, "question", "questions");
                 out.line(format!("“{title}” began with {name}: {n}"))?;
-                if let Some(note) = words::open_questions(&framework, &questions) {
+                if let Some(note) = labels::unscored_questions(&framework, &questions) {
                     out.line(note)?;
                 }
                 out.json(json!({ "assessment": created, "framework": framework.hash() }))
@@ -160,9 +161,9 @@ fn list_assessments(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
     }
     let mut destroyed: Vec<Value> = Vec::new();
     for it in workspace.destroyed.values() {
-        let by = words::member(workspace, it.by);
+        let by = labels::member_name(workspace, it.by);
         let (title, id) = (&it.assessment.title, it.assessment.id);
-        let n = words::count(it.remaining_reviews().len(), "review", "reviews");
+        let n = labels::count(it.remaining_reviews().len(), "review", "reviews");
         out.line(format!(
             "Destroyed: {title} ({}) with {n}, by {by}, {}",
             id.short(),

@@ -8,6 +8,7 @@ use muster_model::{
     ids::MemberId,
 };
 use muster_system::local_time;
+use muster_view::text::labels;
 use serde_json::json;
 
 use super::{
@@ -15,7 +16,6 @@ use super::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Kind of decision, as an argument.
@@ -80,7 +80,7 @@ impl AgreeCommand {
     ) -> Result<(), Failure> {
         let context = session.unclosed_context()?;
         let question = find::question(&context.framework, &self.question)?;
-        let name = words::name(question);
+        let name = labels::short_name(question);
         let agreed = self.outcome(&context, question)?;
         let board = &context.review.board;
         let has_agreed =
@@ -96,8 +96,9 @@ impl AgreeCommand {
             None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
             Some(it) => {
                 let value = it.value.as_ref();
-                let value = value.map(|it| words::value(&context.framework, Some(question), it));
-                let how = words::decision(it.decision);
+                let value =
+                    value.map(|it| labels::describe_value(&context.framework, Some(question), it));
+                let how = labels::decision(it.decision);
                 out.line(match value {
                     Some(value) => format!("{name}: {value}, {how}"),
                     None => format!("{name}: {how}"),
@@ -199,7 +200,7 @@ impl CommentCommand {
         let (review, node) = (context.review.id, question.id.clone());
         let edit = Edit::Comment { review, question: node, text: text.clone() };
         let saved = session.edit(context.workspace().id, edit).await?;
-        out.line(format!("{}: comment saved here", words::name(question)))?;
+        out.line(format!("{}: comment saved here", labels::short_name(question)))?;
         out.json(json!({ "question": question.id, "text": text, "saved": saved }))
     }
 }
@@ -214,7 +215,7 @@ fn show_comments(
         if *node != question.id {
             continue;
         }
-        let name = by.map_or_else(String::new, |it| words::member(context.workspace(), it));
+        let name = by.map_or_else(String::new, |it| labels::member_name(context.workspace(), it));
         out.line(format!("{name}, {}: {text}", local_time::format_minute(*at)))?;
         json.push(json!({ "by": by, "name": name, "at": at, "text": text }));
     }

@@ -10,12 +10,10 @@ use muster_sync::{
     node::command::{BundleImportMode, CommandError, ExportedFile, ImportedBundle},
     replica::BundleSummary,
 };
-use muster_view::text::{explain::describe_bundle_refusals, i18n::tr, news};
+use muster_view::text::{explain::describe_bundle_refusals, i18n::tr, labels, news};
 use serde_json::json;
 
-use super::{
-    failure::Failure, files, invitation, out::CliOutput, session::CliSession, words::count,
-};
+use super::{failure::Failure, files, invitation, out::CliOutput, session::CliSession};
 
 /// Maximum size of a need file, in bytes.
 const MAX_NEED: u64 = 8 << 20;
@@ -112,13 +110,13 @@ fn save_bundle(
 ) -> Result<(), Failure> {
     let ExportedFile { bytes, envelopes, files: attached, left_out } = bundle;
     files::write_file(file, &bytes, overwrite)?;
-    let mut contents = count(envelopes, "change", "changes");
+    let mut contents = labels::count(envelopes, "change", "changes");
     if attached > 0 {
         contents.push_str(" and ");
-        contents.push_str(&count(attached, "attached file", "attached files"));
+        contents.push_str(&labels::count(attached, "attached file", "attached files"));
     }
     if left_out > 0 {
-        let left = count(left_out, "attached file is", "attached files are");
+        let left = labels::count(left_out, "attached file is", "attached files are");
         out.note(format!("{left} left out: a bundle takes 256 MiB of them."))?;
     }
     let size = bytes.len().div_ceil(1024);
@@ -225,7 +223,7 @@ fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     let mut parts = Vec::new();
     let mut add_count = |n: usize, one: &str, many: &str| {
         if n > 0 {
-            parts.push(count(n, one, many));
+            parts.push(labels::count(n, one, many));
         }
     };
     add_count(changes.answers, "answer", "answers");
@@ -235,7 +233,7 @@ fn describe_import(summary: &BundleSummary, unreadable: usize) -> String {
     add_count(changes.conflicts, "conflict", "conflicts");
     add_count(unreadable, "change that can't be read here", "changes that can't be read here");
     add_count(summary.new_files, "attached file", "attached files");
-    let all = count(summary.new, "change", "changes");
+    let all = labels::count(summary.new, "change", "changes");
     if parts.is_empty() { all } else { format!("{} ({all})", parts.join(", ")) }
 }
 

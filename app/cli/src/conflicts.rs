@@ -22,7 +22,6 @@ use super::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// List values that were edited concurrently on two devices, and choose between them
@@ -93,8 +92,8 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         let Some(review) = workspace.reviews.get(&conflict.review) else { continue };
         let framework = workspace.framework_of(review).map(AsRef::as_ref);
         let node = framework.and_then(|it| it.node(&conflict.question));
-        let name = node.map_or_else(|| conflict.question.to_string(), words::name);
-        let title = framework.zip(node).map_or("", |(framework, it)| words::title(framework, it));
+        let name = node.map_or_else(|| conflict.question.to_string(), labels::short_name);
+        let title = framework.zip(node).map_or("", |(framework, it)| framework.localized(&it.text));
         out.line(format!("{}, {name}  {title}", review.title))?;
         let refusal = workspace.resolve_refusal(conflict);
         out.line(format!("  {}", describe_subject(workspace, conflict, refusal)))?;
@@ -126,7 +125,7 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
     if waiting == 0 {
         return Ok(());
     }
-    let n = words::count(waiting, "record waits", "records wait");
+    let n = labels::count(waiting, "record waits", "records wait");
     let remedy = "Choose with `muster conflicts keep QUESTION NUMBER` (of an action: ACTION NUMBER --field FIELD), or write a new value";
     Err(Failure::decision(format!("{n} for your choice"), remedy))
 }
@@ -155,7 +154,7 @@ fn list_field_conflict(
         let text = framework.map_or_else(String::new, |framework| {
             labels::describe_entry(workspace, framework, &authored.entry)
         });
-        let by = authored.by.map(|by| words::member(workspace, by));
+        let by = authored.by.map(|by| labels::member_name(workspace, by));
         let author = by.as_deref().unwrap_or("somebody");
         out.line(format!(
             "  {number}: {text} ({author}, {})",
@@ -191,7 +190,7 @@ async fn keep_field(
         Failure::failed(headline, "`muster conflicts` lists all conflicts")
     })?;
     let edit = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
-        let n = words::count(conflict.values.len(), "value is", "values are");
+        let n = labels::count(conflict.values.len(), "value is", "values are");
         Failure::usage(format!("There is no value {number}"), format!("{n} listed"))
     })?;
     let saved = session.edit(workspace.id, edit).await?;
@@ -212,9 +211,9 @@ async fn keep_value(
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
     let node = context.framework.node(&conflict.question);
-    let name = node.map_or_else(|| conflict.question.to_string(), words::name);
+    let name = node.map_or_else(|| conflict.question.to_string(), labels::short_name);
     let edit = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
-        let n = words::count(conflict.values.len(), "value is", "values are");
+        let n = labels::count(conflict.values.len(), "value is", "values are");
         Failure::usage(format!("There is no value {number}"), format!("{n} listed"))
     })?;
     let version = number.checked_sub(1).and_then(|it| conflict.values.get(it));
@@ -251,7 +250,7 @@ fn first_resolvable_conflict(
     match workspace.resolve_refusal(&conflict) {
         None => Ok(conflict),
         Some(ResolveRefusal::ForeignAnswer(member)) => {
-            let name = words::member(workspace, member);
+            let name = labels::member_name(workspace, member);
             Err(Failure::failed(tr!("conflicts-only-theirs", name = name), ""))
         }
         Some(ResolveRefusal::NotFacilitator) => {
@@ -271,11 +270,11 @@ fn describe_subject(
             "your answer, written on two of your devices".to_owned()
         }
         (ConflictSubject::Answer(member), Some(_)) => {
-            let name = words::member(workspace, member);
+            let name = labels::member_name(workspace, member);
             format!("the answer of {name}, who alone can choose")
         }
         (ConflictSubject::GuestAnswer(member), refusal) => {
-            let name = words::member(workspace, member);
+            let name = labels::member_name(workspace, member);
             let who = if refusal.is_some() { "; a facilitator chooses" } else { "" };
             format!("the answer of {name}, recorded by two at once{who}")
         }
@@ -294,16 +293,18 @@ fn describe_value(
 ) -> String {
     let Some(framework) = framework else { return "(its framework is not here yet)".to_owned() };
     match content {
-        ConflictContent::Answer(Some(answer)) => words::answer(framework, node, answer),
+        ConflictContent::Answer(Some(answer)) => {
+            labels::describe_full_answer(framework, node, answer)
+        }
         ConflictContent::Answer(None) => "taken back".to_owned(),
         ConflictContent::Agreed(agreed) => {
-            words::agreement(workspace, framework, node, agreed.as_ref())
+            labels::describe_agreement(workspace, framework, node, agreed.as_ref())
         }
     }
 }
 
 fn describe_author(workspace: &Workspace, version: &ConflictingValue) -> String {
-    let by = words::author(workspace, version.by);
+    let by = labels::author_name(workspace, version.by);
     let device = device_name(workspace, version).unwrap_or("unknown device");
     format!("{by}, {device}, {}", local_time::format_minute(version.at))
 }
@@ -322,7 +323,7 @@ fn conflict_json(workspace: &Workspace, review: &Review, conflict: &Conflict) ->
     };
     let mut values = Vec::new();
     for (number, it) in (1..).zip(&conflict.values) {
-        let by = it.by.map(|by| words::member(workspace, by));
+        let by = it.by.map(|by| labels::member_name(workspace, by));
         let mut value = json!({
             "number": number, "by": it.by, "name": by, "device": it.device,
             "device_name": device_name(workspace, it), "at": it.at,

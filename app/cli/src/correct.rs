@@ -10,16 +10,18 @@ use muster_model::{
     time::Date,
     workspace::{LaneView, Review, ReviewState, Workspace},
 };
-use muster_view::review::participation::{self, AnswerCount};
+use muster_view::{
+    review::participation::{self, AnswerCount},
+    text::labels,
+};
 use serde_json::json;
 
 use super::{
-    UserConsent,
+    UserConsent, arguments,
     failure::Failure,
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Saves a new name, and returns it as members see it: without characters that can't be shown on a line.
@@ -164,7 +166,7 @@ impl std::str::FromStr for DueArgument {
         if text.eq_ignore_ascii_case("none") {
             return Ok(Self(None));
         }
-        let date = words::parse_day(text).map_err(|err| format!("{err}; or write `none`"))?;
+        let date = arguments::parse_day(text).map_err(|err| format!("{err}; or write `none`"))?;
         Ok(Self(Some(date)))
     }
 }
@@ -179,7 +181,7 @@ pub(super) async fn set_due(
     let synced = session.synced_workspace()?;
     let review = find::review(&synced.workspace, session.review_name())?;
     session.commit(&synced.workspace, &SetDue { review: review.id, due }, consent).await?;
-    let title = words::review(&synced.workspace, &review);
+    let title = labels::review_title(&synced.workspace, &review);
     out.line(match due {
         Some(due) => format!("{title} is due on {due}"),
         None => format!("{title} has no due date any more"),
@@ -218,7 +220,7 @@ pub(super) async fn remove_review(
         return Err(ask_to_remove(workspace, &review, &respondents));
     }
     session.edit(workspace.id, Edit::RemoveReview(review.id)).await?;
-    out.line(format!("Removed the review {}", words::review(workspace, &review)))?;
+    out.line(format!("Removed the review {}", labels::review_title(workspace, &review)))?;
     out.note("`muster review restore` brings it back. Targets and actions stay.")?;
     out.json(json!({
         "removed": review.id, "title": review.title, "respondents": respondents.len(),
@@ -228,12 +230,12 @@ pub(super) async fn remove_review(
 /// Asks whether to remove a review, and names the consequences.
 fn ask_to_remove(workspace: &Workspace, review: &Review, respondents: &[AnswerCount]) -> Failure {
     let describe = |it: &AnswerCount| {
-        let answers = it.answers.map(|n| words::count(n, "answer", "answers"));
+        let answers = it.answers.map(|n| labels::count(n, "answer", "answers"));
         let answers = answers.unwrap_or_else(|| "sealed".to_owned());
-        format!("{} ({answers})", words::member(workspace, it.member))
+        format!("{} ({answers})", labels::member_name(workspace, it.member))
     };
     let names: Vec<String> = respondents.iter().map(describe).collect();
-    let mut headline = format!("“{}” is {}", review.title, words::state(review.state));
+    let mut headline = format!("“{}” is {}", review.title, labels::review_state(review.state));
     let consequence = if names.is_empty() {
         "Later reviews would be compared with the one before it"
     } else {
@@ -277,7 +279,7 @@ pub(super) async fn clear_answers(
         })?;
         return out.json(json!({ "review": review.id, "cleared": 0 }));
     }
-    let count = words::count(n, "answer", "answers");
+    let count = labels::count(n, "answer", "answers");
     let whose = match guest {
         Some(name) => format!("{count} of {name}"),
         None => format!("your {count}"),

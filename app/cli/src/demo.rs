@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use muster_demo::DemoResult;
+use muster_view::text::labels;
 use serde_json::{Value, json};
 
-use super::{failure::Failure, files::quote_for_shell, out::CliOutput, words};
+use super::{failure::Failure, files::quote_for_shell, out::CliOutput};
 
 /// Watch four people on four devices come to one result, on this machine only
 ///
@@ -71,7 +72,7 @@ fn print_result(dir: &Path, result: &DemoResult, out: &mut CliOutput) -> Result<
         ]);
     }
     out.table(&rows)?;
-    let n = words::count(result.disagreements, "question", "questions");
+    let n = labels::count(result.disagreements, "question", "questions");
     out.line(format!(
         "\nPeople disagree on {n}; {} of them decide about a tier.",
         result.tier_splits

@@ -17,19 +17,19 @@ use muster_model::{
 };
 use muster_sync::node::command::{Attached, AttachedFile, OpenedFile};
 use muster_system::local_time;
-use muster_view::text::{file_status, i18n::tr};
+use muster_view::text::{file_status, i18n::tr, labels};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{
     UserConsent,
     answer::in_future,
+    arguments,
     failure::Failure,
     files, find,
     guest::ForGuest,
     out::CliOutput,
     session::{CliSession, ReviewContext, check_early_look},
-    words,
 };
 
 /// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
@@ -47,7 +47,7 @@ pub(super) enum EvidenceCommand {
         #[arg(long)]
         kind: Option<String>,
         /// Date the evidence refers to [default: the day of the test, if the answer is marked as tested]
-        #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+        #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
         date: Option<Date>,
         /// Add it to the answer of a guest, who doesn't use Muster
         #[arg(long = "for", value_name = "NAME")]
@@ -153,7 +153,7 @@ fn note_incomplete_record(
     } else {
         return Ok(());
     };
-    let name = words::name(question);
+    let name = labels::short_name(question);
     out.note(format!(
         "It doesn't count as a record yet: {name} asks for a dated {}.",
         wanted.kind
@@ -181,12 +181,12 @@ async fn add_link(
 ) -> Result<(), Failure> {
     let mut answer = current_answer(context, &question.id)?;
     if answer.evidence.contains(&piece) {
-        out.line(format!("{}: {piece} is there already", words::name(question)))?;
+        out.line(format!("{}: {piece} is there already", labels::short_name(question)))?;
         return out.json(json!({ "question": question.id, "added": piece, "saved": [] }));
     }
     answer.evidence.push(piece.clone());
     let saved = save_answer(session, context, &question.id, answer.clone()).await?;
-    out.line(format!("{}: {piece}. {}", words::name(question), context.saved_notice()))?;
+    out.line(format!("{}: {piece}. {}", labels::short_name(question), context.saved_notice()))?;
     note_incomplete_record(question, answer, piece.clone(), out)?;
     out.json(json!({ "question": question.id, "added": piece, "saved": saved }))
 }
@@ -243,13 +243,16 @@ async fn add_file(
         session.node().attach(context.workspace().id, attached).await?;
     let short = file.short();
     if envelopes.is_empty() {
-        out.line(format!("{}: {name} is there already (file {short})", words::name(question)))?;
+        out.line(format!(
+            "{}: {name} is there already (file {short})",
+            labels::short_name(question)
+        ))?;
         return out
             .json(json!({ "question": question.id, "file": file, "name": name, "saved": [] }));
     }
     out.line(format!(
         "{}: {name} (file {short}). {}",
-        words::name(question),
+        labels::short_name(question),
         context.saved_notice()
     ))?;
     note_incomplete_record(question, answer, described, out)?;
@@ -320,11 +323,11 @@ fn list_evidence(
         }
         for (member, lane) in context.review.lanes.iter().filter(|it| is_shown(it.0)) {
             for it in listed_evidence(lane, &question.id) {
-                let who = words::member(context.workspace(), *member);
+                let who = labels::member_name(context.workspace(), *member);
                 let (status, mut piece_json) = describe_piece(context, *member, it.piece);
                 let remarks = [status.as_str(), it.late.map_or("", LateEvidence::remark)];
                 let remarks: Vec<&str> = remarks.into_iter().filter(|it| !it.is_empty()).collect();
-                let (name, piece) = (words::name(question), it.piece.to_string());
+                let (name, piece) = (labels::short_name(question), it.piece.to_string());
                 rows.push(vec![name, who.clone(), piece, remarks.join("; ")]);
                 if let Some(map) = piece_json.as_object_mut() {
                     map.insert("question".to_owned(), json!(question.id));
@@ -463,7 +466,7 @@ async fn remove_evidence(
     let saved = save_answer(session, context, &question.id, answer).await?;
     out.line(format!(
         "{}: {removed} is taken out. {}",
-        words::name(question),
+        labels::short_name(question),
         context.saved_notice()
     ))?;
     out.json(json!({ "question": question.id, "removed": removed, "saved": saved }))

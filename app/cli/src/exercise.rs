@@ -19,7 +19,10 @@ use muster_sync::node::clock;
 use muster_system::local_time;
 use muster_view::{
     review::exercise::{self, Exercise, TriedAnswer, scenario_text},
-    text::i18n::{self, tr},
+    text::{
+        i18n::{self, tr},
+        labels,
+    },
 };
 use serde_json::{Value, json};
 
@@ -30,7 +33,6 @@ use super::{
     language::LanguageOption,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -342,14 +344,14 @@ impl ExerciseSession<'_> {
         wanted: &str,
     ) -> Result<&'a TriedAnswer, Failure> {
         let question = find::question(&self.context.framework, wanted)?;
-        let name = words::name(question);
+        let name = labels::short_name(question);
         let guest = self.context.guest.as_ref();
         let is_of_respondent = |it: &&TriedAnswer| it.guest == guest.map(|it| it.id);
         let mut answers = tried.iter().filter(|it| it.question == question.id);
         let Some(found) = answers.clone().find(is_of_respondent) else {
             let questions = tried.iter().filter(is_of_respondent).map(|it| &it.question);
             let nodes = questions.filter_map(|it| self.context.framework.node(it));
-            let names: Vec<String> = nodes.map(words::name).collect();
+            let names: Vec<String> = nodes.map(labels::short_name).collect();
             let headline = format!("The exercise didn't try {name}");
             return Err(Failure::failed(headline, format!("It tried {}", names.join(", "))));
         };

@@ -29,12 +29,15 @@ pub(super) use self::exact::{
     check_full_name, device_to_revoke, member_to_remove, review_for_step,
 };
 use muster_system::local_time;
-use muster_view::{review::exercise::scenario_text, text::i18n::tr};
+use muster_view::{
+    review::exercise::scenario_text,
+    text::{i18n::tr, labels},
+};
 
 use self::matching::{
     MatchQuality, list_names, match_any_word, match_ending, match_name, match_printed, pick_match,
 };
-use super::{failure::Failure, words};
+use super::failure::Failure;
 
 /// Finds the given workspace, or the only one. Locked workspaces are counted, so that a command never changes
 /// another one by mistake.
@@ -117,7 +120,7 @@ const UNLOCK: &str = "Open it with `--unlock -`, which reads its passphrase from
 fn describe_locked(locked: &[WorkspaceId]) -> String {
     let ids: Vec<String> = locked.iter().map(WorkspaceId::short).collect();
     let verb = if locked.len() == 1 { "is" } else { "are" };
-    let n = words::count(locked.len(), "workspace", "workspaces");
+    let n = labels::count(locked.len(), "workspace", "workspaces");
     format!("{n} {verb} locked ({}). {UNLOCK}", ids.join(", "))
 }
 
@@ -287,7 +290,7 @@ pub(super) fn question<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a
         wanted,
         framework.questions(),
         |it| match_node(it, wanted),
-        |it| words::name(it),
+        |it| labels::short_name(it),
     )
 }
 
@@ -305,11 +308,13 @@ fn match_node(node: &Node, wanted: &str) -> Option<MatchQuality> {
 pub(super) fn dimension<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a Node, Failure> {
     let all: Vec<&Node> = framework.dimensions().iter().collect();
     let fits = |it: &&Node| {
-        let by_name = match_name(words::title(framework, it), wanted)
+        let by_name = match_name(framework.pack().in_english(&it.text), wanted)
             .or_else(|| match_name(it.id.as_str(), wanted));
         by_name.or_else(|| match_node(it, wanted))
     };
-    pick_match("dimension", wanted, all, fits, |it| words::title(framework, it).to_owned())
+    pick_match("dimension", wanted, all, fits, |it| {
+        framework.pack().in_english(&it.text).to_owned()
+    })
 }
 
 /// Finds a dimension or a question.
@@ -348,9 +353,10 @@ pub(super) fn node<'a>(framework: &'a Framework, wanted: &str) -> Result<&'a Nod
         let mut all = framework.nodes();
         all.retain(|it| it.status.is_live());
         let fits = |it: &&Node| {
-            match_node(it, wanted).or_else(|| match_name(words::title(framework, it), wanted))
+            match_node(it, wanted)
+                .or_else(|| match_name(framework.pack().in_english(&it.text), wanted))
         };
-        let found = pick_match("place", wanted, all, fits, |it| words::node(framework, it));
+        let found = pick_match("place", wanted, all, fits, |it| labels::node_name(framework, it));
         // Keeps the error of `place`, which lists only the dimensions instead of every node.
         found.map_err(|_no_node| failure)
     })
@@ -382,18 +388,22 @@ pub(super) fn target_level(
     };
     let found = levels.iter().find(is_level).or_else(|| levels.iter().find(is_rung));
     found.map(AvailableTarget::as_target).ok_or_else(|| {
-        let name = words::node(framework, node);
+        let name = labels::node_name(framework, node);
         if levels.is_empty() {
             return Failure::usage(tr!("explain-setting-no-levels", place = name), "");
         }
         let mut known: Vec<String> = Vec::new();
-        for text in levels.iter().map(|it| words::target_level(framework, node, &it.as_target())) {
+        for text in
+            levels.iter().map(|it| labels::target_level(framework, &node.id, &it.as_target()))
+        {
             if !known.contains(&text) {
                 known.push(text);
             }
         }
         let headline = format!("“{name}” has no level “{wanted}”");
-        Failure::usage(headline, format!("It can aim at {}", list_names(&known)))
+        // The name of a level has a comma after its number.
+        let separator = if known.iter().any(|it| it.contains(',')) { "; " } else { ", " };
+        Failure::usage(headline, format!("It can aim at {}", known.join(separator)))
     })
 }
 
@@ -429,7 +439,7 @@ pub(super) fn level<'a>(
     question: &Node,
     wanted: &str,
 ) -> Result<&'a ScaleOption, Failure> {
-    let name = words::name(question);
+    let name = labels::short_name(question);
     let Some(scale) = framework.scale_of(question) else {
         let takes = question.answer.as_ref().map_or("text", sheet::number_in_words);
         let remedy = format!("What answers it is {takes}");

@@ -16,10 +16,10 @@ use muster_model::{
     framework::{self, Framework, Node, OpenAnswerKind},
     workspace::Workspace,
 };
-use muster_view::{library, review::questions_below};
+use muster_view::{library, review::questions_below, text::labels};
 use serde_json::{Value, json};
 
-use super::{failure::Failure, files, find, out::CliOutput, session::CliSession, words};
+use super::{failure::Failure, files, find, out::CliOutput, session::CliSession};
 
 /// Maximum size of a pack, in bytes.
 const MAX_PACK: u64 = 32 << 20;
@@ -200,10 +200,7 @@ fn write_framework(framework: &Framework, file: &Path) -> Result<Vec<u8>, Failur
         "yaml" | "yml" => Ok(export::export_yaml(framework)),
         "csv" => Ok(export::export_csv(framework)),
         "xlsx" => export::export_xlsx(framework).map_err(|err| {
-            Failure::failed(
-                muster_view::text::labels::capitalize(&err.to_string()),
-                "Write it as .csv or .yaml",
-            )
+            Failure::failed(labels::capitalize(&err.to_string()), "Write it as .csv or .yaml")
         }),
         _ => Err(Failure::usage(
             format!("{} has no extension of a known format", file.display()),
@@ -323,8 +320,8 @@ fn show_framework(framework: &Framework, out: &mut CliOutput) -> Result<(), Fail
     let mut dimensions = Vec::new();
     for dimension in framework.dimensions() {
         let n = questions_below(dimension).len();
-        let title = words::title(framework, dimension);
-        out.line(format!("  {title} ({})", words::count(n, "question", "questions")))?;
+        let title = framework.localized(&dimension.text);
+        out.line(format!("  {title} ({})", labels::count(n, "question", "questions")))?;
         dimensions.push(json!({ "id": dimension.id, "title": title, "questions": n }));
     }
     let mut tiers = Vec::new();
@@ -356,13 +353,13 @@ fn check_file(file: &Path, out: &mut CliOutput) -> Result<(), Failure> {
     };
     match found {
         Ok(framework) => {
-            let n = words::count(framework.questions().len(), "question", "questions");
+            let n = labels::count(framework.questions().len(), "question", "questions");
             out.line(format!("{} is a good {kind}: {}, {n}", file.display(), title(&framework)))?;
             out.json(json!({ "ok": true, "problems": [], "framework": framework_json(&framework) }))
         }
         Err(problems) => {
             print_problems(&problems, out)?;
-            let n = words::count(problems.len(), "problem", "problems");
+            let n = labels::count(problems.len(), "problem", "problems");
             Err(Failure::failed(
                 format!("{} has {n}", file.display()),
                 format!("Correct the {kind}, then check again"),
@@ -409,7 +406,7 @@ fn print_questions(
         if only.is_some_and(|it| it.id != dimension.id) {
             continue;
         }
-        out.line(words::title(framework, dimension))?;
+        out.line(framework.localized(&dimension.text))?;
         for question in questions_below(dimension) {
             let answer_format = match framework.scale_of(question) {
                 Some(_) => String::new(),
@@ -417,8 +414,8 @@ fn print_questions(
             };
             out.line(format!(
                 "  {}  {}{answer_format}",
-                words::name(question),
-                words::title(framework, question)
+                labels::short_name(question),
+                framework.localized(&question.text)
             ))?;
             json.push(question_json(framework, dimension, question));
         }
@@ -457,7 +454,7 @@ fn question_json(framework: &Framework, dimension: &Node, question: &Node) -> Va
     json!({
         "id": question.id,
         "ref": question.reference,
-        "text": words::title(framework, question),
+        "text": framework.localized(&question.text),
         "guidance": framework.pack().in_english(&question.guidance),
         "dimension": dimension.id,
         "answer_format": answer_format(framework, question),

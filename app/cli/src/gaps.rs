@@ -7,7 +7,7 @@ use muster_model::{
     setting::TargetLevel,
 };
 use muster_view::{
-    review,
+    review::{self, results},
     text::{explain, i18n::tr, labels, result_json},
 };
 
@@ -17,7 +17,6 @@ use super::{
     out::CliOutput,
     result::{condition_text, round_figure},
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Maximum number of questions that are listed without `--all`.
@@ -83,7 +82,8 @@ struct GapsPrinter<'a> {
 
 impl GapsPrinter<'_> {
     fn print(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        if let Some(partial) = words::partial_result(self.context.workspace(), &self.context.review)
+        if let Some(partial) =
+            results::partial_result(self.context.workspace(), &self.context.review)
         {
             out.line(format!("{partial}\n"))?;
         }
@@ -129,7 +129,7 @@ impl GapsPrinter<'_> {
                 dimension.target.as_ref().map(minimum_text).unwrap_or_default()
             );
             if dimension.gap.is_none() && (dimension.rung.is_some() || dimension.rungs > 0) {
-                gap = words::count(dimension.rungs, "tier", "tiers");
+                gap = labels::count(dimension.rungs, "tier", "tiers");
             }
         }
         vec![
@@ -159,7 +159,7 @@ impl GapsPrinter<'_> {
             out.line(format!("and {more} more: `muster gaps --all`"))?;
         }
         if self.gaps.needed_by_later_rungs > 0 {
-            let n = words::count(self.gaps.needed_by_later_rungs, "question", "questions");
+            let n = labels::count(self.gaps.needed_by_later_rungs, "question", "questions");
             out.line(format!("{n} more that the next tier does not need"))?;
         }
         Ok(())
@@ -168,9 +168,11 @@ impl GapsPrinter<'_> {
     fn question_row(&self, question_gap: &QuestionGap) -> Vec<String> {
         let node = self.context.framework.node(&question_gap.id);
         let level = |id: &OptionId| match node {
-            Some(node) => {
-                words::target_level(&self.context.framework, node, &TargetLevel::Option(id.clone()))
-            }
+            Some(node) => labels::target_level(
+                &self.context.framework,
+                &node.id,
+                &TargetLevel::Option(id.clone()),
+            ),
             None => id.to_string(),
         };
         let result = self.context.review.result.as_ref();
@@ -189,7 +191,7 @@ impl GapsPrinter<'_> {
         };
         let gap = question_gap.gap.as_ref().map_or_else(
             || match &question_gap.now {
-                Some(_) => words::count(question_gap.steps, "level", "levels"),
+                Some(_) => labels::count(question_gap.steps, "level", "levels"),
                 None => "-".to_owned(),
             },
             |it| format_figure(Some(it)),
@@ -210,7 +212,7 @@ impl GapsPrinter<'_> {
     fn print_next_rung(&self, next_rung: &NextRung, out: &mut CliOutput) -> Result<(), Failure> {
         let part = next_rung.node.as_ref().and_then(|it| self.context.framework.node(it));
         let part = part.map_or_else(String::new, |it| {
-            format!("{}: ", words::node(&self.context.framework, it))
+            format!("{}: ", labels::node_name(&self.context.framework, it))
         });
         let meaning = if next_rung.meaning.is_empty() {
             String::new()
@@ -234,7 +236,7 @@ impl GapsPrinter<'_> {
             out.line(format!("  {}", condition_text(&condition)))?;
         }
         if !next_rung.questions.is_empty() {
-            let n = words::count(next_rung.questions.len(), "question", "questions");
+            let n = labels::count(next_rung.questions.len(), "question", "questions");
             out.line(format!("  {n} short of it:"))?;
             for question in next_rung.questions.iter().take(self.limit) {
                 out.line(format!("    {}", self.title(question)))?;
@@ -249,12 +251,14 @@ impl GapsPrinter<'_> {
 
     fn title(&self, id: &NodeId) -> String {
         let framework = &self.context.framework;
-        framework.node(id).map_or_else(|| id.to_string(), |it| words::question(framework, it))
+        framework
+            .node(id)
+            .map_or_else(|| id.to_string(), |it| labels::question_title(framework, it))
     }
 
     fn name(&self, id: &NodeId) -> String {
         let node = self.context.framework.node(id);
-        node.map_or_else(|| id.to_string(), words::name)
+        node.map_or_else(|| id.to_string(), labels::short_name)
     }
 }
 

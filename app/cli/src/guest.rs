@@ -10,7 +10,7 @@ use muster_model::{
 };
 use muster_system::local_time;
 
-use super::{answer::in_future, failure::Failure, find, words};
+use super::{answer::in_future, arguments, failure::Failure, find};
 
 /// Channel by which a guest's answer arrived, as an argument.
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -44,7 +44,7 @@ pub(super) struct ForGuest {
     #[arg(long, value_enum, value_name = "ROUTE", requires = "guest")]
     via: Option<RouteArgument>,
     /// Day on which the guest answered [default: today]
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day, requires = "guest")]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "guest")]
     on: Option<Date>,
 }
 

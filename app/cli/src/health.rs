@@ -16,12 +16,10 @@ use muster_sync::{
         state::SyncedWorkspace,
     },
 };
-use muster_view::text::{advice::Advice, explain, i18n::tr};
+use muster_view::text::{advice::Advice, explain, i18n::tr, labels, network_mode};
 use serde_json::{Value, json};
 
-use super::{
-    GlobalOptions, NetworkNeed, failure::Failure, out::CliOutput, session::CliSession, words,
-};
+use super::{GlobalOptions, NetworkNeed, failure::Failure, out::CliOutput, session::CliSession};
 
 /// Check every signature again and rebuild every view; or check a signed report, which needs no workspace
 ///
@@ -43,15 +41,15 @@ impl VerifyCommand {
         let workspace = synced.workspace.id;
         let found = session.node().verify(workspace).await?;
         let problems = explain::describe_problems(&found);
-        let n = words::count(found.envelopes, "envelope", "envelopes");
+        let n = labels::count(found.envelopes, "envelope", "envelopes");
         out.line(format!("{n} checked, {} of them can't be read on this device", found.sealed))?;
-        out.line(format!("{} rebuilt", words::count(found.views, "view", "views")))?;
+        out.line(format!("{} rebuilt", labels::count(found.views, "view", "views")))?;
         if found.files > 0 || found.files_missing > 0 {
-            let files = words::count(found.files, "attached file", "attached files");
+            let files = labels::count(found.files, "attached file", "attached files");
             out.line(format!("{files} checked, {} not here or damaged", found.files_missing))?;
         }
         if found.signatures > 0 || found.signatures_unchecked > 0 {
-            let n = words::count(found.signatures, "sign-off holds", "sign-offs hold");
+            let n = labels::count(found.signatures, "sign-off holds", "sign-offs hold");
             let unchecked = match found.signatures_unchecked {
                 0 => String::new(),
                 n => format!(", {n} can't be checked here"),
@@ -76,7 +74,7 @@ impl VerifyCommand {
             "ok": ok, "workspace": workspace, "found": found, "alarms": alarms, "warnings": warnings,
         }))?;
         if !alarms.is_empty() {
-            let n = words::count(alarms.len(), "entry", "entries");
+            let n = labels::count(alarms.len(), "entry", "entries");
             let headline = format!("{n} of a reveal can't be what was submitted");
             let remedy = "The submitted answers still count. Ask the person who revealed the review what happened";
             return Err(Failure::failed(headline, remedy));
@@ -89,7 +87,7 @@ impl VerifyCommand {
             };
             return out.line(verdict);
         }
-        let n = words::count(problems.len(), "thing is", "things are");
+        let n = labels::count(problems.len(), "thing is", "things are");
         let remedy = tr!("advice-store-damaged-remedy");
         Err(Failure::failed(format!("{n} wrong"), remedy))
     }
@@ -101,7 +99,7 @@ fn tampering_alarms(workspace: &Workspace) -> Vec<String> {
     let mut out = Vec::new();
     for review in workspace.reviews.values() {
         for lane in review.lanes.values() {
-            let name = words::member(workspace, lane.member);
+            let name = labels::member_name(workspace, lane.member);
             let tampering = lane.alarm.filter(|it| it.is_tampering());
             let text = tampering.map(explain::describe_alarm);
             out.extend(text.map(|it| format!("{name} in “{}”: {it}", review.title)));
@@ -277,7 +275,7 @@ fn check_writable(data_dir: &Path) -> HealthFinding {
 fn check_files(synced: &SyncedWorkspace) -> Option<HealthFinding> {
     let files = &synced.sync.files;
     let here = files.values().filter(|it| it.status == FileStatus::Here).count();
-    let all = words::count(files.len(), "attached file", "attached files");
+    let all = labels::count(files.len(), "attached file", "attached files");
     let text = format!("“{}”: {here} of {all} here", synced.workspace.name);
     (!files.is_empty()).then(|| good_finding("files", text))
 }
@@ -311,10 +309,10 @@ fn check_workspaces(session: &CliSession) -> Vec<HealthFinding> {
             | NetworkMode::Relay
             | NetworkMode::Public
             | NetworkMode::Loopback) => {
-                format!("network: {}", words::mode(mode))
+                format!("network: {}", network_mode::mode_within(mode))
             }
         };
-        let people = words::count(workspace.members.len(), "member", "members");
+        let people = labels::count(workspace.members.len(), "member", "members");
         let text = format!("“{}”, {people}, {mode}", workspace.name);
         findings.push(good_finding("workspace", text));
         if let Some(why) = &synced.sync.read_only {

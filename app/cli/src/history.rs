@@ -10,7 +10,7 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     review::early_access,
-    text::{explain, marked_devices, news},
+    text::{explain, labels, marked_devices, news},
 };
 use serde_json::{Value, json};
 
@@ -19,7 +19,6 @@ use super::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Show the events of the workspace, or all answers to a question in a review
@@ -88,7 +87,7 @@ fn print_event(
     let suffix = reason.map_or_else(String::new, |it| format!(" (no effect: {it})"));
     out.line(format!("{}  {}{suffix}", local_time::format_minute(event.at), what))?;
     Ok(json!({
-        "at": event.at, "by": event.by, "name": words::author(workspace, event.by),
+        "at": event.at, "by": event.by, "name": labels::author_name(workspace, event.by),
         "text": what, "reject_reason": reason,
     }))
 }
@@ -101,9 +100,9 @@ fn print_agreement(
     let review = workspace.reviews.get(&past.review);
     let framework = review.and_then(|it| workspace.framework_of(it));
     let node = framework.and_then(|framework| framework.node(&past.question));
-    let question = node.map_or_else(|| past.question.to_string(), words::name);
+    let question = node.map_or_else(|| past.question.to_string(), labels::short_name);
     let title = review.map_or("", |it| it.title.as_str());
-    let by = words::author(workspace, past.by);
+    let by = labels::author_name(workspace, past.by);
     let what = describe_agreement(workspace, node, past);
     let mark = match past.status {
         AgreementStatus::Current | AgreementStatus::Replaced => "",
@@ -127,10 +126,10 @@ fn describe_agreement(workspace: &Workspace, node: Option<&Node>, past: &PastAgr
     let review = workspace.reviews.get(&past.review);
     let framework = review.and_then(|it| workspace.framework_of(it));
     let Some(framework) = framework else { return "(its framework is not here yet)".to_owned() };
-    let current = words::agreement(workspace, framework, node, past.agreed.as_ref());
+    let current = labels::describe_agreement(workspace, framework, node, past.agreed.as_ref());
     let replaced = past.replaced.iter().flatten().map(|it| match &it.value {
-        Some(value) => words::value(framework, node, value),
-        None => words::decision(it.decision).to_owned(),
+        Some(value) => labels::describe_value(framework, node, value),
+        None => labels::decision(it.decision).to_owned(),
     });
     let replaced: Vec<String> = replaced.collect();
     if replaced.is_empty() {
@@ -142,7 +141,7 @@ fn describe_agreement(workspace: &Workspace, node: Option<&Node>, past: &PastAgr
 
 fn agreement_json(workspace: &Workspace, past: &PastAgreement) -> Value {
     json!({
-        "at": past.at, "by": past.by, "name": words::author(workspace, past.by), "agreed": past.agreed,
+        "at": past.at, "by": past.by, "name": labels::author_name(workspace, past.by), "agreed": past.agreed,
         "replaced": past.replaced, "status": past.status,
     })
 }
@@ -154,15 +153,21 @@ fn print_question(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
-    out.line(format!("{}  {}", words::name(question), words::title(&context.framework, question)))?;
+    out.line(format!(
+        "{}  {}",
+        labels::short_name(question),
+        context.framework.localized(&question.text)
+    ))?;
     let mut members = Vec::new();
     for (member, past_answers) in &history.lanes {
-        let by = words::member(workspace, *member);
+        let by = labels::member_name(workspace, *member);
         let mut values = Vec::new();
         for past in past_answers {
             let value = &past.value;
             let text = match &value.answer {
-                Some(answer) => words::answer(&context.framework, Some(question), answer),
+                Some(answer) => {
+                    labels::describe_full_answer(&context.framework, Some(question), answer)
+                }
                 None => "taken back".to_owned(),
             };
             let mark = match (past.counts, past.is_late) {
@@ -171,9 +176,9 @@ fn print_question(
                 (false, false) => "",
             };
             let at = local_time::format_minute(value.at);
-            let origin = workspace
-                .mark_of(value)
-                .map(|it| marked_devices::describe_origin(it, &|it| words::member(workspace, it)));
+            let origin = workspace.mark_of(value).map(|it| {
+                marked_devices::describe_origin(it, &|it| labels::member_name(workspace, it))
+            });
             let remark = origin.as_ref().map_or_else(String::new, |it| format!(" ({it})"));
             out.line(format!("  {at}  {by}{remark}: {text}  {mark}").trim_end())?;
             values.push(json!({
@@ -184,7 +189,7 @@ fn print_question(
         members.push(json!({ "member": member, "name": by, "values": values }));
     }
     for it in &history.agreed {
-        let (at, by) = (local_time::format_minute(it.at), words::author(workspace, it.by));
+        let (at, by) = (local_time::format_minute(it.at), labels::author_name(workspace, it.by));
         let text = describe_agreement(workspace, Some(question), it);
         let mark = match it.status {
             AgreementStatus::Current => "stands",

@@ -35,7 +35,7 @@ use qrcode::{
 use serde_json::json;
 
 use super::{
-    failure::Failure, files, find, out::CliOutput, session::CliSession, words,
+    arguments, failure::Failure, files, find, out::CliOutput, session::CliSession,
     workspace::device_name,
 };
 
@@ -112,7 +112,7 @@ pub(super) struct InviteCommand {
 
 /// Parses the validity of a ticket, and returns it in milliseconds.
 fn parse_validity(text: &str) -> Result<u64, String> {
-    let ms = words::duration_ms(text).filter(|it| (HOUR_MS..=MAX_VALIDITY_MS).contains(it));
+    let ms = arguments::duration_ms(text).filter(|it| (HOUR_MS..=MAX_VALIDITY_MS).contains(it));
     ms.ok_or_else(|| "use hours or days, like 12h or 7d".to_owned())
 }
 
@@ -196,8 +196,8 @@ impl InviteCommand {
         let needs_approval = !self.own_device && (role > Role::Respondent || self.uses > 1);
         let permission = match (self.own_device, needs_approval) {
             (true, _) => "join as a further device of yours".to_owned(),
-            (false, true) => format!("ask to join as {}", words::role(role)),
-            (false, false) => format!("join as {}", words::role(role)),
+            (false, true) => format!("ask to join as {}", labels::role_within(role)),
+            (false, false) => format!("join as {}", labels::role_within(role)),
         };
         if self.out.is_none() {
             out.line(&text)?;
@@ -267,7 +267,7 @@ fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fa
         let state = if invite.revoked { "revoked" } else { "" };
         rows.push(vec![
             invite.id.short(),
-            words::role(invite.role).to_owned(),
+            labels::role_within(invite.role).to_owned(),
             invite.uses_left.to_string(),
             local_time::format_minute(invite.expires),
             invite.note.clone(),
@@ -521,7 +521,7 @@ fn print_joined(
 /// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
 /// answers.
 pub(super) fn describe_joined(workspace: &Workspace) -> String {
-    let role = workspace.my_role().map(words::role);
+    let role = workspace.my_role().map(labels::role_within);
     let as_role = role.map_or_else(String::new, |it| format!(" as {it}"));
     let missed = news::describe_missed_assignment(workspace, workspace.device);
     let missed = missed.map_or_else(String::new, |it| format!("\n{it}"));
@@ -531,7 +531,7 @@ pub(super) fn describe_joined(workspace: &Workspace) -> String {
 fn print_preview(preview: &InvitePreview, out: &mut CliOutput) -> Result<(), Failure> {
     out.line(format!("Workspace: {}", preview.workspace))?;
     out.line(format!("Invited by: {}", preview.inviter))?;
-    out.line(format!("You would be: {}", words::role(preview.role)))?;
+    out.line(format!("You would be: {}", labels::role_within(preview.role)))?;
     if !preview.dimensions.is_empty() {
         out.line(format!("You would answer: {}", preview.dimensions.join(", ")))?;
     }

@@ -8,6 +8,7 @@
 
 mod action;
 mod answer;
+mod arguments;
 mod ask;
 mod assessment;
 mod board;
@@ -34,6 +35,7 @@ mod language;
 mod log;
 mod man;
 mod network;
+mod notes;
 mod out;
 mod people;
 mod remedies;
@@ -48,7 +50,6 @@ mod sign;
 mod sites;
 mod target;
 mod window;
-mod words;
 mod workspace;
 mod xray;
 

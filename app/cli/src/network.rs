@@ -16,7 +16,7 @@ use muster_view::text::{advice, i18n::tr};
 use serde_json::json;
 
 use super::{
-    UserConsent, failure::Failure, out::CliOutput, session::CliSession, words,
+    UserConsent, arguments, failure::Failure, out::CliOutput, session::CliSession,
     workspace::sync_status,
 };
 
@@ -48,7 +48,7 @@ pub(super) struct SyncCommand {
 
 /// Parses a timeout, and returns it in milliseconds: from one second to a day.
 pub(super) fn parse_timeout(text: &str) -> Result<u64, String> {
-    let ms = words::duration_ms(text).filter(|it| (1_000..=86_400_000).contains(it));
+    let ms = arguments::duration_ms(text).filter(|it| (1_000..=86_400_000).contains(it));
     ms.ok_or_else(|| "use seconds, minutes or hours, like 30s, 5m or 1h".to_owned())
 }
 

@@ -13,7 +13,7 @@ use muster_model::{
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket};
 use muster_system::local_time;
-use muster_view::text::{explain, i18n::tr, marked_devices, recording, remarks};
+use muster_view::text::{explain, i18n::tr, labels, marked_devices, recording, remarks};
 use serde_json::{Value, json};
 
 use super::{
@@ -24,7 +24,6 @@ use super::{
     out::CliOutput,
     restore::CodeOption,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -302,7 +301,7 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
         let mut row = vec![
             member.name.clone(),
             member.id.short(),
-            words::role(member.role).to_owned(),
+            labels::role_within(member.role).to_owned(),
             devices.join(", "),
             presence,
         ];
@@ -394,7 +393,7 @@ fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
     let invite = workspace.invites.get(&request.invite);
     let role = match invite.map(|it| (it.member, it.role)) {
         Some((Some(_), _)) => " with a new device".to_owned(),
-        Some((None, role)) => format!(" as {}", words::role(role)),
+        Some((None, role)) => format!(" as {}", labels::role_within(role)),
         None => String::new(),
     };
     let name = workspace.requester_name(request);
@@ -437,7 +436,7 @@ fn explain_removal(workspace: &Workspace, member: &Member) -> Option<String> {
     } else {
         format!(
             "removed by {} on {}",
-            words::member(workspace, it.by),
+            labels::member_name(workspace, it.by),
             local_time::local_day(it.at)
         )
     })
@@ -448,7 +447,8 @@ fn describe_team(workspace: &Workspace, member: &Member) -> String {
     let mut text = member.team_name().unwrap_or("-").to_owned();
     for it in member.conflicting_teams() {
         let name = if it.name.is_empty() { "none" } else { &it.name };
-        text = format!("{text}; at the same time {name} by {}", words::member(workspace, it.by));
+        text =
+            format!("{text}; at the same time {name} by {}", labels::member_name(workspace, it.by));
     }
     text
 }
@@ -495,8 +495,8 @@ impl AssignCommand {
         let edit = Edit::Assign { review: context.review.id, member: member.id, add, remove };
         let saved = session.edit(context.workspace().id, edit).await?;
         let verb = if self.remove { "no longer answers" } else { "answers" };
-        let what = words::count(n, "part", "parts");
-        let title = words::review(context.workspace(), &context.review);
+        let what = labels::count(n, "part", "parts");
+        let title = labels::review_title(context.workspace(), &context.review);
         out.line(format!("{} {verb} {what} of {title}", member.name))?;
         out.json(json!({ "member": member.id, "review": context.review.id, "saved": saved }))
     }
@@ -518,7 +518,7 @@ fn list_assignments(
         let names: Vec<String> = ids
             .iter()
             .filter_map(|it| context.framework.node(it))
-            .map(|it| words::node(&context.framework, it))
+            .map(|it| labels::node_name(&context.framework, it))
             .collect();
         rows.push(vec![member.name.clone(), names.join(", "), questions.to_string()]);
         json.push(json!({ "member": member.id, "name": member.name, "nodes": ids, "questions": questions }));

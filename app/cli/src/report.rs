@@ -300,7 +300,7 @@ pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Fail
         Failure::failed(headline, err.remedy())
     })?;
     out.line(format!("{}, evidence judged as of {}", found.title, found.as_of))?;
-    let questions = super::words::count(found.questions, "question", "questions");
+    let questions = labels::count(found.questions, "question", "questions");
     out.line(format!("{questions}, each as it was written"))?;
     if !found.fingerprint.is_empty() {
         out.line(format!("Fingerprint: {}", found.fingerprint))?;

@@ -26,14 +26,16 @@ use serde_json::Value;
 use self::print::{ResultDetail, ResultPrinter};
 pub(super) use self::print::{condition_text, round_figure};
 use muster_system::local_time;
-use muster_view::text::{explain::describe_alarm, i18n::tr, result_json};
+use muster_view::{
+    review::results,
+    text::{explain::describe_alarm, i18n::tr, result_json},
+};
 
 use super::{
     failure::Failure,
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// See the result: tier, coverage, dimensions, fingerprint, and why
@@ -272,7 +274,7 @@ impl ResultCommand {
     ) -> Result<(), Failure> {
         let current = session.context()?;
         current.check_early_look(self.early.into())?;
-        let partial = words::partial_result(current.workspace(), &current.review);
+        let partial = results::partial_result(current.workspace(), &current.review);
         let (context, moment) = self.context_at(session, current, out).await?;
         let outcome = context.review.result.as_ref().ok_or_else(|| {
             Failure::failed(
@@ -293,8 +295,9 @@ impl ResultCommand {
         // has none.
         let partial = partial.or_else(|| {
             let is_sealed = context.review.sealed;
-            is_sealed.then_some("Sealed: not all answers of that time can be read here")
+            is_sealed.then(|| "Sealed: not all answers of that time can be read here".to_owned())
         });
+        let partial = partial.as_deref();
         if let Some(wanted) = &self.other_framework {
             return crosswalk_reading::print_reading(session, &context, partial, wanted, out);
         }

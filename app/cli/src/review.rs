@@ -21,13 +21,13 @@ use muster_view::text::{explain::describe_alarm, i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{
-    correct,
+    arguments, correct,
     failure::Failure,
     find,
     guest::ForGuest,
+    notes,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -119,7 +119,7 @@ pub(super) struct OpenReview {
     #[arg(long)]
     strict: bool,
     /// Due date of the answers
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day)]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     due: Option<Date>,
     /// Assessment, by title or id [default: the only one]
     #[arg(long, value_name = "TITLE|ID")]
@@ -215,20 +215,20 @@ impl OpenReview {
             (0, _) => tr!("assign-nobody").to_owned(),
             (n, Some(last)) => format!(
                 "{} assigned as in “{}”: `muster assign --list` shows who answers what.",
-                words::count(n, "person is", "people are"),
+                labels::count(n, "person is", "people are"),
                 last.title
             ),
-            (n, None) => format!("{} assigned.", words::count(n, "person is", "people are")),
+            (n, None) => format!("{} assigned.", labels::count(n, "person is", "people are")),
         };
-        let access = words::secrecy_means(secrecy);
+        let access = labels::secrecy_means(secrecy);
         let opened = created.and_then(|it| synced.workspace.reviews.get(&it));
-        let title = opened.map(|it| words::review(&synced.workspace, it));
+        let title = opened.map(|it| labels::review_title(&synced.workspace, it));
         let title = title.unwrap_or_else(|| format!("“{}”", self.title));
         out.line(format!("Opened {title}. {access} {assigned}"))?;
         if let Some(opened) = opened {
-            words::note_unassigned(framework, opened, out)?;
+            notes::note_unassigned(framework, opened, out)?;
         }
-        words::note_past_due(self.due, out)?;
+        notes::note_past_due(self.due, out)?;
         out.json(json!({ "review": created, "title": self.title, "secrecy": secrecy }))
     }
 }
@@ -257,19 +257,20 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
     out.line(format!(
         "{}: {}{}",
         review.title,
-        words::state(review.state),
+        labels::review_state(review.state),
         match review.secrecy {
             Secrecy::Open => String::new(),
-            Secrecy::Blind | Secrecy::Strict => format!(", {}", words::secrecy(review.secrecy)),
+            Secrecy::Blind | Secrecy::Strict =>
+                format!(", {}", labels::secrecy_within(review.secrecy)),
         }
     ))?;
     if review.state == ReviewState::Open {
-        out.line(words::secrecy_means(review.secrecy))?;
+        out.line(labels::secrecy_means(review.secrecy))?;
     }
     if let Some(due) = review.due {
         out.line(format!("Answers are wanted by {due}"))?;
     }
-    words::same_titles(context.workspace()).iter().try_for_each(|it| out.line(it))?;
+    notes::same_titles(context.workspace()).iter().try_for_each(|it| out.line(it))?;
     let mut rows = vec![["member", "answered", "submitted", ""].map(str::to_owned).into()];
     let mut people = Vec::new();
     for lane in review.lanes.values() {
@@ -288,7 +289,7 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
             coverage.answered, coverage.applicable
         ))?;
     }
-    if let Some(unassigned) = words::unassigned(context.workspace(), review) {
+    if let Some(unassigned) = notes::unassigned(context.workspace(), review) {
         out.line(unassigned)?;
     }
     out.json(json!({
@@ -337,15 +338,15 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
         Some(remark.to_owned()).filter(|it| !it.is_empty()),
         lane.alarm.map(|it| describe_alarm(it).to_owned()),
         (conflicts > 0).then(|| {
-            format!("two answers to {}", words::count(conflicts, "question", "questions"))
+            format!("two answers to {}", labels::count(conflicts, "question", "questions"))
         }),
         (!lane.late.is_empty()).then(|| {
-            let n = words::count(lane.late.len(), "answer", "answers");
+            let n = labels::count(lane.late.len(), "answer", "answers");
             format!("{n} changed too late to count")
         }),
     ];
     let remarks = remarks.into_iter().flatten().collect::<Vec<_>>().join("; ");
-    vec![words::member(context.workspace(), lane.member), progress, submitted_at, remarks]
+    vec![labels::member_name(context.workspace(), lane.member), progress, submitted_at, remarks]
 }
 
 fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
@@ -353,7 +354,7 @@ fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
     let answered = (lane.access != LaneAccess::Sealed).then_some(answered);
     json!({
         "member": lane.member,
-        "name": words::member(context.workspace(), lane.member),
+        "name": labels::member_name(context.workspace(), lane.member),
         "access": lane.access,
         "assigned": assigned,
         "answered": answered,
@@ -385,8 +386,8 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
         let assessment = workspace.assessments.get(&review.assessment);
         let rest = [
             review.id.short(),
-            words::state(review.state).to_owned(),
-            words::secrecy(review.secrecy).to_owned(),
+            labels::review_state(review.state).to_owned(),
+            labels::secrecy_within(review.secrecy),
             format!("{submitted} of {}", review.lanes.len()),
         ];
         rows.push(row(&review.title, assessment.map_or("", |it| it.title.as_str()), rest));
@@ -396,9 +397,9 @@ fn list_reviews(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failur
     } else {
         out.table(&rows)?;
     }
-    words::same_titles(workspace).iter().try_for_each(|it| out.line(it))?;
+    notes::same_titles(workspace).iter().try_for_each(|it| out.line(it))?;
     for it in workspace.removed_reviews.values() {
-        let (by, day) = (words::member(workspace, it.by), local_time::local_day(it.at));
+        let (by, day) = (labels::member_name(workspace, it.by), local_time::local_day(it.at));
         out.line(format!("Removed: {}, by {by} on {day}", it.title))?;
     }
     for (last_review, it) in &next_reviews(workspace) {
@@ -438,7 +439,7 @@ fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), F
     if due.is_empty() {
         let open = workspace.reviews.values().find(|it| it.state != ReviewState::Closed);
         out.line(match open {
-            Some(it) => format!("“{}” is still {}.", it.title, words::state(it.state)),
+            Some(it) => format!("“{}” is still {}.", it.title, labels::review_state(it.state)),
             None => "No review has taken place yet.".to_owned(),
         })?;
     }
@@ -454,7 +455,7 @@ fn print_next_review(workspace: &Workspace, out: &mut CliOutput) -> Result<(), F
 fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
     let Some(respondent) = context.respondent() else { return Ok(()) };
     let asked = context.review.questions_of(&context.framework, respondent);
-    match words::open_questions(&context.framework, &asked) {
+    match labels::unscored_questions(&context.framework, &asked) {
         Some(note) => out.line(note),
         None => Ok(()),
     }
@@ -519,7 +520,9 @@ impl SubmitCommand {
             .into_iter()
             .flat_map(|it| it.answers.iter())
             .filter(|(_, it)| it.is_conflict())
-            .map(|(id, _)| context.framework.node(id).map_or_else(|| id.to_string(), words::name))
+            .map(|(id, _)| {
+                context.framework.node(id).map_or_else(|| id.to_string(), labels::short_name)
+            })
             .collect();
         if !conflicts.is_empty() && !self.anyway {
             let questions = conflicts.join(", ");
@@ -545,7 +548,7 @@ impl SubmitCommand {
         let and_unassigned = match unassigned {
             0 => String::new(),
             n => {
-                let n = words::count(n, "answer", "answers");
+                let n = labels::count(n, "answer", "answers");
                 format!(
                     ", and {n} to questions that aren't assigned to {whom}; they count all the same"
                 )
@@ -553,7 +556,7 @@ impl SubmitCommand {
         };
         out.line(match assigned {
             0 if unassigned > 0 => format!("{done}: nothing assigned{and_unassigned}"),
-            0 => format!("{done}: {}", words::count(answered, "answer", "answers")),
+            0 => format!("{done}: {}", labels::count(answered, "answer", "answers")),
             assigned => {
                 format!("{done}: {answered} of {your}{assigned} questions answered{and_unassigned}")
             }

@@ -14,7 +14,7 @@ use muster_model::{
     workspace::ReviewState,
 };
 use muster_sync::node::clock;
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, labels};
 use qrcode::{QrCode, render::unicode::Dense1x2};
 use serde_json::json;
 
@@ -25,7 +25,6 @@ use super::{
     out::CliOutput,
     serve::{end_signal, switched_off, wait_for_timeout},
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Let phones in this network answer during a meeting
@@ -194,7 +193,7 @@ fn show_difference(
 
 fn show_latest_guest(intake: &RoomIntake, out: &mut CliOutput) -> Result<(), Failure> {
     let Some(latest) = intake.guests.last() else { return Ok(()) };
-    let answers = words::count(latest.answers, "answer", "answers");
+    let answers = labels::count(latest.answers, "answer", "answers");
     let note = if latest.is_recorded { "" } else { ", not recorded: they answer with Muster" };
     out.line(format!("{}: {answers}{note} ({} submitted)", latest.name, intake.guests.len()))
 }

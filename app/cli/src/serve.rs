@@ -8,13 +8,13 @@ use muster_sync::node::{
     state::{NodeState, SyncedWorkspace},
 };
 use muster_system::signals;
+use muster_view::text::network_mode;
 
 use super::{
     failure::Failure,
     network::{parse_addresses, parse_timeout, show_address, wait_for_relay},
     out::CliOutput,
     session::CliSession,
-    words,
 };
 
 /// Help for switching a network on, permanently or for one run.
@@ -72,7 +72,7 @@ impl ServeCommand {
             let synced = wait_for_network(session, workspace).await?;
             wait_for_relay(session, workspace).await;
             drop(show_address(session, workspace, out).await?);
-            let mode = words::mode(synced.sync.mode);
+            let mode = network_mode::mode_within(synced.sync.mode);
             out.note(format!("{} is online: {mode}", synced.workspace.name))?;
         }
         tokio::select! {

@@ -42,8 +42,9 @@ use super::{
     guest::{ForGuest, RecordedGuest},
     language::LanguageOption,
     network::device_owner,
+    notes,
     out::{CliOutput, OutputFormat},
-    remedies, words,
+    remedies,
 };
 
 /// An opened data directory.
@@ -216,7 +217,7 @@ impl ReviewContext {
         const MAX_LISTED: usize = 3;
         let questions = self.unassigned(answered);
         let mut names: Vec<String> =
-            questions.iter().take(MAX_LISTED).map(|it| words::name(it)).collect();
+            questions.iter().take(MAX_LISTED).map(|it| labels::short_name(it)).collect();
         let more = questions.len().saturating_sub(MAX_LISTED);
         names.extend((more > 0).then(|| format!("{more} more")));
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -521,7 +522,7 @@ impl CliSession {
             let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
             let is_ambiguous = has_several_assessments || open.count() > 1;
             let review = workspace.reviews.get(review).filter(|_| is_ambiguous);
-            return review.map(|it| words::review(workspace, it));
+            return review.map(|it| labels::review_title(workspace, it));
         }
         if let Edit::Set { assessment, .. }
         | Edit::Plan { assessment, .. }
@@ -556,7 +557,7 @@ impl CliSession {
         let mut out = CliOutput::standard(OutputFormat::Text);
         loop {
             let line = match events.recv().await {
-                Ok(event) => words::describe_event(&event, &self.node_state()),
+                Ok(event) => notes::describe_event(&event, &self.node_state()),
                 Err(RecvError::Lagged(missed)) => format!("{missed} events were not printed"),
                 Err(RecvError::Closed) => std::future::pending().await,
             };

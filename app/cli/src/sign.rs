@@ -17,7 +17,6 @@ use super::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Sign a review off, ask others to, or see who did
@@ -91,7 +90,7 @@ fn find_members<'a>(
 /// Returns a row for each member who was asked to sign, or has signed.
 fn sign_off_rows(context: &ReviewContext) -> Vec<SignOffRow> {
     let workspace = context.workspace();
-    let name = |it: MemberId| words::member(workspace, it);
+    let name = |it: MemberId| labels::member_name(workspace, it);
     sign_off::sign_off_rows(workspace, &context.framework, &context.review, &name)
 }
 
@@ -112,7 +111,7 @@ fn list_signatures(context: &ReviewContext, out: &mut CliOutput) -> Result<(), F
         }
     }
     if let Some(n) = sign_off.map(|it| it.replaced).filter(|it| *it > 0) {
-        let n = words::count(n, "earlier signature was", "earlier signatures were");
+        let n = labels::count(n, "earlier signature was", "earlier signatures were");
         out.line(format!("\n{n} replaced by later ones."))?;
     }
     out.json(json!({ "review": review.id, "sign_off": sign_off_json(context) }))
@@ -178,7 +177,7 @@ fn check_xray(
         let places = xray::finding_places(context.workspace(), &context.framework, it);
         out.note(format!("{} ({}): {places}", xray::check_title(it.check), it.place_count()))?;
     }
-    let n = words::count(findings.len(), "finding", "findings");
+    let n = labels::count(findings.len(), "finding", "findings");
     Err(Failure::decision(
         format!("The X-ray shows {n} to look at before you sign"),
         "`muster xray` says why each matters. To sign anyway, use --yes",
@@ -204,12 +203,12 @@ async fn sign_review(
     let result = review.result.as_ref().ok_or_else(|| {
         Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
     })?;
-    let (tier, coverage) = (words::tier(result.tier.as_ref()), &result.coverage);
+    let (tier, coverage) = (labels::tier(result.tier.as_ref()), &result.coverage);
     out.line(format!("{}: {tier}", review.title))?;
     out.line(format!("Evidence judged as of {}", local_time::judged_on(review)))?;
     out.line(format!("{} of {} questions answered", coverage.answered, coverage.applicable))?;
     if let Some(guests) =
-        recording::list_guests(review, &|it| words::member(context.workspace(), it))
+        recording::list_guests(review, &|it| labels::member_name(context.workspace(), it))
     {
         out.line(guests)?;
     }

@@ -13,10 +13,11 @@ use muster_sync::{answer_opener::AnswerOpener, node::clock};
 use muster_view::{
     library::site_cards::{self, EXTENSION, ImportedCards, ReceivedCard},
     review::sites::{EditionOverview, summarize_sites},
+    text::labels,
 };
 use serde_json::{Value, json};
 
-use super::{failure::Failure, files, find, out::CliOutput, session::CliSession, words};
+use super::{failure::Failure, files, find, out::CliOutput, session::CliSession};
 
 /// Remedy for cards of one site that different devices signed.
 const RIVALS_REMEDY: &str = "Ask the site for its words, and delete the other card: `muster sites remove SITE --words \"WORDS\"`";
@@ -202,7 +203,7 @@ async fn list_sites(session: &CliSession, out: &mut CliOutput) -> Result<(), Fai
 }
 
 fn print_overview(overview: &EditionOverview, out: &mut CliOutput) -> Result<(), Failure> {
-    let count = words::count(overview.sites.len(), "site", "sites");
+    let count = labels::count(overview.sites.len(), "site", "sites");
     out.line(format!("{} · {count}\n", overview.title))?;
     let mut header = vec![String::new(), "Tier".to_owned()];
     header.extend(overview.dimensions.iter().cloned());

@@ -16,6 +16,7 @@ use muster_model::{
     setting::{EffectiveSetting, Setting, TargetLevel},
     workspace::Review,
 };
+use muster_view::text::labels;
 use serde_json::{Value, json};
 
 use super::{
@@ -29,7 +30,6 @@ use super::{
     language::LanguageOption,
     out::CliOutput,
     session::{CliSession, PlanningContext, ReviewContext},
-    words,
 };
 
 /// Set targets for dimensions and questions
@@ -133,10 +133,13 @@ async fn set_target(
         session.edit(planning.workspace().id, target_edit(planning, settings.clone())).await?;
     for (node, setting) in nodes.iter().zip(&settings) {
         let Setting::Target { target_level, .. } = setting else { continue };
-        let name = words::node(framework, node);
+        let name = labels::node_name(framework, node);
         out.line(match target_level {
             Some(target_level) => {
-                format!("{name} aims at {}", words::target_level(framework, node, target_level))
+                format!(
+                    "{name} aims at {}",
+                    labels::target_level(framework, &node.id, target_level)
+                )
             }
             None => format!("{name} no longer has a target"),
         })?;
@@ -167,10 +170,13 @@ fn list_targets(planning: &PlanningContext, out: &mut CliOutput) -> Result<(), F
     let mut json = Vec::new();
     for node in planning.framework.nodes() {
         let Some(setting) = targets.get(&node.id) else { continue };
-        let by =
-            setting.now.by.map(|it| words::member(planning.workspace(), it)).unwrap_or_default();
+        let by = setting
+            .now
+            .by
+            .map(|it| labels::member_name(planning.workspace(), it))
+            .unwrap_or_default();
         rows.push(vec![
-            words::node(&planning.framework, node),
+            labels::node_name(&planning.framework, node),
             describe_targets(planning, node, setting),
             by,
             review_title(planning, setting.since),
@@ -197,12 +203,13 @@ fn describe_targets(
     setting: &EffectiveSetting<TargetLevel>,
 ) -> String {
     let describe = |it: &Option<TargetLevel>| {
-        let level = it.as_ref().map(|it| words::target_level(&planning.framework, node, it));
+        let level = it.as_ref().map(|it| labels::target_level(&planning.framework, &node.id, it));
         level.unwrap_or_else(|| "nothing".to_owned())
     };
     let mut text = describe(&setting.now.value);
     for other in &setting.conflicting_values {
-        let by = other.by.map(|it| words::member(planning.workspace(), it)).unwrap_or_default();
+        let by =
+            other.by.map(|it| labels::member_name(planning.workspace(), it)).unwrap_or_default();
         text = format!("{text}; at the same time {} by {by}", describe(&other.value));
     }
     text
@@ -256,7 +263,7 @@ async fn import_targets(
         return Err(Failure::failed("The sheet names no target", remedy));
     }
     if newer > 0 && consent == UserConsent::Missing {
-        let n = words::count(newer, "target", "targets");
+        let n = labels::count(newer, "target", "targets");
         let headline = format!("This replaces {n} that may be newer than the sheet");
         return Err(Failure::decision(headline, "Use --yes to replace them"));
     }
@@ -276,7 +283,7 @@ async fn save_targets(
         0 => Vec::new(),
         _ => session.edit(planning.workspace().id, target_edit(planning, settings)).await?,
     };
-    out.line(format!("{} set here, {same} the same", words::count(n, "target", "targets")))?;
+    out.line(format!("{} set here, {same} the same", labels::count(n, "target", "targets")))?;
     if let Some(sentence) = planning.describe_start() {
         out.line(sentence)?;
     }
@@ -308,7 +315,7 @@ fn export_targets(
         return out.raw(&bytes);
     }
     files::write_file(file, &bytes, overwrite)?;
-    let n = words::count(questions.len(), "question", "questions");
+    let n = labels::count(questions.len(), "question", "questions");
     let targets = as_answers.len();
     out.line(format!("{n} are in {}, {targets} with a target", file.display()))?;
     let file = file.display().to_string();

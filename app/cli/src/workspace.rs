@@ -16,17 +16,16 @@ use muster_sync::{
     },
 };
 use muster_system::{desktop, keychain};
-use muster_view::text::explain;
+use muster_view::text::{explain, labels, network_mode};
 use serde_json::{Value, json};
 
 use super::{
     UserConsent, correct,
     failure::Failure,
     files::{self, Overwrite},
-    find,
+    find, notes,
     out::CliOutput,
     session::CliSession,
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -261,9 +260,9 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
             workspace.name.clone(),
             workspace.id.short(),
             workspace.own_member().map_or_else(String::new, |it| it.name.clone()),
-            workspace.my_role().map_or("not admitted yet", words::role).to_owned(),
+            workspace.my_role().map_or("not admitted yet", labels::role_within).to_owned(),
             review.map_or_else(String::new, |it| it.title.clone()),
-            words::mode(synced.sync.mode).to_owned(),
+            network_mode::mode_within(synced.sync.mode),
         ]);
     }
     if node_state.workspaces.is_empty() && node_state.unopened.is_empty() {
@@ -306,14 +305,14 @@ fn show_workspace(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), F
     let workspace = &synced.workspace;
     out.line(format!("{}  ({})", workspace.name, workspace.id))?;
     if let Some(me) = workspace.own_member() {
-        out.line(format!("You are {}, {}", me.name, words::role(me.role)))?;
+        out.line(format!("You are {}, {}", me.name, labels::role_within(me.role)))?;
     }
-    out.line(format!("Network: {}", words::mode(synced.sync.mode)))?;
+    out.line(format!("Network: {}", network_mode::mode_within(synced.sync.mode)))?;
     out.line(sync_status(synced))?;
     if let Some(why) = &synced.sync.read_only {
         out.line(format!("Read-only: {why}"))?;
     }
-    out.line(words::count(workspace.members.len(), "member", "members"))?;
+    out.line(labels::count(workspace.members.len(), "member", "members"))?;
     for assessment in workspace.assessments.values() {
         out.line(match assessment.scope.as_str() {
             "" => format!("Assessment: {}", assessment.title),
@@ -321,7 +320,7 @@ fn show_workspace(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), F
         })?;
     }
     for review in workspace.reviews.values() {
-        out.line(format!("Review: {}, {}", review.title, words::state(review.state)))?;
+        out.line(format!("Review: {}, {}", review.title, labels::review_state(review.state)))?;
     }
     for note in explain::describe_notes(workspace) {
         out.line(format!("Note: {note}"))?;
@@ -342,7 +341,7 @@ pub(super) fn sync_status(synced: &SyncedWorkspace) -> String {
     let all = sync.peers.len();
     let up_to_date = sync.peers.values().filter(|it| it.has_everything).count();
     let others = (all > 0).then(|| format!("{up_to_date} of {all} other devices have everything"));
-    let waiting = words::count(sync.only_here, "change", "changes");
+    let waiting = labels::count(sync.only_here, "change", "changes");
     let waiting = (sync.only_here > 0).then(|| format!("{waiting} only here"));
     let parts = [Some("Saved here".to_owned()), others, waiting, sync.network_problem.clone()];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
@@ -360,12 +359,15 @@ async fn remove_workspace(
     if synced.workspace.is_last_owner_here() && !muster_demo::is_example(&synced.workspace.name) {
         return Err(Failure::Command(CommandError::Refused(Refusal::LastOwner)));
     }
-    let destruction_progress = words::destruction_progress(&synced);
+    let destruction_progress = notes::destruction_progress(&synced);
     if consent == UserConsent::Missing {
         let lost = match synced.sync.only_here {
             0 => "Others have all of your changes".to_owned(),
             n => {
-                format!("{} exist only here", words::count(n, "of your changes", "of your changes"))
+                format!(
+                    "{} exist only here",
+                    labels::count(n, "of your changes", "of your changes")
+                )
             }
         };
         let headline =

@@ -41,9 +41,8 @@ impl fmt::Display for ReportCounts {
             (self.pages, "page", "pages"),
         ];
         let parts = all.into_iter().filter_map(|(n, one, many)| Some((n?, one, many)));
-        let parts: Vec<String> = parts
-            .map(|(n, one, many)| muster_view::text::labels::number_with_noun(n, one, many))
-            .collect();
+        let parts: Vec<String> =
+            parts.map(|(n, one, many)| muster_view::text::labels::count(n, one, many)).collect();
         f.write_str(&parts.join(", "))
     }
 }

@@ -138,12 +138,11 @@ fn footer(facts: &ReportFacts) -> String {
     format!("{} · {} · {}{code}", facts.workspace, title(facts), facts.review.title)
 }
 
-/// Returns the state of the review as a label.
+/// Returns the state of the review as a label. A revealed review is marked as not closed, because it can still change.
 fn review_state(facts: &ReportFacts) -> &'static str {
     match facts.review.state {
-        ReviewState::Open => tr!("reports-state-open"),
         ReviewState::Revealed => tr!("reports-state-revealed"),
-        ReviewState::Closed => tr!("reports-state-closed"),
+        state @ (ReviewState::Open | ReviewState::Closed) => labels::review_state(state),
     }
 }
 

@@ -283,8 +283,6 @@ reports-conflict-this-counts =
        *[other] { $n } Werte wurden zur selben Zeit festgehalten; dieser gilt, bis jemand es klärt
     }
 reports-state = Stand
-reports-state-closed = abgeschlossen
-reports-state-open = offen
 reports-state-revealed = aufgedeckt, nicht abgeschlossen
 reports-status = Status
 reports-step = Schritt

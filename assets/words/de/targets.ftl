@@ -68,7 +68,6 @@ targets-some-asked =
     }
 targets-whole = das ganze Rahmenwerk
 targets-the-target-of = Ziel von { $place }
-targets-somebody = jemand
 targets-said-by = { $value } ({ $by })
 targets-set-at-once = { $what } wurde gleichzeitig gesetzt: { $values }. Der erste Wert zählt, bis neu gesetzt wird.
 targets-tier = Stufe: { $name }

@@ -36,6 +36,7 @@ words-who-left = { $name } (gegangen)
 words-who-removed = { $name } (entfernt)
 words-who-unknown = Unbekannt ({ $id })
 words-nobody = niemand
+words-somebody = jemand
 words-nothing = nichts
 words-and = { $names } und { $last }
 words-quoted = „{ $text }“
@@ -62,6 +63,11 @@ words-decision-agreed = vereinbart
 words-decision-majority = Mehrheit mit Gegenstimme
 words-decision-facilitator = Entscheidung der Moderation
 words-decision-left-open = offen gelassen
+
+words-review-of = { $review } von „{ $assessment }“
+words-state-open = offen
+words-state-revealed = aufgedeckt
+words-state-closed = abgeschlossen
 
 words-secrecy-open = Offen
 words-secrecy-blind = Blind

@@ -278,8 +278,6 @@ reports-conflict-this-counts =
        *[other] { $n } values were recorded at the same time; this one counts until the conflict is resolved
     }
 reports-state = State
-reports-state-closed = closed
-reports-state-open = open
 reports-state-revealed = revealed, not closed
 reports-status = Status
 reports-step = Step

@@ -68,7 +68,6 @@ targets-some-asked =
     }
 targets-whole = the whole framework
 targets-the-target-of = The target of { $place }
-targets-somebody = somebody
 targets-said-by = { $value } by { $by }
 targets-set-at-once = { $what } has conflicting values: { $values }. The first counts until it is set again.
 targets-tier = Tier: { $name }

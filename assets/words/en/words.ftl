@@ -4,6 +4,7 @@ words-who-left = { $name } (left)
 words-who-removed = { $name } (removed)
 words-who-unknown = Somebody ({ $id })
 words-nobody = nobody
+words-somebody = somebody
 words-nothing = nothing
 words-and = { $names } and { $last }
 words-quoted = “{ $text }”
@@ -30,6 +31,11 @@ words-decision-agreed = agreed
 words-decision-majority = majority with dissent
 words-decision-facilitator = facilitator's decision
 words-decision-left-open = left open
+
+words-review-of = { $review } of “{ $assessment }”
+words-state-open = open
+words-state-revealed = revealed
+words-state-closed = closed
 
 words-secrecy-open = Open
 words-secrecy-blind = Blind

@@ -5,9 +5,10 @@ use std::path::Path;
 use clap::ValueEnum;
 use muster_model::time::Date;
 use muster_report::actions::{self, PlanFormat};
+use muster_view::text::labels;
 use serde_json::json;
 
-use super::{CliOutput, Failure, files, words};
+use super::{CliOutput, Failure, files};
 use crate::session::ReviewContext;
 
 /// Format of the file, as an argument.
@@ -78,7 +79,7 @@ pub(super) fn export_actions(
         return out.raw(&written.bytes);
     }
     files::write_file(target.path, &written.bytes, target.overwrite)?;
-    let n = words::count(written.actions, "action", "actions");
+    let n = labels::count(written.actions, "action", "actions");
     out.line(format!("{} is in {}: {n}", format.name(), target.path.display()))?;
     out.json(json!({
         "file": target.path.display().to_string(), "extension": format.extension(), "actions": written.actions,

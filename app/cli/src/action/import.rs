@@ -16,7 +16,7 @@ use muster_view::text::{
 };
 use serde_json::json;
 
-use super::{CliOutput, Failure, PlanSession, find, words};
+use super::{CliOutput, Failure, PlanSession, find};
 use crate::{
     UserConsent,
     answer::import::{SheetImportMode, read_sheet_file, refuse_sheet},
@@ -45,7 +45,7 @@ impl PlanSession<'_> {
     /// may share one.
     fn is_same_owner(&self, action: &Action, entry: &ActionEntry) -> bool {
         let name = |it: &ActionAssignee| match it {
-            ActionAssignee::Member(id) => words::member(self.planning.workspace(), *id),
+            ActionAssignee::Member(id) => labels::member_name(self.planning.workspace(), *id),
             ActionAssignee::Named(name) => name.clone(),
         };
         let ActionEntry::Owner(Some(owner)) = entry else { return false };

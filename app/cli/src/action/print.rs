@@ -14,7 +14,7 @@ use muster_view::{
 };
 use serde_json::{Value, json};
 
-use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan, words};
+use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan};
 
 /// Next tiers, and the answers that would lead to them. They show which tiers an action helps to reach.
 struct ActionOutlook {
@@ -44,7 +44,7 @@ impl ActionOutlook {
 
 /// Returns a title for an action about `node`: the verb and the label of the node, shortened to one line.
 pub(super) fn default_title(framework: &Framework, verb: &str, node: &Node) -> String {
-    let (name, title) = (words::node(framework, node), words::title(framework, node));
+    let (name, title) = (labels::node_name(framework, node), framework.localized(&node.text));
     let label = if name == title { name } else { format!("{name} {title}") };
     let text = format!("{verb}: {}", label.split_whitespace().collect::<Vec<_>>().join(" "));
     if text.chars().count() <= plan::MAX_TITLE {
@@ -101,18 +101,18 @@ pub(super) fn list_actions(
             "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
         )?;
     } else if shown.is_empty() {
-        let n = words::count(all.len(), "action", "actions");
+        let n = labels::count(all.len(), "action", "actions");
         out.line(format!("None of {n} matches. `muster action list --all` shows them."))?;
     } else {
         out.table(&rows)?;
         let closed = all.iter().filter(|it| it.is_closed()).count();
         let overdue = shown.iter().filter(|it| it.is_overdue(as_of)).count();
         if overdue > 0 {
-            let n = words::count(overdue, "action is", "actions are");
+            let n = labels::count(overdue, "action is", "actions are");
             out.line(format!("{n} overdue on {as_of}"))?;
         }
         if closed > 0 && !args.all && args.status.is_none() {
-            let n = words::count(closed, "action is", "actions are");
+            let n = labels::count(closed, "action is", "actions are");
             out.line(format!("{n} done or dropped: `muster action list --all`"))?;
         }
     }
@@ -170,7 +170,7 @@ fn print_conflicts(
 }
 
 fn describe_value(planning: &PlanningContext, authored: &AuthoredEntry) -> String {
-    let by = words::author(planning.workspace(), authored.by);
+    let by = labels::author_name(planning.workspace(), authored.by);
     let value = one_line_value(planning, &authored.entry);
     format!("{value} by {by}, {}", local_time::format_minute(authored.at))
 }
@@ -212,7 +212,8 @@ pub(super) fn show_action(
         out.line("\nComments")?;
     }
     for comment in &action.comments {
-        let by = comment.by.map_or_else(String::new, |it| words::member(planning.workspace(), it));
+        let by =
+            comment.by.map_or_else(String::new, |it| labels::member_name(planning.workspace(), it));
         out.line(format!("{} {by}: {}", local_time::format_minute(comment.at), comment.text))?;
     }
     out.json(action_json_with(planning, action, today, &outlook))
@@ -228,7 +229,7 @@ fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
     };
     vec![
         local_time::format_minute(*at),
-        by.map_or_else(String::new, |it| words::member(planning.workspace(), it)),
+        by.map_or_else(String::new, |it| labels::member_name(planning.workspace(), it)),
         field_name(entry.field()).to_owned(),
         one_line_value(planning, entry),
         replaced,

@@ -9,7 +9,7 @@ use muster_model::{
     ids::NodeId,
     workspace::Review,
 };
-use muster_view::review::questions_below;
+use muster_view::{review::questions_below, text::labels};
 use serde_json::json;
 
 use super::{own_answers, previous_answer, sheet};
@@ -18,7 +18,6 @@ use crate::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Copies the respondent's answers from the previous review to the unanswered questions in `places`, which name
@@ -54,16 +53,16 @@ pub(super) async fn confirm_answers(
         0 => "No unanswered question has an answer from last time".to_owned(),
         _ => format!(
             "{} from last time confirmed. {}",
-            words::count(n, "answer", "answers"),
+            labels::count(n, "answer", "answers"),
             context.saved_notice()
         ),
     })?;
     if !changed.is_empty() {
-        let names: Vec<String> = changed.iter().map(|it| words::name(it)).collect();
+        let names: Vec<String> = changed.iter().map(|it| labels::short_name(it)).collect();
         out.line(format!("The question changed, so please answer it again: {}", names.join(", ")))?;
     }
     if !never_answered.is_empty() {
-        let questions = words::count(never_answered.len(), "question has", "questions have");
+        let questions = labels::count(never_answered.len(), "question has", "questions have");
         out.line(format!("{questions} no counted answer from last time"))?;
     }
     // Goes from the previous review back to the first; `skip(1)` leaves out the current review.
@@ -87,7 +86,7 @@ fn describe_late_answers(
 ) -> Option<String> {
     let lane = earlier.lanes.get(&context.respondent()?)?;
     let n = questions.iter().filter(|it| lane.late.contains(&it.id)).count();
-    let (answers, title) = (words::count(n, "answer", "answers"), &earlier.title);
+    let (answers, title) = (labels::count(n, "answer", "answers"), &earlier.title);
     let option = context.respondent_option();
     (n > 0).then(|| {
         format!(

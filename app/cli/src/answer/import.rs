@@ -20,7 +20,6 @@ use crate::{
     files,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Effect of an import.
@@ -178,7 +177,7 @@ pub(crate) fn refuse_sheet(
     for problem in problems {
         out.note(problem)?;
     }
-    let n = words::count(problems.len(), "problem", "problems");
+    let n = labels::count(problems.len(), "problem", "problems");
     let headline = format!("The sheet has {n}; nothing was changed");
     Ok(Failure::failed(headline, "Correct the lines named above, then import again"))
 }
@@ -294,7 +293,7 @@ impl SheetComparison {
 
     /// Asks whether to replace answers that may be newer than the sheet; `None` if there are none.
     fn ask_to_replace(&self) -> Option<Failure> {
-        let n = words::count(self.newer, "answer", "answers");
+        let n = labels::count(self.newer, "answer", "answers");
         let headline = format!("This replaces {n} that may be newer than the sheet");
         let remedy = "To go on, use --yes. To keep an answer, delete its row from the sheet";
         (self.newer > 0).then(|| Failure::decision(headline, remedy))

@@ -20,7 +20,6 @@ use crate::{
     guest::RecordedGuest,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Returns whether `path` is imported as replies of guests: a folder, or a file that [`intake::is_reply`] recognises.
@@ -87,7 +86,7 @@ pub(super) async fn import(
         }
     }
     let undecided = preview.responses.iter().find_map(|it| ask_about(workspace, it));
-    let n = words::count(changed, "answer", "answers");
+    let n = labels::count(changed, "answer", "answers");
     out.line(match (mode, changed) {
         (_, 0) if undecided.is_some() => "Nothing was changed".to_owned(),
         (_, 0) => "There is nothing to change".to_owned(),

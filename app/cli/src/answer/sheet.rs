@@ -12,6 +12,7 @@ use muster_model::{
     framework::Node,
     ids::NodeId,
 };
+use muster_view::text::labels;
 use serde_json::json;
 
 use super::{
@@ -28,7 +29,6 @@ use crate::{
     language::LanguageOption,
     out::{CliOutput, FORMAT},
     session::{CliSession, ReviewContext},
-    words,
 };
 
 #[derive(Debug, Subcommand)]
@@ -191,7 +191,7 @@ fn export_answers(
         return out.raw(&bytes);
     }
     files::write_file(path, &bytes, overwrite)?;
-    let n = words::count(questions.len(), "question", "questions");
+    let n = labels::count(questions.len(), "question", "questions");
     out.line(format!("{n} of “{}” are in {}", context.review.title, path.display()))?;
     let answered = questions.iter().filter(|it| answers.contains_key(&it.id)).count();
     out.json(json!({
@@ -255,7 +255,7 @@ fn answers_json(
     questions: &[&Node],
     answers: &BTreeMap<NodeId, Answer>,
 ) -> Vec<u8> {
-    let question_json = |it: &&Node| json!({ "question": it.id, "title": words::title(&context.framework, it), "answer": answers.get(&it.id) });
+    let question_json = |it: &&Node| json!({ "question": it.id, "title": context.framework.pack().in_english(&it.text), "answer": answers.get(&it.id) });
     let json = json!({
         "format": FORMAT, "review": context.review.id, "framework": context.framework.hash(),
         "answers": questions.iter().map(question_json).collect::<Vec<_>>(),

@@ -15,10 +15,10 @@ use serde_json::json;
 use super::{
     super::{
         clock_check::check_clock, failure::Failure, find, out::CliOutput, session::CliSession,
-        words,
     },
     AssessmentArgument,
 };
+use crate::notes;
 
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
@@ -62,7 +62,7 @@ impl DestroyCommand {
         {
             out.note(warning)?;
         }
-        let n = words::count(reviews.len(), "review", "reviews");
+        let n = labels::count(reviews.len(), "review", "reviews");
         let confirmation = if self.yes {
             Ok(())
         } else {
@@ -92,7 +92,7 @@ impl DestroyCommand {
             "What was in “{}” is destroyed here. Every other device does the same when it next syncs",
             assessment.title
         ))?;
-        if let Some(progress) = words::destruction_progress(&synced) {
+        if let Some(progress) = notes::destruction_progress(&synced) {
             out.line(format!("{progress}. `muster sync` passes it on."))?;
         }
         out.json(json!({

@@ -30,15 +30,16 @@ use serde_json::{Value, json};
 
 use super::AssessmentArgument;
 use crate::{
+    arguments,
     failure::Failure,
     find,
     framework::{
         self,
         diff::{self, MatchCounts},
     },
+    notes,
     out::CliOutput,
     session::CliSession,
-    words,
 };
 
 /// Continue an assessment with another version of its framework, and show the effect on questions and answers
@@ -65,7 +66,7 @@ pub(crate) struct MigrateCommand {
     #[arg(long, requires = "open")]
     strict: bool,
     /// Next review: due date of the answers
-    #[arg(long, value_name = "DAY", value_parser = words::parse_day, requires = "open")]
+    #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "open")]
     due: Option<Date>,
 }
 
@@ -166,11 +167,11 @@ impl MigrateCommand {
             };
             let saved = session.edit(plan.workspace.id, edit).await?;
             review = saved.last().copied().map(ReviewId::of_op);
-            let n = words::count(assignments.assigned.len(), "assignment", "assignments");
-            let secrecy = words::secrecy(secrecy);
+            let n = labels::count(assignments.assigned.len(), "assignment", "assignments");
+            let secrecy = labels::secrecy_within(secrecy);
             out.line(format!("Opened “{title}” ({secrecy}), {n} taken over"))?;
             out.note("Previous answers count once they are confirmed.")?;
-            words::note_past_due(self.due, out)?;
+            notes::note_past_due(self.due, out)?;
         } else {
             let synced = session.synced_workspace()?;
             let next_assessment = synced.workspace.assessments.get(&next);
@@ -265,8 +266,8 @@ impl<'a> MigrationPlan<'a> {
         let carried_over = self.carried_over();
         if !carried_over.is_empty() {
             let settings = carried_over.settings.len();
-            let targets = words::count(settings, "target or baseline", "targets and baselines");
-            let actions = words::count(carried_over.actions, "open action", "open actions");
+            let targets = labels::count(settings, "target or baseline", "targets and baselines");
+            let actions = labels::count(carried_over.actions, "open action", "open actions");
             out.line(format!("\n{targets} and {actions} go along"))?;
         }
         for it in &carried_over.dropped_settings {
@@ -278,7 +279,7 @@ impl<'a> MigrationPlan<'a> {
         match carried_over.actions_without_node.len() {
             0 => Ok(()),
             n => {
-                let n = words::count(n, "action goes", "actions go");
+                let n = labels::count(n, "action goes", "actions go");
                 out.line(format!("  {n} along without a place: the new version has none like it"))
             }
         }
@@ -364,10 +365,10 @@ impl<'a> MigrationPlan<'a> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         if let (Some(last_review), false) = (self.last_review, answers.skipped_answers.is_empty()) {
-            let n = words::count(answers.skipped_answers.len(), "answer stays", "answers stay");
+            let n = labels::count(answers.skipped_answers.len(), "answer stays", "answers stay");
             out.line(format!("\n{n} in {} only:", last_review.title))?;
             for it in &answers.skipped_answers {
-                let who = it.member.map(|id| words::member(self.workspace, id));
+                let who = it.member.map(|id| labels::member_name(self.workspace, id));
                 let who = who.unwrap_or_else(|| "agreed".to_owned());
                 let question =
                     diff::question_names(self.before, std::slice::from_ref(&it.question));
@@ -375,8 +376,8 @@ impl<'a> MigrationPlan<'a> {
             }
         }
         for (member, node) in &assignments.gone {
-            let who = words::member(self.workspace, *member);
-            let what = self.before.node(node).map_or_else(|| node.to_string(), words::name);
+            let who = labels::member_name(self.workspace, *member);
+            let what = self.before.node(node).map_or_else(|| node.to_string(), labels::short_name);
             out.line(format!("  {who} was asked {what}, of which nothing is left"))?;
         }
         if self.last_review.is_some_and(|it| it.sealed) {
@@ -391,7 +392,7 @@ impl<'a> MigrationPlan<'a> {
 fn setting_name(before: &Framework, setting: &Setting) -> String {
     match setting {
         Setting::Target { node, .. } => {
-            let name = before.node(node).map_or_else(|| node.to_string(), words::name);
+            let name = before.node(node).map_or_else(|| node.to_string(), labels::short_name);
             tr!("targets-the-target-of", place = name)
         }
         Setting::Baselines(_) => "The baseline".to_owned(),

@@ -11,10 +11,10 @@ use muster_model::{
     setting::{EffectiveSetting, ReviewSettings, Setting},
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession, words};
+use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
 
 /// Limit the assessment to a baseline, or record numbers that were counted outside the questions
 ///
@@ -177,7 +177,7 @@ fn print_settings(context: &AssessmentContext<'_>, out: &mut CliOutput) -> Resul
     let names = settings.baselines();
     let all = framework.questions();
     let asked = all.iter().filter(|it| framework.is_asked(it, &names)).count();
-    let questions = words::count(all.len(), "question", "questions");
+    let questions = labels::count(all.len(), "question", "questions");
     let known: Vec<&str> = framework.pack().baselines.keys().map(Name::as_str).collect();
     if known.is_empty() {
         out.line(format!("Baseline: this framework has none, all {questions} are asked"))?;
@@ -207,7 +207,7 @@ fn print_conflicts<T>(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     for it in setting.into_iter().flat_map(|it| &it.conflicting_values) {
-        let by = it.by.map(|it| words::member(context.workspace, it)).unwrap_or_default();
+        let by = it.by.map(|it| labels::member_name(context.workspace, it)).unwrap_or_default();
         let value = it.value.as_ref().map_or_else(|| "nothing".to_owned(), &describe);
         out.line(format!("  At the same time {by} set {value}; set it again to settle it."))?;
     }

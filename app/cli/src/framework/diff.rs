@@ -11,16 +11,16 @@ use muster_model::{
     framework::Framework,
     ids::NodeId,
 };
-use muster_view::text::{i18n::tr, migration::changed_rule_names};
+use muster_view::text::{i18n::tr, labels, migration::changed_rule_names};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{framework_json, title};
-use crate::{failure::Failure, out::CliOutput, words};
+use crate::{failure::Failure, out::CliOutput};
 
 /// Joins the short names of questions.
 pub(crate) fn question_names(framework: &Framework, ids: &[NodeId]) -> String {
-    let name = |it: &NodeId| framework.node(it).map_or_else(|| it.to_string(), words::name);
+    let name = |it: &NodeId| framework.node(it).map_or_else(|| it.to_string(), labels::short_name);
     ids.iter().map(name).collect::<Vec<_>>().join(" + ")
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn describe_match(
         (question_names(before, &found.before), question_names(after, &found.after));
     let only_title = |framework: &Framework, ids: &[NodeId]| {
         let [only] = ids else { return None };
-        framework.node(only).map(|it| words::title(framework, it).to_owned())
+        framework.node(only).map(|it| framework.localized(&it.text).to_owned())
     };
     let (old, new) = (only_title(before, &found.before), only_title(after, &found.after));
     // A match by reference or text may be wrong, so both texts are printed for the user to check it.
@@ -132,10 +132,7 @@ pub(super) fn print_difference(
                 format!("{} → {}", count.before, count.after)
             }
         };
-        out.line(format!(
-            "\n{}: {questions}",
-            muster_view::text::labels::capitalize(change.change_name())
-        ))?;
+        out.line(format!("\n{}: {questions}", labels::capitalize(change.change_name())))?;
         for it in found.iter().filter(|it| it.change == change && change != QuestionChange::Same) {
             out.line(format!("  {}", describe_match(before, after, it)))?;
         }

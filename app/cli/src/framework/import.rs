@@ -13,11 +13,14 @@ use muster_model::{
     crosswalk::is_framework,
     framework::{Framework, shipped_framework},
 };
-use muster_view::{library, text::i18n::tr};
+use muster_view::{
+    library,
+    text::{i18n::tr, labels},
+};
 use serde_json::json;
 
 use super::{files, find_framework, framework_json, print_problems, same_version_note, title};
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession, words};
+use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
 
 /// Maximum number of characters that a preview prints of a cell.
 const MAX_CELL: usize = 28;
@@ -115,9 +118,9 @@ impl ImportCommand {
         let with_wording =
             self.onto.as_deref().map(|id| add_wording(session, id, &found)).transpose()?;
         if let Some(it) = &with_wording {
-            let n = words::count(it.matched, "node", "nodes");
+            let n = labels::count(it.matched, "node", "nodes");
             out.line(format!("Beside {}: words for {n}", title(&it.framework)))?;
-            let rest = words::count(it.questions_without_text.len(), "question", "questions");
+            let rest = labels::count(it.questions_without_text.len(), "question", "questions");
             out.line(format!(
                 "Without words: {rest}; unused in the source: {}",
                 it.unmatched_text_ids.len()
@@ -155,7 +158,7 @@ impl ImportCommand {
         let (mut json, mut saved_paths) = (Vec::new(), Vec::new());
         for ImportedCrosswalk { crosswalk, skipped } in found {
             let ([from, to], n) = (crosswalk.names(), crosswalk.rows.len());
-            let relations = words::count(n, "relation", "relations");
+            let relations = labels::count(n, "relation", "relations");
             out.line(format!("Crosswalk from {from} to {to}: {relations}"))?;
             skipped.iter().try_for_each(|it| out.line(format!("  Note: {it}")))?;
             for name in [from, to] {
@@ -242,7 +245,7 @@ fn refuse_import(err: &muster_formats::ImportError, out: &mut CliOutput) -> Fail
     let line = it.line.map_or_else(String::new, |line| format!(", line {line}"));
     Failure::failed(
         format!("{}{line}: {}", it.path, it.what),
-        muster_view::text::labels::capitalize(&it.hint.to_string()),
+        labels::capitalize(&it.hint.to_string()),
     )
 }
 
@@ -256,7 +259,7 @@ fn add_wording(
     let framework = shipped_framework(id).map_or_else(|| find_framework(Some(session), id), Ok)?;
     muster_formats::attach_wording(&framework, found).map_err(|err| {
         let remedy = tr!("frameworks-worded-wrong").trim_end_matches('.');
-        Failure::failed(muster_view::text::labels::capitalize(&err.to_string()), remedy)
+        Failure::failed(labels::capitalize(&err.to_string()), remedy)
     })
 }
 
@@ -270,12 +273,12 @@ fn print_import(found: &ImportedFramework, out: &mut CliOutput) -> Result<(), Fa
         found.framework.pack().id
     ))?;
     let mut parts = vec![
-        words::count(counts.nodes, "node", "nodes"),
+        labels::count(counts.nodes, "node", "nodes"),
         format!("{} to assess", counts.assessable),
     ];
     let mut add_count = |n: usize, one: &str, many: &str| {
         if n > 0 {
-            parts.push(words::count(n, one, many));
+            parts.push(labels::count(n, one, many));
         }
     };
     add_count(counts.questions, "question", "questions");
@@ -312,7 +315,7 @@ fn print_preview(found: &ListPreview, out: &mut CliOutput) -> Result<(), Failure
     ];
     rows.extend(found.rows.iter().map(|row| row.iter().map(shorten).collect()));
     out.table(&rows)?;
-    out.line(format!("{} in all", words::count(found.total, "row", "rows")))?;
+    out.line(format!("{} in all", labels::count(found.total, "row", "rows")))?;
     let roles: Vec<String> = found.roles.iter().map(role_name).collect();
     out.note(format!("To read it otherwise: --columns {}", roles.join(",")))?;
     out.json(json!({ "preview": found }))

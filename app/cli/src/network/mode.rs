@@ -9,7 +9,7 @@ use muster_sync::{
 use muster_view::text::{advice, network_mode};
 use serde_json::json;
 
-use crate::{UserConsent, failure::Failure, files, out::CliOutput, session::CliSession, words};
+use crate::{UserConsent, failure::Failure, files, out::CliOutput, session::CliSession};
 
 /// Maximum length of a token, in bytes.
 const MAX_TOKEN: u64 = 4096;
@@ -155,7 +155,7 @@ fn show_mode(
             Vec::new()
         }
     };
-    out.line(words::mode(mode))?;
+    out.line(network_mode::mode_within(mode))?;
     for url in &used_relays {
         out.line(format!("  {url}"))?;
     }

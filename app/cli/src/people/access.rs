@@ -17,14 +17,14 @@ use muster_view::{
     text::{
         advice::{self, RemovedAuthor},
         i18n::tr,
-        remarks,
+        labels, remarks,
     },
 };
 use serde_json::{Value, json};
 
 use super::super::{
     UserConsent, clock_check::check_clock, failure::Failure, files, find, out::CliOutput,
-    restore::CodeOption, session::CliSession, words, workspace::NewCode,
+    restore::CodeOption, session::CliSession, workspace::NewCode,
 };
 
 /// Validity of a ticket for a member who lost their devices: a week.
@@ -101,7 +101,7 @@ pub(super) async fn set_role(
     }
     let edit = Edit::SetRole { member: member.id, role };
     let new_code = edit_access(session, synced.workspace.id, edit).await?;
-    out.line(format!("{} is {} from now on", member.name, words::role(role)))?;
+    out.line(format!("{} is {} from now on", member.name, labels::role_within(role)))?;
     if role < member.role {
         out.note("What they did before stays, as far as it has arrived here. They keep what they could read.")?;
         senior_owner_warning(&synced.workspace, member).iter().try_for_each(|it| out.note(it))?;
@@ -229,7 +229,7 @@ pub(super) async fn remove_with_answers(
 /// Asks whether to remove a member, and names the consequences. `warning` is from [`sync_before_removal`].
 fn ask_to_remove(workspace: &Workspace, member: &Member, warning: Option<String>) -> Failure {
     let (name, title) = (&member.name, &workspace.name);
-    let devices = words::count(member.devices.len(), "device", "devices");
+    let devices = labels::count(member.devices.len(), "device", "devices");
     let risks =
         [sealed_answers_warning(workspace, member), senior_owner_warning(workspace, member)];
     let risks = risks.into_iter().flatten().map(|it| format!(" {it}"));

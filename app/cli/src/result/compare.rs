@@ -9,7 +9,10 @@ use muster_model::{
     scoring::{ConditionOutcome, Exact},
     workspace::{Review, Workspace},
 };
-use muster_view::text::{i18n::tr, result_json::comparison_json};
+use muster_view::{
+    review::results,
+    text::{i18n::tr, labels, result_json::comparison_json},
+};
 use serde_json::json;
 
 use super::condition_text;
@@ -18,7 +21,6 @@ use crate::{
     find,
     out::CliOutput,
     session::{CliSession, check_early_look},
-    words,
 };
 
 /// Compare two reviews: what is better, worse, new, and why the tier changed
@@ -66,23 +68,23 @@ impl CompareCommand {
         };
         out.line(format!("{} → {}", earlier.title, later.title))?;
         for review in [&earlier, &later] {
-            if let Some(note) = words::partial_result(workspace, review) {
+            if let Some(note) = results::partial_result(workspace, review) {
                 out.line(format!("{}: {note}", review.title))?;
             }
         }
         let (old_tier, new_tier) = &comparison.tier;
-        let (before, after) = (words::tier(old_tier.as_ref()), words::tier(new_tier.as_ref()));
+        let (before, after) = (labels::tier(old_tier.as_ref()), labels::tier(new_tier.as_ref()));
         out.line(format!("\nTier: {before} → {after} ({})", movement_label(comparison.movement)))?;
         print_tier_reasons(&comparison, out)?;
         let header = ["", "before", "after", ""].map(str::to_owned);
         let title = |it: &ComparedNode| {
-            describe(&it.id, |framework, it| words::title(framework, it).to_owned())
+            describe(&it.id, |framework, it| framework.localized(&it.text).to_owned())
         };
         let mut rows = vec![Vec::from(header)];
         rows.extend(comparison.dimensions.iter().map(|it| change_row(title(it), it)));
         out.line("")?;
         out.table(&rows)?;
-        print_changes(&comparison, out, &|it| describe(&it.id, words::question))?;
+        print_changes(&comparison, out, &|it| describe(&it.id, labels::question_title))?;
         out.json(json!({ "before": earlier.id, "after": later.id, "comparison": comparison_json(&comparison) }))
     }
 }
@@ -145,7 +147,7 @@ fn print_changes(
         Movement::Removed,
     ];
     let unchanged = comparison.count_questions(Movement::Unchanged);
-    out.line(format!("\n{} unchanged", words::count(unchanged, "question", "questions")))?;
+    out.line(format!("\n{} unchanged", labels::count(unchanged, "question", "questions")))?;
     for movement in movements.into_iter().filter(|it| comparison.count_questions(*it) > 0) {
         out.line(format!("\n{} ({}):", heading(movement), comparison.count_questions(movement)))?;
         for it in comparison.questions.iter().filter(|it| it.movement == movement) {
@@ -176,5 +178,5 @@ fn movement_label(movement: Movement) -> &'static str {
 }
 
 fn heading(movement: Movement) -> String {
-    muster_view::text::labels::capitalize(movement_label(movement))
+    labels::capitalize(movement_label(movement))
 }

@@ -10,7 +10,7 @@ use muster_model::{crosswalk::CrosswalkSet, framework::Framework};
 use muster_view::{
     library,
     review::crosswalk_reading::{CrosswalkReading, DimensionReading, readable_frameworks},
-    text::i18n::tr,
+    text::{i18n::tr, labels},
 };
 use serde::Serialize;
 
@@ -20,7 +20,6 @@ use crate::{
     framework::{find_framework, known_frameworks},
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Output of `muster result --as FRAMEWORK --json`.
@@ -51,7 +50,7 @@ pub(super) fn print_reading(
     let reading = CrosswalkReading::new(review, own, &other, &crosswalks);
     let reading = reading.ok_or_else(|| no_crosswalk(own, &other, &known, &crosswalks))?;
 
-    let (name, title) = (words::review(context.workspace(), review), &reading.target.title);
+    let (name, title) = (labels::review_title(context.workspace(), review), &reading.target.title);
     out.line(format!("{name} read as {title}"))?;
     if let Some(partial) = partial {
         out.line(partial)?;

@@ -6,14 +6,16 @@ use muster_model::{
     ids::{MemberId, NodeId, OptionId},
     scoring::Exact,
 };
-use muster_view::{review::participation, text::i18n::tr};
+use muster_view::{
+    review::participation,
+    text::{i18n::tr, labels},
+};
 use serde_json::{Value, json};
 
 use crate::{
     failure::Failure,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Maximum number of questions that are printed for each pair of compared groups (roles or teams).
@@ -55,7 +57,7 @@ impl DisagreementCommand {
             print_disagreement(&context, row, out)?;
         }
         if !minor.is_empty() {
-            let n = words::count(minor.len(), "question", "questions");
+            let n = labels::count(minor.len(), "question", "questions");
             out.line(format!("{n} with a smaller difference: `muster disagreement --all`"))?;
         }
         let differences = group_differences(&context);
@@ -100,8 +102,9 @@ enum GroupOutcome {
 fn group_outcome(context: &ReviewContext, row: &Disagreement) -> Option<GroupOutcome> {
     let (agreement, _, _) = context.review.board.agreed.get(&row.question)?.first()?;
     let Some(value) = &agreement.value else { return Some(GroupOutcome::LeftOpen) };
-    let value = words::value(&context.framework, context.framework.node(&row.question), value);
-    let how = words::decision(agreement.decision);
+    let value =
+        labels::describe_value(&context.framework, context.framework.node(&row.question), value);
+    let how = labels::decision(agreement.decision);
     Some(GroupOutcome::Settled(format!("{value}, {how}")))
 }
 
@@ -111,8 +114,10 @@ fn print_disagreement(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let question = context.framework.node(&row.question);
-    let name = question
-        .map_or_else(|| row.question.to_string(), |it| words::question(&context.framework, it));
+    let name = question.map_or_else(
+        || row.question.to_string(),
+        |it| labels::question_title(&context.framework, it),
+    );
     let splits = if row.splits_tier { "  [splits a tier boundary]" } else { "" };
     out.line(format!("{name}{splits}"))?;
     match group_outcome(context, row) {
@@ -128,7 +133,7 @@ fn print_disagreement(
         figures.push(format!("from {} to {}", low.display(2), high.display(2)));
     }
     if row.unsure > 0 {
-        figures.push(words::count(row.unsure, "doesn't know", "don't know"));
+        figures.push(labels::count(row.unsure, "doesn't know", "don't know"));
     }
     if row.not_applicable > 0 {
         figures.push(format!("{} not applicable", row.not_applicable));
@@ -140,15 +145,15 @@ fn print_disagreement(
         let answer = answer_state.and_then(|it| it.now.answer.as_deref());
         let note = answer.map_or("", |it| it.note.as_str());
         let value = AnswerValue::Option(choice.option.clone());
-        let value = words::value(&context.framework, question, &value);
+        let value = labels::describe_value(&context.framework, question, &value);
         let separator = if note.is_empty() { "" } else { ": " };
-        let who = words::respondent(context.workspace(), choice.member, answer);
+        let who = labels::respondent_name(context.workspace(), choice.member, answer);
         let note = note.replace(['\r', '\n'], " ");
         out.line(format!("    {who}  {value}{separator}{note}"))?;
     }
     for (member, answer) in answers_without_level(context, row) {
-        let who = words::respondent(context.workspace(), member, Some(answer));
-        let value = words::answer(&context.framework, question, answer);
+        let who = labels::respondent_name(context.workspace(), member, Some(answer));
+        let value = labels::describe_full_answer(&context.framework, question, answer);
         out.line(format!("    {who}  {}", value.replace(['\r', '\n'], " ")))?;
     }
     let missing =
@@ -193,7 +198,7 @@ fn print_group_difference(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (one, other) = (&perception.groups.0, &perception.groups.1);
-    let questions = words::count(perception.questions.len(), "question", "questions");
+    let questions = labels::count(perception.questions.len(), "question", "questions");
     out.line(format!(
         "\nPerception gap: {one} (n {}) and {other} (n {}), over {questions}",
         perception.people.0, perception.people.1
@@ -208,7 +213,7 @@ fn print_group_difference(
     })?;
     for row in perception.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
         let name = context.framework.node(&row.question);
-        let name = name.map_or_else(|| row.question.to_string(), words::name);
+        let name = name.map_or_else(|| row.question.to_string(), labels::short_name);
         let (first, second) = (describe_view(&row.sides.0), describe_view(&row.sides.1));
         out.line(format!("    {name}  {one} {first}, {other} {second}"))?;
     }
@@ -235,7 +240,7 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
             let answer_state = lane.and_then(|lane| lane.counted.get(&row.question));
             let recording = answer_state.and_then(|it| it.now.answer.as_ref()?.recording);
             json!({
-                "member": it.member, "name": words::member(context.workspace(), it.member),
+                "member": it.member, "name": labels::member_name(context.workspace(), it.member),
                 "option": it.option, "level": level(&it.option), "value": it.value,
                 "recording": recording,
             })
@@ -254,7 +259,7 @@ fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {
         .into_iter()
         .map(|(member, answer)| {
             json!({
-                "member": member, "name": words::member(context.workspace(), member),
+                "member": member, "name": labels::member_name(context.workspace(), member),
                 "value": answer.value, "note": answer.note, "recording": answer.recording,
             })
         })

@@ -7,7 +7,10 @@ use muster_model::{
     ids::OptionId,
     scoring::{self, AnswerChange, LiftStep, NoLift, ReviewOutcome, ScoringInputs},
 };
-use muster_view::text::{explain::describe_no_lift, i18n::tr, labels};
+use muster_view::{
+    review::results,
+    text::{explain::describe_no_lift, i18n::tr, labels},
+};
 use serde_json::json;
 
 use crate::{
@@ -15,7 +18,6 @@ use crate::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// See which answers would lead to the next tier
@@ -37,7 +39,7 @@ impl LiftCommand {
         context.check_early_look(self.early.into())?;
         let framework = &context.framework;
         let inputs = scored_inputs(&context)?;
-        if let Some(partial) = words::partial_result(context.workspace(), &context.review) {
+        if let Some(partial) = results::partial_result(context.workspace(), &context.review) {
             out.line(format!("{partial}\n"))?;
         }
         let lift = match scoring::find_lift(framework, inputs) {
@@ -61,7 +63,7 @@ impl LiftCommand {
         let coverage = scoring::score_review(framework, inputs).coverage;
         let unanswered = coverage.applicable.saturating_sub(coverage.answered);
         if unanswered > 0 {
-            let n = words::count(unanswered, "question is", "questions are");
+            let n = labels::count(unanswered, "question is", "questions are");
             out.line(format!("{n} not answered yet; answers to them may already be enough."))?;
         }
         if unanswered > coverage.answered {
@@ -71,7 +73,7 @@ impl LiftCommand {
             ))?;
             return out.json(json!({ "lift": null, "unanswered": unanswered }));
         }
-        let count = words::count(lift.steps.len(), "answer", "answers");
+        let count = labels::count(lift.steps.len(), "answer", "answers");
         let certainty =
             if lift.is_smallest { "no smaller set does" } else { "fewer may be enough" };
         out.line(format!("{} is {count} away ({certainty})", lift.rung.name))?;
@@ -84,7 +86,7 @@ impl LiftCommand {
 
 fn describe_step(framework: &Framework, step: &LiftStep) -> String {
     let node = framework.node(&step.change.question);
-    let title = node.map_or_else(|| step.change.question.to_string(), words::name);
+    let title = node.map_or_else(|| step.change.question.to_string(), labels::short_name);
     let option = |id| option_name(framework, node, id);
     // The value of several answers, such as their median, can lie between two levels.
     let from = match &step.between {
@@ -101,7 +103,7 @@ fn describe_step(framework: &Framework, step: &LiftStep) -> String {
 }
 
 fn option_name(framework: &Framework, node: Option<&Node>, id: &OptionId) -> String {
-    words::value(framework, node, &AnswerValue::Option(id.clone()))
+    labels::describe_value(framework, node, &AnswerValue::Option(id.clone()))
 }
 
 /// Returns the inputs from which the result was computed.

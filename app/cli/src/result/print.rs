@@ -15,11 +15,11 @@ use muster_view::{
     text::{
         explain::{self, describe_alarm},
         i18n::tr,
-        late,
+        labels, late,
     },
 };
 
-use crate::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{failure::Failure, notes, out::CliOutput, session::ReviewContext};
 
 /// Maximum number of due activities that are printed without `--explain`.
 const MAX_LISTED: usize = 5;
@@ -40,7 +40,7 @@ pub(super) struct ResultPrinter<'a> {
     pub(super) framework: &'a Framework,
     pub(super) limits: FigureLimits,
     /// Reason why this device's result differs from the shared one, such as sealed answers; `None` if it doesn't.
-    pub(super) partial: Option<&'static str>,
+    pub(super) partial: Option<&'a str>,
 }
 
 impl ResultPrinter<'_> {
@@ -48,12 +48,12 @@ impl ResultPrinter<'_> {
         let Self { context, outcome, .. } = self;
         let review = &context.review;
         let title = assessment_title(context.workspace(), review);
-        out.line(format!("{title} · {}, {}", review.title, words::state(review.state)))?;
+        out.line(format!("{title} · {}, {}", review.title, labels::review_state(review.state)))?;
         if let Some(partial) = self.partial {
             out.line(partial)?;
         }
         if main_ladder(outcome).is_some() {
-            out.line(format!("\nTier: {}", words::tier(outcome.tier.as_ref())))?;
+            out.line(format!("\nTier: {}", labels::tier(outcome.tier.as_ref())))?;
             if let Some(why) = &outcome.undetermined {
                 out.line(format!("  {}", explain::describe_clause(why)))?;
             }
@@ -63,7 +63,7 @@ impl ResultPrinter<'_> {
         self.print_overall_measures(out)?;
         if let Some(possible_tiers) = &outcome.provisional {
             out.line(if possible_tiers.worst == possible_tiers.best {
-                let tier = words::tier(possible_tiers.worst.as_ref());
+                let tier = labels::tier(possible_tiers.worst.as_ref());
                 format!("Provisional: {tier}, whatever the missing answers turn out to be")
             } else {
                 format!(
@@ -78,16 +78,16 @@ impl ResultPrinter<'_> {
             out.line(format!("Baseline: {}", names.join(" + ")))?;
         }
         let coverage = outcome.coverage;
-        let people = words::count(coverage.people, "person", "people");
+        let people = labels::count(coverage.people, "person", "people");
         out.line(format!(
             "Coverage: {} of {} questions answered, by {people}",
             coverage.answered, coverage.applicable
         ))?;
         let asked = review.questions(self.framework);
-        if let Some(note) = words::open_questions(self.framework, &asked) {
+        if let Some(note) = labels::unscored_questions(self.framework, &asked) {
             out.line(note)?;
         }
-        if let Some(unassigned) = words::unassigned(context.workspace(), review) {
+        if let Some(unassigned) = notes::unassigned(context.workspace(), review) {
             out.line(unassigned)?;
         }
         self.print_answer_problems(out)
@@ -100,7 +100,7 @@ impl ResultPrinter<'_> {
             let whose = if Some(lane.member) == workspace.me {
                 "your own answers".to_owned()
             } else {
-                tr!("results-pin-lane", name = words::member(workspace, lane.member))
+                tr!("results-pin-lane", name = labels::member_name(workspace, lane.member))
             };
             if let Some(alarm) = lane.alarm {
                 let kind = if alarm.is_tampering() { "ALARM" } else { "Note" };
@@ -182,7 +182,7 @@ impl ResultPrinter<'_> {
             }
             out.line(format!(
                 "\n{} {heading}:",
-                words::count(part.len(), "question", "questions")
+                labels::count(part.len(), "question", "questions")
             ))?;
             let listed = match detail {
                 ResultDetail::Few => part.get(..MAX_LISTED).unwrap_or(part),
@@ -190,7 +190,7 @@ impl ResultPrinter<'_> {
             };
             for it in listed {
                 let question = self.framework.node(&it.id);
-                let name = question.map_or_else(|| it.id.to_string(), words::name);
+                let name = question.map_or_else(|| it.id.to_string(), labels::short_name);
                 out.line(format!("  {name}  {}", it.description))?;
             }
             let more = part.len().saturating_sub(listed.len());
@@ -216,8 +216,8 @@ impl ResultPrinter<'_> {
         for ladder in &self.outcome.ladders {
             let part = ladder.node.as_ref().and_then(|it| self.framework.node(it));
             let part = part
-                .map_or_else(String::new, |it| format!(", {}", words::title(self.framework, it)));
-            let reached = words::tier(ladder.reached.as_ref());
+                .map_or_else(String::new, |it| format!(", {}", self.framework.localized(&it.text)));
+            let reached = labels::tier(ladder.reached.as_ref());
             out.line(format!("\n{}{part}: {reached}", ladder.title))?;
             if let Some(why) = &ladder.undetermined {
                 out.line(format!("  {}", explain::describe_clause(why)))?;
@@ -242,7 +242,7 @@ impl ResultPrinter<'_> {
     fn print_measure(&self, measure: &MeasureOutcome, out: &mut CliOutput) -> Result<(), Failure> {
         let part = measure.node.as_ref().and_then(|it| self.framework.node(it));
         let part =
-            part.map_or_else(String::new, |it| format!(", {}", words::title(self.framework, it)));
+            part.map_or_else(String::new, |it| format!(", {}", self.framework.localized(&it.text)));
         let value = match (&measure.value, &measure.blocked) {
             (Some(value), _) => self.limits.measure_figure(&measure.measure, value).to_string(),
             (None, Some(why)) => format!("no value: {}", explain::describe_clause(why)),
@@ -324,7 +324,7 @@ pub(crate) fn round_figure(number: &Exact) -> String {
 /// Describes the tiers that are possible depending on the missing answers: `from Basic to Advanced`.
 fn describe_range(possible_tiers: &ProvisionalTiers) -> String {
     let (worst, best) =
-        (words::tier(possible_tiers.worst.as_ref()), words::tier(possible_tiers.best.as_ref()));
+        (labels::tier(possible_tiers.worst.as_ref()), labels::tier(possible_tiers.best.as_ref()));
     let exact = if possible_tiers.exact { "" } else { " at most" };
     if worst == best {
         format!("it will be {best}")

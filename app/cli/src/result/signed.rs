@@ -6,9 +6,12 @@ use muster_model::{
     signing::{Signature, SignatureStatus},
     time::Timestamp,
 };
-use muster_view::text::sign_off::{describe_mismatch, missing_data};
+use muster_view::text::{
+    labels,
+    sign_off::{describe_mismatch, missing_data},
+};
 
-use crate::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{failure::Failure, out::CliOutput, session::ReviewContext};
 
 /// Returns the review as it was signed last, and the time of the signature.
 pub(super) fn signed_review(
@@ -21,13 +24,14 @@ pub(super) fn signed_review(
         let headline = format!("{} was not signed yet", current.review.title);
         return Err(Failure::usage(headline, "`muster sign --list` shows who is asked"));
     };
-    let name = |it: &Signature| words::member(current.workspace(), it.by);
+    let name = |it: &Signature| labels::member_name(current.workspace(), it.by);
     let why = match last.status {
         SignatureStatus::Holds => None,
         SignatureStatus::Unchecked(missing) => Some(missing_data(missing).to_owned()),
         SignatureStatus::Broken(differing_part) => {
-            let differing_part =
-                describe_mismatch(differing_part, &|it| words::member(current.workspace(), it));
+            let differing_part = describe_mismatch(differing_part, &|it| {
+                labels::member_name(current.workspace(), it)
+            });
             Some(format!("{differing_part} differs from what was signed"))
         }
     };

@@ -9,11 +9,11 @@ use muster_model::{
     ids::{MemberId, NodeId},
     scoring::{self, ReviewOutcome, ScoringInputs},
 };
-use muster_view::text::{explain, i18n::tr};
+use muster_view::text::{explain, i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
-use crate::{failure::Failure, out::CliOutput, session::ReviewContext, words};
+use crate::{failure::Failure, out::CliOutput, session::ReviewContext};
 
 /// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
 /// the result could reveal individual answers.
@@ -38,12 +38,12 @@ pub(super) fn print_teams(
         let remedy = "`muster members team NAME TEAM` sets the team of a person";
         return Err(Failure::failed("No respondent of this review has a team", remedy));
     }
-    out.line(format!("{}, by team\n", words::review(context.workspace(), review)))?;
+    out.line(format!("{}, by team\n", labels::review_title(context.workspace(), review)))?;
     if let Some(partial) = partial {
         out.line(partial)?;
     }
     let mut header = vec![String::new(), "people".to_owned(), "tier".to_owned()];
-    header.extend(framework.dimensions().iter().map(|it| words::title(framework, it).to_owned()));
+    header.extend(framework.dimensions().iter().map(|it| framework.localized(&it.text).to_owned()));
     let (mut rows, mut reasons, mut json) = (vec![header], Vec::new(), Vec::new());
     for (team, members) in &teams {
         let people = members.len();
@@ -51,7 +51,7 @@ pub(super) fn print_teams(
         let scored = (people >= MIN_PEOPLE).then(|| score_team(framework, inputs, members));
         match &scored {
             Some((outcome, left_out)) => {
-                row.push(words::tier(outcome.tier.as_ref()));
+                row.push(labels::tier(outcome.tier.as_ref()));
                 let figures = outcome.dimensions.iter().map(|it| it.score.as_ref());
                 row.extend(figures.map(|it| it.map_or_else(|| "-".to_owned(), round_figure)));
                 let whole = review.result.as_deref();
@@ -101,7 +101,7 @@ fn explain_lower_tier(
 ) -> Option<String> {
     let whole_tier = whole?.tier.as_ref()?;
     if let Some(why) = outcome.undetermined.as_ref().map(explain::describe_clause) {
-        let questions = words::count(left_out, "question counts", "questions count");
+        let questions = labels::count(left_out, "question counts", "questions count");
         let note = match left_out {
             0 => String::new(),
             _ => {

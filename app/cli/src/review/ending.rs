@@ -4,7 +4,7 @@
 use muster_model::{control::op::Secrecy, edit::Edit, workspace::ReviewState};
 use muster_view::{
     review::participation::members_with_lost_answers,
-    text::{i18n::tr, xray},
+    text::{i18n::tr, labels, xray},
 };
 use serde_json::json;
 
@@ -12,9 +12,9 @@ use crate::{
     UserConsent,
     clock_check::check_clock,
     failure::Failure,
+    notes,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Something that the reveal or the closing would leave unfinished.
@@ -53,7 +53,7 @@ pub(super) async fn reveal_review(
     let edit = Edit::Reveal(context.review.id);
     check_clock(context.workspace(), &edit, consent, check_is_finished(&unfinished), out)?;
     session.edit(context.workspace().id, edit).await?;
-    let title = words::review(context.workspace(), &context.review);
+    let title = labels::review_title(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         out.line(format!("{title} is revealed: everybody can read it. It stays closed"))?;
     } else {
@@ -78,7 +78,7 @@ pub(super) async fn close_review(
 ) -> Result<(), Failure> {
     let context = session.selected_review_preferring(|it| it.state != ReviewState::Closed)?;
     let missing = missing_respondents(&context);
-    let title = words::review(context.workspace(), &context.review);
+    let title = labels::review_title(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         return Err(Failure::failed(format!("{title} is closed already"), ""));
     }
@@ -136,7 +136,7 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
         }
         let members = members_with_lost_answers(review);
         let lost: Vec<String> =
-            members.into_iter().map(|it| words::member(workspace, it)).collect();
+            members.into_iter().map(|it| labels::member_name(workspace, it)).collect();
         if !lost.is_empty() {
             let headline = tr!("overview-lost-answers", names = lost.join(", "));
             let remedy = "They can answer again on another device, which `muster members reinvite` lets in. Or use --yes: \
@@ -144,7 +144,7 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
             out.push(UnfinishedPart { headline, remedy });
         }
     }
-    if let Some(headline) = words::absent_answers(workspace, review) {
+    if let Some(headline) = notes::absent_answers(workspace, review) {
         let remedy =
             "Sync that device first. Or use --yes: the result lacks these answers until it syncs";
         out.push(UnfinishedPart { headline, remedy });
@@ -155,7 +155,8 @@ fn unfinished_answers(context: &ReviewContext) -> Vec<UnfinishedPart> {
 /// Names the members whose late submission could still be accepted.
 fn late_submissions(context: &ReviewContext) -> Option<UnfinishedPart> {
     let members = context.review.late_submissions.iter();
-    let names: Vec<String> = members.map(|it| words::member(context.workspace(), *it)).collect();
+    let names: Vec<String> =
+        members.map(|it| labels::member_name(context.workspace(), *it)).collect();
     let headline = format!("{}: {}", tr!("results-xray-late-submission"), names.join(", "));
     let remedy =
         "`muster review accept-late MEMBER` lets them count. Or use --yes: then they never will";
@@ -175,11 +176,11 @@ fn conflicting_agreements(context: &ReviewContext) -> Option<UnfinishedPart> {
 /// Returns the names of respondents who haven't submitted their answers.
 fn missing_respondents(context: &ReviewContext) -> Vec<String> {
     let lanes = context.review.lanes.values().filter(|it| it.submitted.is_none());
-    lanes.map(|it| words::member(context.workspace(), it.member)).collect()
+    lanes.map(|it| labels::member_name(context.workspace(), it.member)).collect()
 }
 
 /// Names the members whose own devices wrote conflicting answers, as far as this device can read them.
 fn respondents_with_conflicts(context: &ReviewContext) -> Vec<String> {
     let members = context.review.members_with_conflicts();
-    members.into_iter().map(|it| words::member(context.workspace(), it)).collect()
+    members.into_iter().map(|it| labels::member_name(context.workspace(), it)).collect()
 }

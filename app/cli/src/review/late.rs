@@ -5,7 +5,7 @@ use muster_model::{
     ids::MemberId,
     workspace::{ReviewState, amendments::LateRemedy},
 };
-use muster_view::text::{late, remarks};
+use muster_view::text::{labels, late, remarks};
 use serde_json::json;
 
 use crate::{
@@ -15,7 +15,6 @@ use crate::{
     find,
     out::CliOutput,
     session::{CliSession, ReviewContext},
-    words,
 };
 
 /// Lets the answers count that `who` submitted too late for the reveal.
@@ -39,7 +38,7 @@ pub(super) async fn accept_late(
     session.edit(workspace.id, edit).await?;
     let synced = session.synced_workspace()?;
     let amendment = synced.workspace.reviews.get(&review.id).and_then(|it| it.amendments.last());
-    let name = |it| words::member(workspace, it);
+    let name = |it| labels::member_name(workspace, it);
     for sentence in remarks::describe_amendments(amendment.copied().as_slice(), &name) {
         out.line(sentence)?;
     }
@@ -53,7 +52,7 @@ pub(crate) fn late_advice(context: &ReviewContext, member: MemberId) -> Option<S
     let command = match workspace.late_remedy(review, member)? {
         LateRemedy::Submit | LateRemedy::AwaitSubmission => "muster submit".to_owned(),
         LateRemedy::Accept | LateRemedy::AwaitAcceptance => {
-            format!("muster review accept-late \"{}\"", words::member(workspace, member))
+            format!("muster review accept-late \"{}\"", labels::member_name(workspace, member))
         }
     };
     Some(format!("{} Command: `{command}`", late::describe_remedy(workspace, review, member)?))

@@ -5,7 +5,7 @@ use muster_sync::node::state::NodeState;
 use muster_view::text::{late, news};
 
 use super::CliSession;
-use crate::words;
+use crate::notes;
 
 /// Advice on letting people in whose invitation was revoked.
 const RENEW_INVITE_ADVICE: &str = "`muster invite --list` shows the invitation, `muster members renew-invite ID` renews it, and \
@@ -36,8 +36,8 @@ impl CliSession {
             if lost.iter().any(|it| it.reject_reason == Some(RejectReason::InviteRevoked)) {
                 sentences.push(RENEW_INVITE_ADVICE.to_owned());
             }
-            let known = words::same_titles(&old.workspace);
-            let same_titles = words::same_titles(&new.workspace).into_iter();
+            let known = notes::same_titles(&old.workspace);
+            let same_titles = notes::same_titles(&new.workspace).into_iter();
             sentences.extend(same_titles.filter(|it| !known.contains(it)));
         }
         sentences

@@ -15,11 +15,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{LaneAccess, LaneView},
 };
-use muster_view::text::{
-    explain,
-    i18n::{in_english, tr},
-    labels, marked_devices,
-};
+use muster_view::text::{explain, i18n::in_english, labels, marked_devices};
 use serde::Serialize;
 
 use crate::{ReportSource, document::ScalePosition, options::PeopleNaming, pseudonyms::Pseudonyms};
@@ -342,10 +338,10 @@ impl<'a> QuestionReader<'a> {
         let mark = self.source.workspace.mark_of(version).filter(|it| {
             it.other_holder().is_some() && self.pseudonyms.naming != PeopleNaming::Anonymous
         });
-        let value = self.without_names(&answer.value);
+        let (framework, value) = (self.source.framework, self.without_names(&answer.value));
         StatedAnswer {
-            text: describe_value(self.source.framework, id, &value),
-            level: level_of(self.source.framework, id, &value),
+            text: labels::describe_value(framework, framework.node(id), &value),
+            level: level_of(framework, id, &value),
             value,
             note: self.pseudonyms.replace_names(&answer.note),
             basis: answer.basis,
@@ -427,7 +423,8 @@ impl<'a> QuestionReader<'a> {
     fn agreed_answer(&self, id: &NodeId, agreement: &Agreement) -> AgreedAnswer {
         let framework = self.source.framework;
         let value = agreement.value.as_ref().map(|it| self.without_names(it));
-        let text = value.as_ref().map(|it| describe_value(framework, id, it));
+        let text =
+            value.as_ref().map(|it| labels::describe_value(framework, framework.node(id), it));
         let dissent = agreement.dissent.iter().map(|(member, text)| {
             (self.pseudonyms.name_or_empty(*member), self.pseudonyms.replace_names(text))
         });
@@ -478,18 +475,6 @@ fn sort_key(respondent_answer: &RespondentAnswer) -> (Option<usize>, String) {
     let stated_answer = respondent_answer.counted.as_ref();
     let text = stated_answer.map(|it| format!("{}\n{}", it.text, it.note));
     (stated_answer.and_then(|it| it.level), text.unwrap_or_default())
-}
-
-fn describe_value(framework: &Framework, id: &NodeId, value: &AnswerValue) -> String {
-    match (framework.node(id), value) {
-        (Some(node), value) => labels::describe_statement(framework, node, value),
-        (None, AnswerValue::Option(option)) => option.to_string(),
-        (None, AnswerValue::NotApplicable { reason }) => {
-            tr!("words-not-applicable", reason = reason)
-        }
-        (None, AnswerValue::DontKnow) => tr!("words-dont-know").to_owned(),
-        (None, AnswerValue::Text(text) | AnswerValue::Number(text)) => text.clone(),
-    }
 }
 
 /// Returns the number of the level that `value` chooses.

@@ -254,13 +254,24 @@ impl ResultsPage {
     }
 }
 
+/// Explains why the result on this device isn't the shared one; `None` if it is.
+pub fn partial_result(workspace: &Workspace, review: &Review) -> Option<String> {
+    let notice = seal_notice(workspace, review).filter(|_| is_partial(workspace, review))?;
+    Some(format!("{}. {}", notice.headline, notice.sentence))
+}
+
+/// Returns whether this device computes the result without some of the answers that count.
+fn is_partial(workspace: &Workspace, review: &Review) -> bool {
+    review.sealed || workspace.visibility(review) == Visibility::OwnOnly
+}
+
 fn seal_notice(workspace: &Workspace, review: &Review) -> Option<SealNotice> {
     let sealed = review.lanes.values().filter(|it| it.access == LaneAccess::Sealed).count();
     let is_blind = review.is_secret();
     let notice = |headline: &str, sentence: String| {
         Some(SealNotice { headline: headline.to_owned(), sentence })
     };
-    if is_blind && (review.sealed || workspace.visibility(review) == Visibility::OwnOnly) {
+    if is_blind && is_partial(workspace, review) {
         let sentence = tr!("results-seal-own");
         return notice(tr!("results-seal-headline"), sentence.to_owned());
     }

@@ -7,11 +7,12 @@ use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     compare::succession::NextReview,
     control::op::{Role, Secrecy},
-    edit::Decision,
+    edit::{Agreement, Decision},
     framework::{Framework, Node, Scale, settings::AvailableTarget},
     ids::{DeviceId, MemberId, NodeId, OptionId, ReviewId, RungId},
+    names::is_same_name,
     plan::{ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionState, Grade},
-    scoring::Exact,
+    scoring::{Exact, Tier},
     setting::TargetLevel,
     time::{CalendarSpan, Date, Timestamp},
     workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
@@ -20,7 +21,7 @@ use muster_system::local_time;
 
 use crate::text::{
     i18n::{self, Locale, tr},
-    xray,
+    recording, xray,
 };
 
 /// Name and colour of a person on pages.
@@ -89,6 +90,24 @@ pub fn member_label(workspace: &Workspace, member: MemberId) -> PersonLabel {
             seniority: 0,
         },
     }
+}
+
+/// Returns the name of `member` without any mark; the first digits of the id if the name is unknown.
+pub fn member_name(workspace: &Workspace, member: MemberId) -> String {
+    workspace.members.get(&member).map_or_else(|| member.short(), |it| it.name.clone())
+}
+
+/// Returns the name of the author of a change, who may be unknown.
+pub fn author_name(workspace: &Workspace, author: Option<MemberId>) -> String {
+    author.map_or_else(|| tr!("words-somebody").to_owned(), |it| member_name(workspace, it))
+}
+
+/// Returns the name of a respondent. For a guest it adds the route by which `answer` came.
+pub fn respondent_name(workspace: &Workspace, member: MemberId, answer: Option<&Answer>) -> String {
+    let name = member_name(workspace, member);
+    let Some(it) = answer.and_then(|it| it.recording) else { return name };
+    let by = member_name(workspace, it.by);
+    format!("{name} ({})", recording::describe(it.route, &by, Some(it.date)))
 }
 
 /// Returns all members, in the order they joined.
@@ -182,6 +201,31 @@ pub fn review_and_scope(workspace: &Workspace, review: &Review) -> String {
     if scope.is_empty() { review.title.clone() } else { format!("{} · {scope}", review.title) }
 }
 
+/// Returns the title of a review for a sentence: `“2026 H2”`. It adds the id if another review has the same title, and
+/// the assessment if there are several.
+pub fn review_title(workspace: &Workspace, review: &Review) -> String {
+    let is_namesake = |it: &Review| it.id != review.id && is_same_name(&it.title, &review.title);
+    let mut title = tr!("words-quoted", text = &review.title);
+    if workspace.reviews.values().any(|it| is_namesake(it)) {
+        title = format!("{title} ({})", review.id.short());
+    }
+    match workspace.assessments.get(&review.assessment) {
+        Some(it) if workspace.latest_assessments().len() > 1 => {
+            tr!("words-review-of", review = title, assessment = &it.title)
+        }
+        Some(_) | None => title,
+    }
+}
+
+/// Returns the label for the state of a review.
+pub fn review_state(state: ReviewState) -> &'static str {
+    match state {
+        ReviewState::Open => tr!("words-state-open"),
+        ReviewState::Revealed => tr!("words-state-revealed"),
+        ReviewState::Closed => tr!("words-state-closed"),
+    }
+}
+
 /// Returns the label for a kind of evidence, from the framework.
 pub fn evidence_kind(kind: &str) -> String {
     // Not translated: a kind of evidence in shipped frameworks.
@@ -208,6 +252,11 @@ pub fn secrecy(secrecy: Secrecy) -> &'static str {
         Secrecy::Blind => tr!("words-secrecy-blind"),
         Secrecy::Strict => tr!("words-secrecy-strict"),
     }
+}
+
+/// Returns the label for a secrecy setting inside a sentence.
+pub fn secrecy_within(setting: Secrecy) -> String {
+    lower_first(secrecy(setting))
 }
 
 /// Explains a secrecy setting.
@@ -247,10 +296,19 @@ pub fn option_label<'a>(framework: &'a Framework, question: &Node, option: &Opti
 
 /// Describes the value of an answer in a few words.
 pub fn describe_statement(framework: &Framework, question: &Node, value: &AnswerValue) -> String {
+    describe_value(framework, Some(question), value)
+}
+
+/// Describes the value of an answer to a question that the framework may no longer have.
+pub fn describe_value(
+    framework: &Framework,
+    question: Option<&Node>,
+    value: &AnswerValue,
+) -> String {
     match value {
         AnswerValue::Option(option) => {
-            let label = option_label(framework, question, option);
-            match level_number(framework, question, option) {
+            let label = question.map_or("", |it| option_label(framework, it, option));
+            match question.and_then(|it| level_number(framework, it, option)) {
                 Some(number) if label.is_empty() || label == number.to_string() => {
                     tr!("words-level", n = number)
                 }
@@ -265,6 +323,51 @@ pub fn describe_statement(framework: &Framework, question: &Node, value: &Answer
         AnswerValue::Text(text) => tr!("words-quoted", text = text),
         AnswerValue::Number(number) => number.clone(),
     }
+}
+
+/// Describes an answer with its note, and with its basis unless it is only claimed.
+pub fn describe_full_answer(
+    framework: &Framework,
+    question: Option<&Node>,
+    answer: &Answer,
+) -> String {
+    let mut text = describe_value(framework, question, &answer.value);
+    if answer.basis != AnswerBasis::Claimed {
+        text = format!("{text}, {}", describe_basis(answer.basis, &answer.evidence));
+    }
+    if answer.note.is_empty() { text } else { format!("{text}: {}", answer.note) }
+}
+
+/// Describes an agreed answer and the way in which the group reached it: `level 4, Managed, agreed`.
+pub fn describe_agreed_value(
+    framework: &Framework,
+    question: Option<&Node>,
+    agreed: &Agreement,
+) -> String {
+    let decision = decision(agreed.decision);
+    match &agreed.value {
+        Some(value) => format!("{}, {decision}", describe_value(framework, question, value)),
+        None => decision.to_owned(),
+    }
+}
+
+/// Describes an agreed answer with its reason and dissent; “withdrawn” if there is none.
+pub fn describe_agreement(
+    workspace: &Workspace,
+    framework: &Framework,
+    question: Option<&Node>,
+    agreed: Option<&Agreement>,
+) -> String {
+    let Some(agreed) = agreed else { return tr!("words-taken-back").to_owned() };
+    let mut text = describe_agreed_value(framework, question, agreed);
+    if !agreed.reason.is_empty() {
+        text = format!("{text}: {}", agreed.reason);
+    }
+    for (member, reason) in &agreed.dissent {
+        let name = member_name(workspace, *member);
+        text = format!("{text}; {}", tr!("conflicts-dissents", name = name, what = reason));
+    }
+    text
 }
 
 /// Describes an answer in a few words; “taken back” if there is none.
@@ -311,6 +414,24 @@ pub fn question_title(framework: &Framework, question: &Node) -> String {
         "" => text.to_owned(),
         reference => format!("{reference} {text}"),
     }
+}
+
+/// Returns the short name of a question: its reference, or its id.
+pub fn short_name(question: &Node) -> String {
+    if question.reference.is_empty() { question.id.to_string() } else { question.reference.clone() }
+}
+
+/// Returns the short name of a question, or the text of another node.
+pub fn node_name(framework: &Framework, node: &Node) -> String {
+    let text = framework.localized(&node.text);
+    if node.is_question() || text.is_empty() { short_name(node) } else { text.to_owned() }
+}
+
+/// Returns a sentence that counts the open questions among `questions`: those without levels, which aren't scored.
+/// `None` if there are none.
+pub fn unscored_questions(framework: &Framework, questions: &[&Node]) -> Option<String> {
+    let n = questions.iter().filter(|it| framework.scale_of(it).is_none()).count();
+    (n > 0).then(|| tr!("results-unscored", n = n))
 }
 
 /// Returns the searchable text of a question besides its title: its id, its help and its levels.
@@ -462,6 +583,11 @@ pub fn target_level(framework: &Framework, node: &NodeId, target: &TargetLevel) 
     }
 }
 
+/// Returns the name of a tier, or “not determined”.
+pub fn tier(tier: Option<&Tier>) -> String {
+    tier.map_or(tr!("results-not-determined"), |it| &it.name).to_owned()
+}
+
 /// Returns the name of the tier `id`, if the framework has it.
 pub fn tier_name<'a>(framework: &'a Framework, id: &RungId) -> Option<&'a str> {
     let mut rungs = framework.pack().ladders.iter().flat_map(|it| &it.rungs);
@@ -501,7 +627,7 @@ pub fn share_of_range(value: &Exact, range: Option<&(Exact, Exact)>) -> Option<f
 
 /// Returns a number with its noun in English: `1 person`, `3 people`. The window uses messages with plural
 /// forms instead.
-pub fn number_with_noun(n: usize, one: &str, many: &str) -> String {
+pub fn count(n: usize, one: &str, many: &str) -> String {
     if n == 1 { format!("1 {one}") } else { format!("{n} {many}") }
 }
 

@@ -2,7 +2,7 @@
 
 use muster_sync::node::command::NetworkMode;
 
-use super::i18n::tr;
+use super::{i18n::tr, labels};
 
 /// A selectable network mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,6 +34,11 @@ pub fn mode_choice(mode: NetworkMode) -> ModeChoice {
         NetworkMode::Loopback => (tr!("state-mode-loopback"), tr!("state-mode-loopback-means")),
     };
     ModeChoice { mode, word, means }
+}
+
+/// Returns the name of `mode` inside a sentence.
+pub fn mode_within(mode: NetworkMode) -> String {
+    labels::lower_first(mode_choice(mode).word)
 }
 
 /// Describes the data that the operator of a relay can see.

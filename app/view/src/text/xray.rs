@@ -236,9 +236,7 @@ pub fn finding_places(
 
 /// Returns the short name of a question.
 pub fn question_name(framework: &Framework, id: &NodeId) -> String {
-    let node = framework.node(id);
-    let reference = node.map(|it| it.reference.as_str()).filter(|it| !it.is_empty());
-    reference.map_or_else(|| id.to_string(), str::to_owned)
+    framework.node(id).map_or_else(|| id.to_string(), labels::short_name)
 }
 
 fn person_name(workspace: &Workspace, id: MemberId) -> String {

@@ -302,7 +302,7 @@ fn describe_conflict<T>(
     let values = all.map(|it| {
         let value = it.value.as_ref().map_or_else(|| tr!("words-nothing").to_owned(), describe);
         let by = it.by.map_or_else(
-            || tr!("targets-somebody").to_owned(),
+            || tr!("words-somebody").to_owned(),
             |by| labels::member_label(workspace, by).name,
         );
         tr!("targets-said-by", value = value, by = by)

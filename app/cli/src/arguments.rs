@@ -1,0 +1,19 @@
+//! Parsers of arguments that several commands take.
+
+use muster_model::time::Date;
+use muster_system::local_time;
+use muster_view::text::day;
+
+/// Parses a day as people write it: `2027-01-15`, `15.1.2027`, `in 2 weeks`.
+pub(super) fn parse_day(text: &str) -> Result<Date, String> {
+    let day = day::parse_relative_day(text, local_time::today());
+    day.ok_or_else(|| "write a day like 2027-01-15, 15.1.2027 or “in 2 weeks”".to_owned())
+}
+
+/// Parses a duration like 30s, 5m, 12h or 7d into milliseconds; a bare number counts seconds.
+pub(super) fn duration_ms(text: &str) -> Option<u64> {
+    let units = [('s', 1_000), ('m', 60_000), ('h', 3_600_000), ('d', 86_400_000)];
+    let split = |(letter, unit_ms): &(char, u64)| Some((text.strip_suffix(*letter)?, *unit_ms));
+    let (number, unit_ms) = units.iter().find_map(split).unwrap_or((text, 1_000));
+    number.trim().parse::<u64>().ok()?.checked_mul(unit_ms)
+}

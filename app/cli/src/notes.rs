@@ -1,0 +1,167 @@
+//! Remarks that only the command line makes. Most of them name a command that helps.
+
+use std::collections::BTreeMap;
+
+use muster_model::{
+    framework::{Framework, Node},
+    ids::{DeviceId, WorkspaceId},
+    time::Date,
+    workspace::{Review, ReviewState, Workspace},
+};
+use muster_sync::{
+    node::state::{NodeEvent, NodeState, SyncedWorkspace},
+    ticket,
+};
+use muster_system::local_time;
+use muster_view::{
+    review::{
+        participation::{self, AnswerCount},
+        questions_below,
+    },
+    text::{i18n::tr, labels},
+};
+
+use super::{failure::Failure, out::CliOutput};
+
+/// Describes the number of other devices that have received the order to delete; `None` if nothing was
+/// deleted or there are no other devices.
+pub(super) fn destruction_progress(synced: &SyncedWorkspace) -> Option<String> {
+    let others = synced.sync.peers.len();
+    if synced.workspace.destroyed.is_empty() || others == 0 {
+        return None;
+    }
+    let reached = synced.sync.peers.values().filter(|it| it.has_everything).count();
+    let devices = if others == 1 { "other device" } else { "other devices" };
+    Some(format!("The order to destroy has reached {reached} of {others} {devices}"))
+}
+
+/// Names the members whose answers count but can only be decrypted by a device that hasn't synced yet; `None` if there
+/// are none.
+pub(super) fn absent_answers(workspace: &Workspace, review: &Review) -> Option<String> {
+    let members = participation::members_with_unavailable_answers(workspace, review);
+    let names: Vec<String> =
+        members.into_iter().map(|it| labels::member_name(workspace, it)).collect();
+    (!names.is_empty()).then(|| tr!("overview-absent", names = names.join(", ")))
+}
+
+/// Names the people with answers that count although nothing is assigned to them; `None` if there are none.
+pub(super) fn unassigned(workspace: &Workspace, review: &Review) -> Option<String> {
+    let (own, others): (Vec<AnswerCount>, Vec<AnswerCount>) =
+        participation::unassigned_respondents(review)
+            .into_iter()
+            .partition(|it| workspace.me == Some(it.member));
+    let (guests, members): (Vec<AnswerCount>, Vec<AnswerCount>) =
+        others.into_iter().partition(|it| workspace.is_guest(it.member));
+    let mut sentences = Vec::new();
+    if let Some(own) = own.first() {
+        let answers = labels::count(
+            own.answers.unwrap_or_default(),
+            "answer of yours counts",
+            "answers of yours count",
+        );
+        sentences.push(format!(
+            "Nothing is assigned to you, but {answers}. `muster answers clear` withdraws your answers"
+        ));
+    }
+    let describe = |it: &AnswerCount| {
+        let answers = labels::count(it.answers.unwrap_or_default(), "answer", "answers");
+        format!("{} ({answers})", labels::member_name(workspace, it.member))
+    };
+    for (group, remedy) in [
+        (members, "They can take their answers back with `muster answers clear`"),
+        (
+            guests,
+            "A facilitator can take back the answers of a guest: `muster answers clear --for NAME`",
+        ),
+    ] {
+        if !group.is_empty() {
+            let names: Vec<String> = group.iter().map(describe).collect();
+            let names = names.join(", ");
+            sentences.push(format!("Not assigned, but counted: {names}. {remedy}"));
+        }
+    }
+    (!sentences.is_empty()).then(|| sentences.join("\n"))
+}
+
+/// Returns a warning for each title that several open reviews have. That happens if two members open one concurrently.
+pub(super) fn same_titles(workspace: &Workspace) -> Vec<String> {
+    let mut ids: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for it in workspace.reviews.values().filter(|it| it.state != ReviewState::Closed) {
+        ids.entry(it.title.to_lowercase()).or_default().push(it.id.short());
+    }
+    ids.retain(|_, ids| ids.len() > 1);
+    let warn = |ids: Vec<String>| {
+        format!(
+            "{} open reviews have the same title: {}. Agree on one of them, and answer there with --review ID. \
+             `muster review remove ID` removes the other",
+            ids.len(),
+            ids.join(", ")
+        )
+    };
+    ids.into_values().map(warn).collect()
+}
+
+/// Points out a due date that has passed already.
+pub(super) fn note_past_due(due: Option<Date>, out: &mut CliOutput) -> Result<(), Failure> {
+    match due.filter(|it| *it < local_time::today()) {
+        Some(due) => out.note(format!("{due} is in the past.")),
+        None => Ok(()),
+    }
+}
+
+/// Names the dimensions without respondents, if others have some.
+pub(super) fn note_unassigned(
+    framework: &Framework,
+    review: &Review,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let nodes = review.assignments.values().flatten().cloned().collect();
+    let assigned = framework.assigned_questions(&nodes);
+    let is_unassigned = |dimension: &&Node| {
+        let mut questions = questions_below(dimension).into_iter();
+        !questions.any(|it| assigned.iter().any(|other| other.id == it.id))
+    };
+    let unassigned = framework.dimensions().iter().filter(is_unassigned);
+    let titles: Vec<&str> = unassigned.map(|it| framework.localized(&it.text)).collect();
+    if assigned.is_empty() || titles.is_empty() {
+        return Ok(());
+    }
+    let names = titles.join(", ");
+    out.note(format!("Nobody is assigned to {names}: `muster assign MEMBER DIMENSION`."))
+}
+
+/// Describes an event in one line.
+pub(super) fn describe_event(event: &NodeEvent, node_state: &NodeState) -> String {
+    let find = |id: &WorkspaceId| node_state.workspaces.get(id).map(|it| &it.workspace);
+    let workspace_name =
+        |id: &WorkspaceId| find(id).map_or_else(|| id.short(), |it| it.name.clone());
+    let owner = |id: &WorkspaceId, device: &DeviceId| {
+        let members = find(id).into_iter().flat_map(|it| it.members.values());
+        let owner = members.into_iter().find(|it| it.devices.iter().any(|it| it.device == *device));
+        owner.map_or_else(|| device.short(), |it| it.name.clone())
+    };
+    match event {
+        NodeEvent::Received { workspace, from, envelopes } => {
+            let what = labels::count(*envelopes, "change", "changes");
+            format!("{}: {what} from {}", workspace_name(workspace), owner(workspace, from))
+        }
+        NodeEvent::Peer { workspace, device: id, online } => {
+            let what = if *online { "is here" } else { "went away" };
+            format!("{}: {} {what}", workspace_name(workspace), owner(workspace, id))
+        }
+        NodeEvent::JoinRequested { workspace, name, admitted: true, .. } => {
+            format!("{}: {name} joined", workspace_name(workspace))
+        }
+        NodeEvent::JoinRequested { workspace, device, name, admitted: false } => {
+            let words = ticket::verification_words(*workspace, device);
+            format!(
+                "{}: {name} asks to join; their device shows: {words}. Compare, then `muster members accept {}`",
+                workspace_name(workspace),
+                device.short()
+            )
+        }
+        NodeEvent::Warning { workspace, sentence } => {
+            format!("{}: {sentence}", workspace_name(workspace))
+        }
+    }
+}
