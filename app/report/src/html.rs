@@ -4,7 +4,7 @@ use std::fmt::{self, Write as _};
 
 use data_encoding::BASE64;
 use muster_view::{
-    colors::{self as theme, ThemeColors},
+    colors::PAPER,
     text::i18n::{self, tr},
 };
 
@@ -250,8 +250,8 @@ fn level_style(position: ScalePosition) -> String {
 
 /// Returns background and text colour of a level on paper, as `#rrggbb`.
 pub(super) fn level_colors(position: ScalePosition) -> [String; 2] {
-    let pair = theme::ramp(ThemeColors::on_paper(), position.index, position.count);
-    [pair.fill, pair.ink].map(|it| format!("#{:02x}{:02x}{:02x}", it.r(), it.g(), it.b()))
+    let fill = PAPER.level(position.index, position.count);
+    [fill, fill.readable_ink()].map(|it| it.to_string())
 }
 
 /// Escapes `text` for HTML, and removes control characters.

@@ -1,373 +1,139 @@
-//! Colours of the window, named by their purpose, for each theme.
+//! Colours of charts and levels, and their values on white paper. The window has its own values for each theme.
 
-use egui::{Color32, Theme};
-
-/// A background colour with a text colour that is readable on it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ColorPair {
-    pub fill: Color32,
-    pub ink: Color32,
-}
-
-/// Every colour of the window, by purpose.
-#[derive(Debug, PartialEq, Eq)]
-pub struct ThemeColors {
-    /// Behind a page.
-    pub page: Color32,
-    /// Behind the sidebar and the status line.
-    pub side: Color32,
-    /// Cards, dialogs and fields.
-    pub card: Color32,
-    /// Rows and buttons under the pointer.
-    pub hover: Color32,
-    /// Tracks of bars and empty cells.
-    pub well: Color32,
-    /// Thin lines between surfaces.
-    pub line: Color32,
-    /// Borders of fields and buttons.
-    pub edge: Color32,
-    /// Handles of scroll bars.
-    pub handle: Color32,
-    pub ink: Color32,
-    /// Explanatory text.
-    pub muted: Color32,
-    /// Examples in empty fields: paler than typed text.
-    pub hint: Color32,
-    /// Accent colour, for primary buttons, links and the focus ring.
-    pub accent: Color32,
-    /// Text on the accent.
-    pub on_accent: Color32,
-    /// The accent under the pointer.
-    pub accent_hover: Color32,
-    /// Selected items.
-    pub selected: ColorPair,
-    pub good: ColorPair,
-    pub warn: ColorPair,
-    pub bad: ColorPair,
-    /// Neutral notices.
-    pub info: ColorPair,
-    /// Lowest step of levels and tiers.
-    pub ramp_low: Color32,
-    /// Highest step of levels and tiers.
-    pub ramp_high: Color32,
-    /// Colours that tell people apart. They differ by more than hue.
-    pub people: [Color32; 8],
-    /// Dims the page behind a dialog.
-    pub veil: Color32,
-    /// Under a floating card.
-    pub shadow: Color32,
-}
-
-impl ThemeColors {
-    /// Returns the colours for a dark or light window, in normal or high contrast.
-    pub fn new(theme: Theme, contrast: Contrast) -> &'static Self {
-        match (theme, contrast) {
-            (Theme::Light, Contrast::Normal) => &LIGHT,
-            (Theme::Dark, Contrast::Normal) => &DARK,
-            (Theme::Light, Contrast::High) => &LIGHT_HIGH,
-            (Theme::Dark, Contrast::High) => &DARK_HIGH,
-        }
-    }
-
-    /// Returns the colours for documents and codes on white paper.
-    pub fn on_paper() -> &'static Self {
-        Self::new(Theme::Light, Contrast::Normal)
-    }
-}
-
-#[expect(clippy::disallowed_methods, reason = "this is where colours are named")]
-const fn rgb(hex: u32) -> Color32 {
-    let [_, red, green, blue] = hex.to_be_bytes();
-    Color32::from_rgb(red, green, blue)
-}
-
-const PEOPLE_LIGHT: [Color32; 8] = [
-    rgb(0x3D_5A98),
-    rgb(0x8A_5A1C),
-    rgb(0x2C_6E63),
-    rgb(0x7C_4A86),
-    rgb(0x5B_6270),
-    rgb(0x9A_4A45),
-    rgb(0x3F_6B8F),
-    rgb(0x5E_6B2A),
-];
-
-const PEOPLE_DARK: [Color32; 8] = [
-    rgb(0x9D_B3EC),
-    rgb(0xE0_B478),
-    rgb(0x7F_C9BA),
-    rgb(0xCF_A4D8),
-    rgb(0xB7_BDC9),
-    rgb(0xE8_A39D),
-    rgb(0x93_C4E6),
-    rgb(0xBE_CB86),
-];
-
-static LIGHT: ThemeColors = ThemeColors {
-    page: rgb(0xFB_FBFA),
-    side: rgb(0xF4_F4F2),
-    card: rgb(0xFF_FFFF),
-    hover: rgb(0xEC_ECE9),
-    well: rgb(0xED_EDEA),
-    line: rgb(0xE7_E7E3),
-    edge: rgb(0xD3_D3CE),
-    handle: rgb(0x8A_8D93),
-    ink: rgb(0x1D_1E21),
-    muted: rgb(0x60_646B),
-    hint: rgb(0x70_747B),
-    accent: rgb(0x34_54C5),
-    on_accent: rgb(0xFF_FFFF),
-    accent_hover: rgb(0x2A_45A8),
-    selected: ColorPair { fill: rgb(0xE6_EBFA), ink: rgb(0x26_3F9C) },
-    good: ColorPair { fill: rgb(0xE7_F3EC), ink: rgb(0x1D_6A45) },
-    warn: ColorPair { fill: rgb(0xFB_F2DD), ink: rgb(0x7A_5200) },
-    bad: ColorPair { fill: rgb(0xFB_EAE8), ink: rgb(0xA1_2B22) },
-    info: ColorPair { fill: rgb(0xEE_EFF2), ink: rgb(0x45_4A54) },
-    ramp_low: rgb(0xDF_E6F8),
-    ramp_high: rgb(0x22_3A94),
-    people: PEOPLE_LIGHT,
-    veil: Color32::from_rgba_premultiplied(10, 11, 13, 90),
-    shadow: Color32::from_rgba_premultiplied(0, 0, 0, 26),
-};
-
-static DARK: ThemeColors = ThemeColors {
-    page: rgb(0x1A_1B1E),
-    side: rgb(0x15_1618),
-    card: rgb(0x21_2327),
-    hover: rgb(0x2A_2C31),
-    well: rgb(0x2C_2F34),
-    line: rgb(0x2B_2D32),
-    edge: rgb(0x3F_434A),
-    handle: rgb(0x6F_747D),
-    ink: rgb(0xE9_EAEC),
-    muted: rgb(0xA3_A8B1),
-    hint: rgb(0x8A_8F98),
-    accent: rgb(0x8F_A6F5),
-    on_accent: rgb(0x12_1A33),
-    accent_hover: rgb(0xA9_BBF8),
-    selected: ColorPair { fill: rgb(0x28_3150), ink: rgb(0xC3_D0FB) },
-    good: ColorPair { fill: rgb(0x1D_3329), ink: rgb(0x8F_D6AE) },
-    warn: ColorPair { fill: rgb(0x38_2F19), ink: rgb(0xEC_C97C) },
-    bad: ColorPair { fill: rgb(0x3D_2422), ink: rgb(0xF5_A89F) },
-    info: ColorPair { fill: rgb(0x2A_2D33), ink: rgb(0xC3_C7CF) },
-    ramp_low: rgb(0x2A_3048),
-    ramp_high: rgb(0xA9_BCFA),
-    people: PEOPLE_DARK,
-    veil: Color32::from_rgba_premultiplied(0, 0, 0, 150),
-    shadow: Color32::from_rgba_premultiplied(0, 0, 0, 110),
-};
-
-static LIGHT_HIGH: ThemeColors = ThemeColors {
-    page: rgb(0xFF_FFFF),
-    side: rgb(0xFF_FFFF),
-    card: rgb(0xFF_FFFF),
-    hover: rgb(0xE4_E4E4),
-    well: rgb(0xE0_E0E0),
-    line: rgb(0x6A_6A6A),
-    edge: rgb(0x00_0000),
-    handle: rgb(0x4A_4A4A),
-    ink: rgb(0x00_0000),
-    muted: rgb(0x2E_2E2E),
-    hint: rgb(0x55_5555),
-    accent: rgb(0x10_2C9A),
-    on_accent: rgb(0xFF_FFFF),
-    accent_hover: rgb(0x00_1566),
-    selected: ColorPair { fill: rgb(0xD5_DEFF), ink: rgb(0x00_1566) },
-    good: ColorPair { fill: rgb(0xFF_FFFF), ink: rgb(0x00_4A27) },
-    warn: ColorPair { fill: rgb(0xFF_FFFF), ink: rgb(0x5A_3A00) },
-    bad: ColorPair { fill: rgb(0xFF_FFFF), ink: rgb(0x8A_0F08) },
-    info: ColorPair { fill: rgb(0xFF_FFFF), ink: rgb(0x00_0000) },
-    ramp_low: rgb(0xE2_E8FB),
-    ramp_high: rgb(0x0B_1D66),
-    people: PEOPLE_LIGHT,
-    veil: Color32::from_rgba_premultiplied(0, 0, 0, 150),
-    shadow: Color32::from_rgba_premultiplied(0, 0, 0, 60),
-};
-
-static DARK_HIGH: ThemeColors = ThemeColors {
-    page: rgb(0x00_0000),
-    side: rgb(0x00_0000),
-    card: rgb(0x00_0000),
-    hover: rgb(0x2B_2B2B),
-    well: rgb(0x2E_2E2E),
-    line: rgb(0x9A_9A9A),
-    edge: rgb(0xFF_FFFF),
-    handle: rgb(0xB8_B8B8),
-    ink: rgb(0xFF_FFFF),
-    muted: rgb(0xD6_D6D6),
-    hint: rgb(0xA8_A8A8),
-    accent: rgb(0xB8_C8FF),
-    on_accent: rgb(0x00_0000),
-    accent_hover: rgb(0xFF_FFFF),
-    selected: ColorPair { fill: rgb(0x1E_2C66), ink: rgb(0xFF_FFFF) },
-    good: ColorPair { fill: rgb(0x00_0000), ink: rgb(0x9F_F0C2) },
-    warn: ColorPair { fill: rgb(0x00_0000), ink: rgb(0xFF_DA85) },
-    bad: ColorPair { fill: rgb(0x00_0000), ink: rgb(0xFF_B5AD) },
-    info: ColorPair { fill: rgb(0x00_0000), ink: rgb(0xFF_FFFF) },
-    ramp_low: rgb(0x26_2E4D),
-    ramp_high: rgb(0xC6_D4FF),
-    people: PEOPLE_DARK,
-    veil: Color32::from_rgba_premultiplied(0, 0, 0, 190),
-    shadow: Color32::from_rgba_premultiplied(0, 0, 0, 0),
-};
+use std::fmt;
 
 /// Opacity of the areas in charts, so that the grid behind them is visible.
 pub const SOFT: f32 = 0.2;
 
-/// Contrast between text and surface.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Contrast {
-    /// Muted colours.
-    #[default]
-    Normal,
-    /// Black on white, white on black, borders everywhere.
-    High,
+/// An opaque sRGB colour. It is displayed as `#rrggbb`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Color {
+    pub red: u8,
+    pub green: u8,
+    pub blue: u8,
 }
 
-/// Returns the colour of the tier or level at `step` (0 is lowest) of `steps`, and the text colour to use on it.
-///
-/// One hue, from pale to deep, so that users who can't tell red from green can read it.
-pub fn ramp(colors: &ThemeColors, step: usize, steps: usize) -> ColorPair {
-    let last = steps.saturating_sub(1).max(1);
-    let position = fraction(step.min(last), last);
-    let fill = mix(colors.ramp_low, colors.ramp_high, position);
-    ColorPair { fill, ink: readable_ink(fill) }
+impl Color {
+    /// Returns the colour `0xRRGGBB`.
+    pub const fn from_hex(hex: u32) -> Self {
+        let [_, red, green, blue] = hex.to_be_bytes();
+        Self { red, green, blue }
+    }
+
+    /// Returns black or white, depending on which has more contrast with this colour.
+    #[must_use]
+    pub fn readable_ink(self) -> Self {
+        let (dark, light) = (Self::from_hex(0x00_0000), Self::from_hex(0xFF_FFFF));
+        if self.contrast(dark) >= self.contrast(light) { dark } else { light }
+    }
+
+    /// Returns the contrast with `other` as WCAG defines it: 1 to 21.
+    pub fn contrast(self, other: Self) -> f32 {
+        let (one, other) = (self.luminance(), other.luminance());
+        (one.max(other) + 0.05) / (one.min(other) + 0.05)
+    }
+
+    fn luminance(self) -> f32 {
+        let linear = |it: u8| {
+            let it = f32::from(it) / 255.0;
+            if it <= 0.040_45 { it / 12.92 } else { ((it + 0.055) / 1.055).powf(2.4) }
+        };
+        0.2126 * linear(self.red) + 0.7152 * linear(self.green) + 0.0722 * linear(self.blue)
+    }
+
+    /// Returns the colour at `fraction` (0 to 1) of the way to `other`.
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a value between two bytes fits in a byte"
+    )]
+    fn mix(self, other: Self, fraction: f32) -> Self {
+        let mix = |from: u8, to: u8| {
+            ((1.0 - fraction) * f32::from(from) + fraction * f32::from(to) + 0.5) as u8
+        };
+        Self {
+            red: mix(self.red, other.red),
+            green: mix(self.green, other.green),
+            blue: mix(self.blue, other.blue),
+        }
+    }
 }
 
-/// Returns the colour of the person with index `n`; colours repeat after eight.
-pub fn person(colors: &ThemeColors, n: usize) -> ColorPair {
-    let fill = colors.people.iter().cycle().nth(n % colors.people.len());
-    let fill = fill.copied().unwrap_or(colors.accent);
-    ColorPair { fill, ink: readable_ink(fill) }
+impl fmt::Display for Color {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "#{:02x}{:02x}{:02x}", self.red, self.green, self.blue)
+    }
 }
 
-/// Returns `color` with `fraction` of its opacity.
-pub fn faded(color: Color32, fraction: f32) -> Color32 {
-    color.gamma_multiply(fraction)
+/// Colours of charts, by purpose.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ChartColors {
+    /// Text in general.
+    pub ink: Color,
+    /// Explanatory text.
+    pub muted: Color,
+    /// Grid and axes.
+    pub edge: Color,
+    /// Tracks of bars and empty cells.
+    pub well: Color,
+    /// The main data.
+    pub accent: Color,
+    /// Lowest step of levels and tiers.
+    pub ramp_low: Color,
+    /// Highest step of levels and tiers.
+    pub ramp_high: Color,
+    /// Colours that tell people apart. They differ by more than hue.
+    pub people: [Color; 8],
 }
 
-/// Returns `step / last`.
-#[expect(clippy::cast_precision_loss, reason = "steps of a scale are few")]
-fn fraction(step: usize, last: usize) -> f32 {
-    step as f32 / last as f32
-}
+/// Colours on white paper: in reports, and in the light theme of the window.
+pub const PAPER: ChartColors = ChartColors {
+    ink: Color::from_hex(0x1D_1E21),
+    muted: Color::from_hex(0x60_646B),
+    edge: Color::from_hex(0xD3_D3CE),
+    well: Color::from_hex(0xED_EDEA),
+    accent: Color::from_hex(0x34_54C5),
+    ramp_low: Color::from_hex(0xDF_E6F8),
+    ramp_high: Color::from_hex(0x22_3A94),
+    people: [
+        Color::from_hex(0x3D_5A98),
+        Color::from_hex(0x8A_5A1C),
+        Color::from_hex(0x2C_6E63),
+        Color::from_hex(0x7C_4A86),
+        Color::from_hex(0x5B_6270),
+        Color::from_hex(0x9A_4A45),
+        Color::from_hex(0x3F_6B8F),
+        Color::from_hex(0x5E_6B2A),
+    ],
+};
 
-/// Returns the colour `fraction` of the way from `low` to `high`.
-fn mix(low: Color32, high: Color32, fraction: f32) -> Color32 {
-    low.lerp_to_gamma(high, fraction.clamp(0.0, 1.0))
-}
+impl ChartColors {
+    /// Returns the colour of the tier or level at `step` (0 is lowest) of `steps`.
+    ///
+    /// One hue, from pale to deep, so that users who can't tell red from green can read it.
+    #[expect(clippy::cast_precision_loss, reason = "steps of a scale are few")]
+    pub fn level(&self, step: usize, steps: usize) -> Color {
+        let last = steps.saturating_sub(1).max(1);
+        self.ramp_low.mix(self.ramp_high, step.min(last) as f32 / last as f32)
+    }
 
-/// Returns black or white, depending on which has more contrast with `fill`.
-fn readable_ink(fill: Color32) -> Color32 {
-    let (dark, light) = (rgb(0x00_0000), rgb(0xFF_FFFF));
-    if contrast(dark, fill) >= contrast(light, fill) { dark } else { light }
-}
-
-/// Returns the contrast of two colours as WCAG defines it: 1 to 21.
-fn contrast(one: Color32, other: Color32) -> f32 {
-    let (one, other) = (luminance(one), luminance(other));
-    (one.max(other) + 0.05) / (one.min(other) + 0.05)
-}
-
-fn luminance(color: Color32) -> f32 {
-    let linear = |it: u8| {
-        let it = f32::from(it) / 255.0;
-        if it <= 0.040_45 { it / 12.92 } else { ((it + 0.055) / 1.055).powf(2.4) }
-    };
-    0.2126 * linear(color.r()) + 0.7152 * linear(color.g()) + 0.0722 * linear(color.b())
+    /// Returns the colour of the person with index `n`; colours repeat after eight.
+    pub fn person(&self, n: usize) -> Color {
+        self.people.get(n % self.people.len()).copied().unwrap_or(self.accent)
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn all_themes() -> [(&'static str, &'static ThemeColors); 4] {
-        [
-            ("light", ThemeColors::new(Theme::Light, Contrast::Normal)),
-            ("dark", ThemeColors::new(Theme::Dark, Contrast::Normal)),
-            ("light, high contrast", ThemeColors::new(Theme::Light, Contrast::High)),
-            ("dark, high contrast", ThemeColors::new(Theme::Dark, Contrast::High)),
-        ]
-    }
-
     #[test]
-    fn every_text_has_enough_contrast() {
-        for (name, it) in all_themes() {
-            let mut pairs = vec![
-                ("accent", it.accent, it.on_accent),
-                ("accent under the pointer", it.accent_hover, it.on_accent),
-                ("link", it.page, it.accent),
-                ("link on a card", it.card, it.accent),
-            ];
-            for (what, pair) in [
-                ("selected", it.selected),
-                ("good", it.good),
-                ("warn", it.warn),
-                ("bad", it.bad),
-                ("info", it.info),
-            ] {
-                pairs.push((what, pair.fill, pair.ink));
-                pairs.push((what, it.card, pair.ink));
-                pairs.push((what, it.page, pair.ink));
-            }
-            for fill in [it.page, it.side, it.card, it.hover, it.well] {
-                pairs.push(("ink", fill, it.ink));
-                pairs.push(("muted", fill, it.muted));
-            }
-            pairs.push(("hint", it.card, it.hint));
-            for (what, fill, ink) in pairs {
-                let found = contrast(fill, ink);
-                assert!(found >= 4.5, "{name}: {what} has only {found:.2} : 1");
-            }
-        }
-    }
-
-    #[test]
-    fn an_example_in_an_empty_field_does_not_look_typed() {
-        for (name, it) in all_themes() {
-            let [typed, muted, hint] =
-                [it.ink, it.muted, it.hint].map(|ink| contrast(it.card, ink));
-            assert!(hint < muted && hint * 1.8 < typed, "{name}: {hint:.2} : 1");
-        }
-    }
-
-    #[test]
-    fn handles_of_scroll_bars_are_visible_on_every_surface() {
-        for (name, it) in all_themes() {
-            for fill in [it.page, it.side, it.card] {
-                for handle in [it.handle, it.muted, it.ink] {
-                    let found = contrast(fill, handle);
-                    assert!(found >= 3.0, "{name}: a handle has only {found:.2} : 1");
-                }
-            }
-        }
-    }
-
-    #[test]
-    fn text_is_readable_on_every_level_colour_and_person_colour() {
-        for (name, it) in all_themes() {
-            for steps in 2..=9 {
-                for step in 0..steps {
-                    let pair = ramp(it, step, steps);
-                    let found = contrast(pair.fill, pair.ink);
-                    assert!(found >= 4.5, "{name}: step {step} of {steps} has {found:.2} : 1");
-                }
-            }
-            for n in 0..9 {
-                let pair = person(it, n);
-                assert!(contrast(pair.fill, pair.ink) >= 4.5, "{name}: person {n}");
-                assert!(contrast(pair.fill, it.card) >= 3.0, "{name}: dot of person {n}");
-            }
-        }
-    }
-
-    #[test]
-    fn a_higher_level_has_more_contrast_to_the_page() {
-        for (name, it) in all_themes() {
-            let steps: Vec<f32> =
-                (0..5).map(|at| contrast(ramp(it, at, 5).fill, it.card)).collect();
-            assert!(steps.windows(2).all(|it| it[0] < it[1]), "{name}: {steps:?}");
-        }
+    fn levels_on_paper_go_from_pale_to_deep() {
+        let level = |step| {
+            let fill = PAPER.level(step, 3);
+            format!("{} on {fill}", fill.readable_ink())
+        };
+        let expected = ["#000000 on #dfe6f8", "#000000 on #8190c6", "#ffffff on #223a94"];
+        assert_eq!([0, 1, 2].map(level), expected);
     }
 }

@@ -3,14 +3,17 @@
 //! **Invariant:** no other file of the window names a colour, a gap or a font size. Text has a contrast of at least
 //! 4.5 : 1 to the surface behind it.
 
+mod colors;
 pub mod icon;
 mod style;
 
 use std::sync::{Arc, LazyLock};
 
-use egui::{FontData, FontDefinitions, FontFamily, FontId, TextStyle, Ui};
+use egui::{Color32, FontData, FontDefinitions, FontFamily, FontId, TextStyle, Ui};
+use muster_view::charts::ChartInk;
+pub use muster_view::colors::SOFT;
 
-pub use muster_view::colors::{ColorPair, Contrast, SOFT, ThemeColors, faded, person, ramp};
+pub use self::colors::{ColorPair, ThemeColors};
 
 /// Spacing: half a step, between an icon and its label.
 pub const XS: f32 = 4.0;
@@ -52,6 +55,17 @@ pub enum Appearance {
     System,
     Light,
     Dark,
+}
+
+/// Contrast between text and surface.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Contrast {
+    /// Muted colours.
+    #[default]
+    Normal,
+    /// Black on white, white on black, borders everywhere.
+    High,
 }
 
 /// Amount of animation.
@@ -106,6 +120,27 @@ pub fn apply(ctx: &egui::Context, settings: ThemeSettings) {
     for theme in [egui::Theme::Light, egui::Theme::Dark] {
         ctx.set_style_of(theme, style::egui_style(theme, settings));
     }
+}
+
+/// Returns the colour of the tier or level at `step` (0 is lowest) of `steps`, and the text colour to use on it.
+pub fn ramp(colors: &ThemeColors, step: usize, steps: usize) -> ColorPair {
+    ColorPair::on(colors.for_charts().level(step, steps))
+}
+
+/// Returns the colour of the person with index `n`, and the text colour to use on it.
+pub fn person(colors: &ThemeColors, n: usize) -> ColorPair {
+    ColorPair::on(colors.for_charts().person(n))
+}
+
+/// Returns the colour of a part of a chart.
+pub fn chart_color(colors: &ThemeColors, ink: ChartInk) -> Color32 {
+    let color = colors::to_egui(ink.color(&colors.for_charts()));
+    ink.opacity().map_or(color, |it| faded(color, it))
+}
+
+/// Returns `color` with `fraction` of its opacity.
+pub fn faded(color: Color32, fraction: f32) -> Color32 {
+    color.gamma_multiply(fraction)
 }
 
 /// Text style of a page's title.

@@ -1,9 +1,7 @@
 //! Parts of a chart, independent of the output format: [`ChartScene`] with its marks, and helpers to draw them.
 
-use egui::Color32;
-
 use crate::{
-    colors::{self as theme, ThemeColors},
+    colors::{ChartColors, Color, SOFT},
     text::i18n::tr,
 };
 
@@ -51,20 +49,24 @@ pub enum ChartInk {
 }
 
 impl ChartInk {
-    /// Returns its colour in the window.
-    pub fn color(self, colors: &ThemeColors) -> Color32 {
+    /// Returns its colour, without its [opacity](Self::opacity).
+    pub fn color(self, colors: &ChartColors) -> Color {
         match self {
             Self::Text => colors.ink,
             Self::Muted => colors.muted,
             Self::Grid => colors.edge,
             Self::Well => colors.well,
-            Self::Main => colors.accent,
-            Self::MainSoft => theme::faded(colors.accent, theme::SOFT),
-            Self::Level { step, steps } => theme::ramp(colors, step, steps).fill,
-            Self::OnLevel { step, steps } => theme::ramp(colors, step, steps).ink,
-            Self::Person(index) => theme::person(colors, index).fill,
-            Self::OnPerson(index) => theme::person(colors, index).ink,
+            Self::Main | Self::MainSoft => colors.accent,
+            Self::Level { step, steps } => colors.level(step, steps),
+            Self::OnLevel { step, steps } => colors.level(step, steps).readable_ink(),
+            Self::Person(index) => colors.person(index),
+            Self::OnPerson(index) => colors.person(index).readable_ink(),
         }
+    }
+
+    /// Returns its opacity from 0 to 1; `None` if it is opaque.
+    pub fn opacity(self) -> Option<f32> {
+        (self == Self::MainSoft).then_some(SOFT)
     }
 }
 

@@ -1,9 +1,9 @@
-//! Writes a chart as an SVG document in the colours of the light theme.
+//! Writes a chart as an SVG document in the colours for paper.
 
 use std::fmt::Write as _;
 
 use super::{ChartInk, ChartMark, ChartPoint, ChartScene, scene::TextAnchor};
-use crate::colors::{self as theme, ThemeColors};
+use crate::colors::PAPER;
 
 /// Returns `scene` as SVG with its description.
 pub(super) fn scene_svg(scene: &ChartScene) -> String {
@@ -114,12 +114,8 @@ fn point_list(points: &[ChartPoint]) -> String {
 
 /// Returns the colour as the attribute `name`, which is `fill` or `stroke`, with the opacity of a soft colour.
 fn color_attributes(name: &str, ink: ChartInk) -> String {
-    let is_soft = ink == ChartInk::MainSoft;
-    let solid = if is_soft { ChartInk::Main } else { ink };
-    let color = solid.color(ThemeColors::on_paper());
-    let opacity =
-        if is_soft { format!(" {name}-opacity=\"{}\"", theme::SOFT) } else { String::new() };
-    format!("{name}=\"#{:02x}{:02x}{:02x}\"{opacity}", color.r(), color.g(), color.b())
+    let opacity = ink.opacity().map_or_else(String::new, |it| format!(" {name}-opacity=\"{it}\""));
+    format!("{name}=\"{}\"{opacity}", ink.color(&PAPER))
 }
 
 /// Escapes the special characters of XML, and removes the forbidden ones.

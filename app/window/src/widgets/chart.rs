@@ -42,7 +42,7 @@ impl ChartPainter<'_> {
     }
 
     fn draw_mark(&self, mark: &ChartMark) {
-        let color = |ink: ChartInk| ink.color(self.colors);
+        let color = |ink: ChartInk| theme::chart_color(self.colors, ink);
         match mark {
             ChartMark::Line { points, ink, width } => {
                 let points: Vec<Pos2> = points.iter().map(|it| self.position(*it)).collect();
