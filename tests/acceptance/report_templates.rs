@@ -16,7 +16,7 @@ use muster_report::{
 
 use crate::{
     devices::{FRAMEWORK, start_review},
-    reports::{FOUNDER, SampleReview, archive_files},
+    reports::{FOUNDER, SampleReview, archive_files, contents::check_contents},
 };
 
 /// Shipped template for PDF files.
@@ -47,6 +47,7 @@ impl TemplateTest {
         let framework = self.snapshot.framework_of(review).unwrap();
         let source = ReportSource { workspace: &self.snapshot, review, framework };
         muster_report::make_report(source, options, format)
+            .inspect(|it| check_contents(it, format, options.language))
     }
 
     /// Makes a report with the file `name` of a template replaced by `text`.

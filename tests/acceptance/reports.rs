@@ -2,6 +2,7 @@
 
 #[cfg(test)]
 mod anonymous;
+pub(crate) mod contents;
 mod edit_texts;
 #[cfg(test)]
 mod files;
@@ -172,7 +173,9 @@ fn make_report(
     let review = &snapshot.reviews[&review];
     let framework = snapshot.framework_of(review).unwrap();
     let source = ReportSource { workspace: snapshot, review, framework };
-    muster_report::make_report(source, options, format).unwrap()
+    let report = muster_report::make_report(source, options, format).unwrap();
+    contents::check_contents(&report, format, options.language);
+    report
 }
 
 fn report_text(

@@ -28,7 +28,7 @@ use super::{
     failure::Failure,
     find,
     guest::ForGuest,
-    out::CliOutput,
+    out::{CliOutput, cut_to_width},
     session::{CliSession, ReviewContext},
 };
 
@@ -40,8 +40,8 @@ enum BasisArgument {
     Tested,
 }
 
-/// Maximum number of characters that are printed of a level's text.
-const MAX_LEVEL_TEXT_CHARS: usize = 80;
+/// Maximum width of the printed part of a level's text, in columns.
+const MAX_LEVEL_TEXT_WIDTH: usize = 80;
 
 /// Answer a question, or see what you answered
 ///
@@ -405,11 +405,11 @@ fn level_text_excerpt(framework: &Framework, question: &Node, answer: &Answer) -
     let AnswerValue::Option(option) = &answer.value else { return None };
     let text = framework.pack().in_english(question.anchors.get(option)?);
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if text.chars().count() <= MAX_LEVEL_TEXT_CHARS {
+    let start = cut_to_width(&text, MAX_LEVEL_TEXT_WIDTH);
+    if start == text {
         return Some(text);
     }
-    let start: String = text.chars().take(MAX_LEVEL_TEXT_CHARS).collect();
-    let whole_words = start.rsplit_once(' ').map_or(start.as_str(), |(before, _)| before);
+    let whole_words = start.rsplit_once(' ').map_or(start, |(before, _)| before);
     Some(format!("{} …", whole_words.trim_end_matches([',', ';', '.'])))
 }
 

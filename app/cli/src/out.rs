@@ -11,6 +11,7 @@ use std::{
 
 use serde::Serialize;
 use serde_json::{Map, Value};
+use unicode_width::UnicodeWidthStr as _;
 
 use super::failure::Failure;
 
@@ -137,7 +138,7 @@ fn is_control(character: char) -> bool {
     (character.is_control() && character != '\n' && character != '\t') || reorders
 }
 
-/// Replaces each control character by a visible symbol of the same width.
+/// Replaces each control character by a visible symbol.
 fn mask_control(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
         return Cow::Borrowed(text);
@@ -173,16 +174,25 @@ fn end_sentence(sentence: &str) -> String {
     format!("{sentence}{end}")
 }
 
+/// Returns the longest beginning of `text` that fits into `columns` of a terminal.
+pub(crate) fn cut_to_width(text: &str, columns: usize) -> &str {
+    // The width of a sequence, such as a flag, isn't the sum of the widths of its characters.
+    let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]);
+    let beginnings = ends.filter_map(|end| text.get(..end));
+    beginnings.take_while(|it| it.width() <= columns).last().unwrap_or_default()
+}
+
 /// Returns a line for each row, with all cells of a column at the same position.
 fn align_columns(rows: &[Vec<String>]) -> Vec<String> {
-    // A line break in a member's text would break the table.
-    let one_line = |cell: &String| cell.replace(['\r', '\n'], " ");
+    // A line break or tab in a member's text would break the table. Cells are measured as they are printed: masked.
+    let one_line =
+        |cell: &String| mask_control(&cell.replace(['\r', '\n', '\t'], " ")).into_owned();
     let rows: Vec<Vec<String>> =
         rows.iter().map(|row| row.iter().map(one_line).collect()).collect();
     let mut widths: Vec<usize> = Vec::new();
     for row in &rows {
         for (index, cell) in row.iter().enumerate() {
-            let width = cell.chars().count();
+            let width = cell.width();
             match widths.get_mut(index) {
                 Some(widest) => *widest = (*widest).max(width),
                 None => widths.push(width),
@@ -193,7 +203,7 @@ fn align_columns(rows: &[Vec<String>]) -> Vec<String> {
         let mut text = String::new();
         for (cell, width) in row.iter().zip(&widths) {
             text.push_str(cell);
-            let padding = width.saturating_sub(cell.chars().count()) + 2;
+            let padding = width.saturating_sub(cell.width()) + 2;
             text.extend(std::iter::repeat_n(' ', padding));
         }
         text.trim_end().to_owned()
@@ -225,5 +235,17 @@ mod tests {
             align_columns(&rows),
             ["name         role", "Zoë          owner", "Bartholomew  observer"]
         );
+    }
+
+    #[test]
+    fn width_is_measured_in_columns_of_the_terminal() {
+        let names = ["山田太郎", "Zoe\u{308}", "a\u{202e}b", "Bartholomew"];
+        let rows = names.map(|it| vec![it.to_owned(), "|".to_owned()]);
+        let expected =
+            ["山田太郎     |", "Zoe\u{308}          |", "a\u{fffd}b          |", "Bartholomew  |"];
+        assert_eq!(align_columns(&rows), expected);
+        assert_eq!(cut_to_width("山田太郎", 5), "山田");
+        assert_eq!(cut_to_width("Zoe\u{308}y", 3), "Zoe\u{308}");
+        assert_eq!(cut_to_width("Zoe", 3), "Zoe");
     }
 }

@@ -1,7 +1,6 @@
 //! The plan of action as a file: CSV, workbook, calendar, or OSCAL plan of action and milestones.
 //!
-//! **Invariant:** the same plan gives the same bytes on the same day. Each file is parsed again and its
-//! actions are counted before it is saved.
+//! **Invariant:** the same plan gives the same bytes on the same day.
 
 pub(super) mod calendar;
 mod poam;
@@ -11,7 +10,7 @@ use muster_model::{plan, scoring, time::Date};
 use muster_view::text::i18n::Locale;
 
 use super::{
-    ReportError, ReportSource, check,
+    ReportError, ReportSource,
     facts::{self, ActionFacts},
     options::PeopleNaming,
     pseudonyms::Pseudonyms,
@@ -56,7 +55,7 @@ impl PlanFormat {
     }
 }
 
-/// A plan whose file was parsed again and found complete.
+/// A plan as a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FinishedPlan {
     /// The file.
@@ -73,7 +72,7 @@ struct PlanSource<'a> {
     actions: Vec<ActionFacts>,
 }
 
-/// Makes the file and verifies its content. Actions are overdue relative to `today`. The file is in English,
+/// Makes the file. Actions are overdue relative to `today`. The file is in English,
 /// whatever the window's language is.
 pub fn make_plan_file(
     source: ReportSource<'_>,
@@ -107,13 +106,7 @@ fn write_file(
         PlanFormat::Ics => calendar::write_calendar(&plan.actions, &plan.title).into_bytes(),
         PlanFormat::Poam => poam::write_poam(&plan)?,
     };
-    let found = check::count_actions(&bytes, format)?;
-    let actions = plan.actions.len();
-    if found == actions {
-        Ok(FinishedPlan { bytes, actions })
-    } else {
-        Err(ReportError::Actions { expected: actions, found })
-    }
+    Ok(FinishedPlan { bytes, actions: plan.actions.len() })
 }
 
 /// Columns of a sheet of actions. The first ones are read by the import, the others are only for information.

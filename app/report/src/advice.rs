@@ -13,9 +13,6 @@ impl ReportError {
             Self::NoSections(_) => tr!("advice-report-no-sections"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
-            Self::Incomplete { .. } | Self::Actions { .. } | Self::Unreadable(_) => {
-                tr!("advice-report-nothing-written")
-            }
         };
         Advice::new(self.headline(), remedy)
     }
@@ -32,15 +29,6 @@ impl ReportError {
                 tr!("advice-headline-report-form", form = *format, why = why)
             }
             Self::Template(why) => tr!("advice-headline-report-template", why = why),
-            Self::Incomplete { expected, found } => tr!(
-                "advice-headline-report-incomplete",
-                found = found.to_string(),
-                wanted = expected.to_string()
-            ),
-            Self::Actions { expected, found } => {
-                tr!("advice-headline-report-actions", found = *found, wanted = *expected)
-            }
-            Self::Unreadable(why) => tr!("advice-headline-report-unreadable", why = why),
         }
     }
 }

@@ -21,7 +21,7 @@ use super::{
 };
 
 /// Style of an answer. The verification of the file counts paragraphs of this style.
-pub(super) const ANSWER_STYLE: &str = "Answer";
+const ANSWER_STYLE: &str = "Answer";
 /// Style of a section's heading.
 const SECTION_STYLE: &str = "Heading1";
 /// Style of text in tables.

@@ -1,16 +1,15 @@
 //! Reports about a review, as files in eight formats.
 //!
 //! `facts` collects the content from the workspace. From it, `compose` builds a [`Document`] for PDF, HTML, Word and
-//! Markdown, and a deck of slides for PowerPoint. Excel, CSV and JSON are written from the facts. `check` parses each
-//! finished file again and counts its content, to verify that nothing is missing.
+//! Markdown, and a deck of slides for PowerPoint. Excel, CSV and JSON are written from the facts.
 //!
 //! **Invariant:** the same review and options give the same bytes. A report never contains answers that a
 //! blind review still hides. An anonymous report contains no names, not even in texts that people wrote.
 
 pub mod actions;
 mod advice;
-mod check;
 mod compose;
+mod counts;
 mod csv;
 pub mod document;
 mod docx;
@@ -36,9 +35,9 @@ use muster_model::{
 };
 
 pub use self::actions::calendar::CalendarReminder;
-use self::{check::FoundCounts, facts::ReportFacts};
+use self::facts::ReportFacts;
 pub use self::{
-    check::ReportCounts,
+    counts::ReportCounts,
     document::Document,
     facts::{FORMAT, VERSION},
     options::{
@@ -69,25 +68,9 @@ pub enum ReportError {
     },
     /// The user's template can't be used.
     Template(String),
-    /// The finished file doesn't contain everything it should.
-    Incomplete {
-        /// Expected counts.
-        expected: Box<ReportCounts>,
-        /// Counts found in the file.
-        found: Box<ReportCounts>,
-    },
-    /// The finished file doesn't contain every action.
-    Actions {
-        /// Expected number.
-        expected: usize,
-        /// Number found in the file.
-        found: usize,
-    },
-    /// The finished file can't be parsed.
-    Unreadable(String),
 }
 
-/// A report whose file was parsed again and found complete.
+/// A report as a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FinishedReport {
     /// The file.
@@ -122,7 +105,7 @@ impl ReportSource<'_> {
     }
 }
 
-/// Makes a report and verifies its content. Formats for people are in the language of `options`, whatever the
+/// Makes a report. Formats for people are in the language of `options`, whatever the
 /// window's language is. Formats for programs are the same in every language.
 pub fn make_report(
     source: ReportSource<'_>,
@@ -144,7 +127,7 @@ fn write_report(
     }
     let facts = ReportFacts::new(source, options.naming);
     let mut chart_error = None;
-    let (bytes, expected) = match format {
+    let (bytes, counts) = match format {
         ReportFormat::Json => (json::write_json(&facts)?, ReportCounts::of_facts(&facts)),
         ReportFormat::Csv => (csv::write_csv(&facts), ReportCounts::of_rows(&facts)),
         ReportFormat::Xlsx => {
@@ -179,9 +162,7 @@ fn write_report(
             (pdf.bytes.into_vec(), ReportCounts { pages, ..ReportCounts::of_document(&document) })
         }
     };
-    let found = FoundCounts::read(&bytes, format)?;
-    found.compare(expected)?;
-    Ok(FinishedReport { bytes, counts: expected, doubtful: facts.doubtful, chart_error })
+    Ok(FinishedReport { bytes, counts, doubtful: facts.doubtful, chart_error })
 }
 
 /// Makes the document without a file, for a preview.

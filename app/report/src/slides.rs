@@ -20,10 +20,7 @@ mod text_fit;
 
 use muster_formats::slide_template::{CONTENTS, SlideFrame, SlideTemplate};
 
-pub(super) use self::{
-    deck::{DimensionChart, Slide, SlideContent, SlideDeck},
-    package::count_slides,
-};
+pub(super) use self::deck::{DimensionChart, Slide, SlideContent, SlideDeck};
 use self::{package::SlidePackage, shapes::SlideShapes};
 use super::ReportError;
 

@@ -17,7 +17,6 @@ use rust_xlsxwriter::{
 };
 
 use super::{ReportError, facts::ReportFacts, options::ReportOptions, slides::DimensionChart};
-pub(super) use sheets::answers_sheet_name;
 
 /// Maximum length of a cell in UTF-16 units, less the apostrophe that the import may need.
 const MAX_CELL: usize = 32_766;

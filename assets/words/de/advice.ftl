@@ -7,7 +7,6 @@ advice-report-no-sections = Für einen Teil des Berichts PDF, HTML, Word, Markdo
 advice-report-template =
     Ausbessern, oder den Bericht mit --without-template schreiben; `muster report --write-template ORDNER` schreibt
     eine, die geht
-advice-report-nothing-written = Nichts wurde geschrieben; anderes Format wählen und dies melden
 advice-report-check-json = Nur ein Bericht im Format JSON lässt sich prüfen. Um diesen bitten
 advice-report-check-update = Muster aktualisieren, dann erneut prüfen
 advice-report-check-ask-again =
@@ -201,9 +200,6 @@ advice-headline-report-no-pdf-program = Für PDF wird das Programm muster-pdf ge
 advice-headline-report-no-sections = { $form }: Der Inhalt lässt sich nicht auf diese Abschnitte beschränken
 advice-headline-report-form = Der Bericht lässt sich nicht als { $form } schreiben; auf Englisch: { $why }
 advice-headline-report-template = Die Vorlage lässt sich nicht verwenden; auf Englisch: { $why }
-advice-headline-report-incomplete = Erneut gelesen, enthält der Bericht nicht alles; auf Englisch: { $found } instead of { $wanted }
-advice-headline-report-actions = Erneut gelesen, enthält die Datei { $found } Maßnahmen statt { $wanted }
-advice-headline-report-unreadable = Erneut gelesen, ist der Bericht nicht zu verstehen; auf Englisch: { $why }
 
 advice-headline-disconnect-leaving = dieses Gerät ging offline
 advice-headline-disconnect-stranger = das andere Gerät ist hier nicht als Mitglied bekannt

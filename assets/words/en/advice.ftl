@@ -7,7 +7,6 @@ advice-report-no-sections = Choose PDF, HTML, Word, Markdown or Excel for a part
 advice-report-template =
     Fix the template, or export the report with --without-template; `muster report --write-template FOLDER` creates a
     working one
-advice-report-nothing-written = Nothing was written; choose another format, and report this problem
 advice-report-check-json = Only JSON reports can be checked. Ask for the JSON version
 advice-report-check-update = Update Muster, then check it again
 advice-report-check-ask-again = Ask the author to send the file again, and compare the fingerprint with them
@@ -195,9 +194,6 @@ advice-headline-report-no-pdf-program = PDF needs the program muster-pdf, which 
 advice-headline-report-no-sections = { $form }: its content can’t be limited to these sections
 advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }
-advice-headline-report-incomplete = Verification failed: the report contains { $found } instead of { $wanted }
-advice-headline-report-actions = Verification failed: the file contains { $found } actions instead of { $wanted }
-advice-headline-report-unreadable = Verification failed: the report can't be read: { $why }
 
 advice-headline-disconnect-leaving = this device went offline
 advice-headline-disconnect-stranger = the other device is not recognised as a member’s

@@ -16,7 +16,8 @@ use muster_view::text::i18n::Locale;
 use muster_world::World;
 
 use super::{
-    FOUNDER, answer, full_review, level, make_report, node_id, readable_text, report_text,
+    FOUNDER, answer, contents::check_actions, full_review, level, make_report, node_id,
+    readable_text, report_text,
 };
 
 #[test]
@@ -95,6 +96,7 @@ fn a_plan_file_contains_every_action_and_no_formulas() {
     let today = "2026-12-25".parse().unwrap();
     for format in PlanFormat::ALL {
         let report = actions::make_plan_file(source, format, today).unwrap();
+        check_actions(&report, format);
         assert_eq!(report.actions, 2, "{}", format.name());
         let again = actions::make_plan_file(source, format, today).unwrap();
         assert_eq!(again, report, "{} differs", format.name());

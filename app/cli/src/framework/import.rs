@@ -20,9 +20,14 @@ use muster_view::{
 use serde_json::json;
 
 use super::{files, find_framework, framework_json, print_problems, same_version_note, title};
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{
+    failure::Failure,
+    find,
+    out::{CliOutput, cut_to_width},
+    session::CliSession,
+};
 
-/// Maximum number of characters that a preview prints of a cell.
+/// Maximum width of a cell in a preview, in columns.
 const MAX_CELL: usize = 28;
 
 /// Import a framework from another format
@@ -302,8 +307,8 @@ fn print_import(found: &ImportedFramework, out: &mut CliOutput) -> Result<(), Fa
 fn print_preview(found: &ListPreview, out: &mut CliOutput) -> Result<(), Failure> {
     let shorten = |it: &String| -> String {
         let line = it.replace(['\n', '\r'], " ");
-        let start: String = line.chars().take(MAX_CELL).collect();
-        if line.chars().count() > MAX_CELL { format!("{start}…") } else { start }
+        let start = cut_to_width(&line, MAX_CELL);
+        if start == line { line } else { format!("{start}…") }
     };
     let role_name = |it: &ColumnRole| match serde_json::to_value(it) {
         Ok(serde_json::Value::String(word)) => word,

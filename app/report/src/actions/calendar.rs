@@ -179,8 +179,3 @@ impl CalendarLines {
         self.0.push_str("\r\n");
     }
 }
-
-/// Returns the lines of a calendar, unfolded.
-pub(crate) fn unfold_lines(text: &str) -> Vec<String> {
-    text.replace("\r\n ", "").split("\r\n").map(str::to_owned).collect()
-}

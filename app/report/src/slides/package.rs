@@ -6,7 +6,7 @@ use std::{
 };
 
 use muster_formats::slide_template::{ContentTypes, SlideLayout, SlideTemplate};
-use zip::{DateTime, ZipArchive, ZipWriter, result::ZipError, write::SimpleFileOptions};
+use zip::{DateTime, ZipWriter, result::ZipError, write::SimpleFileOptions};
 
 use super::{
     chart::ChartParts,
@@ -235,14 +235,4 @@ pub(super) fn write_archive(files: &BTreeMap<String, Vec<u8>>) -> Result<Vec<u8>
         archive.write_all(bytes).map_err(|err| to_error(err.into()))?;
     }
     Ok(archive.finish().map_err(to_error)?.into_inner())
-}
-
-/// Returns the number of slides in a presentation.
-pub(crate) fn count_slides(bytes: &[u8]) -> Result<usize, ZipError> {
-    let archive = ZipArchive::new(Cursor::new(bytes))?;
-    let mut count = 0;
-    for name in archive.file_names() {
-        count += usize::from(name?.starts_with(SLIDES));
-    }
-    Ok(count)
 }

@@ -14,7 +14,7 @@ use crate::{
 const FIRST_YEAR: u16 = 1900;
 
 /// Returns the name of the sheet of answers for people to read. The last sheet has the same answers for importing.
-pub(crate) fn answers_sheet_name() -> &'static str {
+fn answers_sheet_name() -> &'static str {
     tr!("reports-sheet-answers")
 }
 

@@ -94,7 +94,7 @@ impl ReportForm {
     }
 }
 
-/// Describes the content of a finished report. It was counted by reading the file again.
+/// Describes the content of a finished report.
 pub fn describe_counts(counts: &ReportCounts) -> String {
     let parts = [
         counts.parts.map(|n| tr!("report-count-parts", n = n)),

@@ -1,0 +1,88 @@
+//! Counts of the contents of a report, which the user is told after saving it. Tests compare them with the file.
+
+use std::fmt;
+
+use super::{
+    document::Document,
+    facts::ReportFacts,
+    options::{ReportOptions, ReportSection},
+    slides,
+};
+
+/// Counts of a report's contents. A count is `None` if the format doesn't have it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ReportCounts {
+    /// Number of sections of a document, or of sheets of a workbook.
+    pub parts: Option<usize>,
+    pub questions: Option<usize>,
+    /// People's answers.
+    pub answers: Option<usize>,
+    /// Rows of answers. A sheet has a row for each answer and for each unanswered question. In a Word document, people
+    /// with the same answer share a row.
+    pub rows: Option<usize>,
+    /// Pages or slides.
+    pub pages: Option<usize>,
+}
+
+impl fmt::Display for ReportCounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let all = [
+            (self.parts, "part", "parts"),
+            (self.questions, "question", "questions"),
+            (self.answers, "answer", "answers"),
+            (self.pages, "page", "pages"),
+        ];
+        let parts = all.into_iter().filter_map(|(n, one, many)| Some((n?, one, many)));
+        let parts: Vec<String> =
+            parts.map(|(n, one, many)| muster_view::text::labels::count(n, one, many)).collect();
+        f.write_str(&parts.join(", "))
+    }
+}
+
+impl ReportCounts {
+    /// Returns the counts of JSON.
+    pub(super) fn of_facts(facts: &ReportFacts) -> Self {
+        Self {
+            parts: None,
+            questions: Some(facts.questions.len()),
+            answers: Some(facts.answer_count()),
+            rows: None,
+            pages: None,
+        }
+    }
+
+    /// Returns the counts of a CSV sheet.
+    pub(super) fn of_rows(facts: &ReportFacts) -> Self {
+        let blank = facts.questions.iter().filter(|it| it.answers.is_empty()).count();
+        Self { rows: Some(facts.answer_count() + blank), ..Self::of_facts(facts) }
+    }
+
+    /// Returns the counts of a workbook with the sections of `options`.
+    pub(super) fn of_sheets(facts: &ReportFacts, options: &ReportOptions) -> Self {
+        if options.includes(ReportSection::Answers) {
+            return Self::of_rows(facts);
+        }
+        Self { parts: None, questions: None, answers: Some(0), rows: Some(0), pages: None }
+    }
+
+    /// Returns the counts of a Word document.
+    pub(super) fn of_word_document(document: &Document) -> Self {
+        Self { rows: Some(document.answer_lines()), ..Self::of_document(document) }
+    }
+
+    /// Returns the counts of a presentation with this number of slides.
+    pub(super) fn of_slides(slides: usize) -> Self {
+        Self { parts: None, questions: None, answers: None, rows: None, pages: Some(slides) }
+    }
+
+    /// Returns the counts of HTML, Markdown and PDF.
+    pub(super) fn of_document(document: &Document) -> Self {
+        Self {
+            parts: Some(document.sections.len()),
+            questions: None,
+            answers: Some(document.answer_count()),
+            rows: None,
+            pages: None,
+        }
+    }
+}
