@@ -14,7 +14,7 @@ use muster_model::{
     signing::SignOffProgress,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_report::ReportFormat;
+use muster_report::{ReportFormat, signed_json};
 use muster_sync::node::command::NetworkMode;
 use muster_view::text::screen::Screen;
 use muster_window::{app::App, pages::files};
@@ -298,11 +298,14 @@ fn check_stored_result(team: &Team, first_reports: &Path, second_reports: &Path)
     let agreement = outcomes.into_iter().find(|it| !it.dissent.is_empty()).unwrap();
     assert_eq!(agreement.decision, Decision::Majority);
     assert_eq!(agreement.dissent, [(jonas, "Nobody asked the night shift".to_owned())]);
-    let markdown_report = |folder: &Path| {
-        let is_markdown = |it: &Path| it.extension().is_some_and(|it| it == "md");
+    let read_report = |folder: &Path, extension: &str| {
+        let is_wanted = |it: &Path| it.extension().is_some_and(|it| it == extension);
         let mut paths = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
-        fs::read_to_string(paths.find(|it| is_markdown(it)).unwrap()).unwrap()
+        fs::read_to_string(paths.find(|it| is_wanted(it)).unwrap()).unwrap()
     };
+    let json = signed_json::check_report(read_report(first_reports, "json").as_bytes()).unwrap();
+    assert_eq!(json.signed, Some((mara.device, "Mara".to_owned())));
+    let markdown_report = |folder: &Path| read_report(folder, "md");
     let actions = mara.plans.values().flat_map(|it| it.actions.values());
     let action_title: String = actions.flat_map(|it| it.title.chars().take(20)).collect();
     for text in ["Nobody asked the night shift", "with my dissent", action_title.as_str()] {

@@ -7,14 +7,9 @@ use std::{
 };
 
 use clap::{ArgGroup, ValueEnum};
-use muster_model::workspace::Workspace;
 use muster_report::{
     EmptySections, PeopleNaming, ReportError, ReportExtent, ReportFormat, ReportOptions,
-    ReportSection,
-    final_export::{self, FinalExportError},
-    logo::Logo,
-    template::ReportTemplate,
-    template_folder,
+    ReportSection, logo::Logo, template::ReportTemplate, template_folder,
 };
 use muster_view::text::{i18n::tr, labels};
 use serde_json::json;
@@ -131,17 +126,13 @@ impl ReportCommand {
             review: &context.review,
             framework: &context.framework,
         };
-        let finished = muster_report::make_report(source, &options, format)
+        let finished = muster_report::make_signed_report(session.node(), source, &options, format)
+            .await
             .map_err(|err| self.explain_error(session, err))?;
         if let Some(why) = &finished.chart_error {
             out.note(tr!("report-charts-in-words", why = why))?;
         }
-        let is_signed = format == ReportFormat::Json && options.naming != PeopleNaming::Anonymous;
-        let bytes = if is_signed {
-            sign_report(session, context.workspace(), &finished.bytes).await?
-        } else {
-            finished.bytes
-        };
+        let bytes = finished.bytes;
         if to_stdout {
             return out.raw(&bytes);
         }
@@ -260,27 +251,6 @@ impl ReportCommand {
             language: self.language.locale(),
         })
     }
-}
-
-/// Returns the report with a signature of this device.
-pub(super) async fn sign_report(
-    session: &CliSession,
-    workspace: &Workspace,
-    bytes: &[u8],
-) -> Result<Vec<u8>, Failure> {
-    let signed = final_export::sign_report(session.node(), workspace, bytes).await;
-    signed.map_err(|err| match err {
-        FinalExportError::Command(err) => err.into(),
-        err @ (FinalExportError::NotSigned
-        | FinalExportError::Folder { .. }
-        | FinalExportError::Write { .. }
-        | FinalExportError::NoFramework
-        | FinalExportError::Report(_)
-        | FinalExportError::Missing { .. }) => Failure::failed(
-            labels::capitalize(&err.to_string()),
-            "Nothing was written; please report this",
-        ),
-    })
 }
 
 fn read_logo(path: &Path) -> Result<Logo, Failure> {

@@ -1,6 +1,9 @@
 //! Headlines and remedies for reports that can't be made, and for report files that fail their verification.
 
-use muster_view::text::{advice::Advice, i18n::tr};
+use muster_view::text::{
+    advice::{self, Advice},
+    i18n::tr,
+};
 
 use super::{ReportError, ReportFormat, signed_json::ReportCheckError};
 
@@ -13,6 +16,8 @@ impl ReportError {
             Self::NoSections(_) => tr!("advice-report-no-sections"),
             Self::Format { .. } => tr!("advice-report-other"),
             Self::Template(_) => tr!("advice-report-template"),
+            Self::SigningRefused(err) => return advice::on_command(err),
+            Self::NotSigned => tr!("advice-report-this"),
         };
         Advice::new(self.headline(), remedy)
     }
@@ -29,6 +34,9 @@ impl ReportError {
                 tr!("advice-headline-report-form", form = *format, why = why)
             }
             Self::Template(why) => tr!("advice-headline-report-template", why = why),
+            Self::SigningRefused(_) | Self::NotSigned => {
+                tr!("advice-headline-report-not-signed").to_owned()
+            }
         }
     }
 }

@@ -15,7 +15,7 @@ use muster_model::{
     ids::{AssessmentId, FileId},
     workspace::{Review, Workspace},
 };
-use muster_sync::node::{NodeHandle, command::CommandError};
+use muster_sync::node::NodeHandle;
 use muster_view::text::{
     advice::{self, Advice},
     i18n::{self, tr},
@@ -55,11 +55,6 @@ pub enum FinalExportError {
     /// A report can't be made.
     #[error(transparent)]
     Report(#[from] ReportError),
-    /// A report can't be signed, or its signature isn't valid.
-    NotSigned,
-    /// The node refused a command.
-    #[error(transparent)]
-    Command(#[from] CommandError),
     /// Evidence isn't on this device.
     Missing {
         /// Names of the files.
@@ -91,15 +86,11 @@ impl FinalExportError {
                 tr!("advice-final-export-no-framework"),
                 tr!("advice-final-export-sync-remedy"),
             ),
-            Self::NotSigned => {
-                Advice::new(tr!("advice-final-export-not-signed"), tr!("advice-report-this"))
-            }
             Self::Missing { names } => Advice::new(
                 tr!("advice-final-export-missing", names = names.join(", ")),
                 tr!("advice-final-export-missing-remedy"),
             ),
             Self::Report(err) => err.advice(),
-            Self::Command(err) => advice::on_command(err),
         }
     }
 }
@@ -186,8 +177,8 @@ impl FinalExport<'_> {
             ReportOptions { language: i18n::current_locale(), ..ReportOptions::default() };
         let format = ReportFormat::for_printing();
         let readable = crate::make_report(source, &options, format)?.bytes;
-        let data = crate::make_report(source, &options, ReportFormat::Json)?.bytes;
-        let signed = sign_report(self.node, self.workspace, &data).await?;
+        let signed =
+            crate::make_signed_report(self.node, source, &options, ReportFormat::Json).await?.bytes;
         Ok([(format.extension(), readable), (ReportFormat::Json.extension(), signed)])
     }
 
@@ -216,21 +207,6 @@ fn write_new_file(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
     temporary.persist_noclobber(path).map_err(|err| err.error)?;
     let read = fs::read(path)?;
     if read == bytes { Ok(()) } else { Err(io::Error::other("it reads otherwise")) }
-}
-
-/// Signs a report in JSON with the key of this device, and checks it.
-pub async fn sign_report(
-    node: &NodeHandle,
-    workspace: &Workspace,
-    bytes: &[u8],
-) -> Result<Vec<u8>, FinalExportError> {
-    let to_sign = crate::signed_json::bytes_to_sign(bytes, workspace.device)
-        .ok_or(FinalExportError::NotSigned)?;
-    let statement = node.sign(workspace.id, to_sign).await?;
-    let signed =
-        crate::signed_json::with_signature(bytes, &statement).ok_or(FinalExportError::NotSigned)?;
-    crate::signed_json::check_report(&signed).map_err(|_invalid| FinalExportError::NotSigned)?;
-    Ok(signed)
 }
 
 /// Returns a warning if the export of `assessment` would lack answers because a review was never revealed.

@@ -44,6 +44,7 @@ pub use self::{
         EmptySections, PeopleNaming, ReportExtent, ReportFormat, ReportOptions, ReportSection,
     },
 };
+use muster_sync::node::{NodeHandle, command::CommandError};
 use muster_view::text::{
     i18n::{self, Locale},
     workspace_language::translate_workspace,
@@ -68,6 +69,10 @@ pub enum ReportError {
     },
     /// The user's template can't be used.
     Template(String),
+    /// The node refused to sign the report.
+    SigningRefused(CommandError),
+    /// The signed report fails its own verification.
+    NotSigned,
 }
 
 /// A report as a file.
@@ -105,7 +110,7 @@ impl ReportSource<'_> {
     }
 }
 
-/// Makes a report. Formats for people are in the language of `options`, whatever the
+/// Makes a report without a signature. Formats for people are in the language of `options`, whatever the
 /// window's language is. Formats for programs are the same in every language.
 pub fn make_report(
     source: ReportSource<'_>,
@@ -114,6 +119,29 @@ pub fn make_report(
 ) -> Result<FinishedReport, ReportError> {
     let language = if format.is_for_people() { options.language } else { Locale::English };
     source.in_language(language, |source| write_report(source, options, format))
+}
+
+/// Makes a report to be passed on. This device signs it if the format [has a signature](ReportOptions::is_signed).
+pub async fn make_signed_report(
+    node: &NodeHandle,
+    source: ReportSource<'_>,
+    options: &ReportOptions,
+    format: ReportFormat,
+) -> Result<FinishedReport, ReportError> {
+    let report = make_report(source, options, format)?;
+    if !options.is_signed(format) {
+        return Ok(report);
+    }
+    let Workspace { id, device, .. } = *source.workspace;
+    let to_sign =
+        signed_json::bytes_to_sign(&report.bytes, device).ok_or(ReportError::NotSigned)?;
+    let statement = node.sign(id, to_sign).await.map_err(ReportError::SigningRefused)?;
+    match signed_json::with_signature(&report.bytes, &statement) {
+        Some(bytes) if signed_json::check_report(&bytes).is_ok() => {
+            Ok(FinishedReport { bytes, ..report })
+        }
+        Some(_) | None => Err(ReportError::NotSigned),
+    }
 }
 
 fn write_report(

@@ -41,6 +41,12 @@ impl Default for ReportOptions {
 }
 
 impl ReportOptions {
+    /// Returns whether a report in `format` gets the signature of the device. In an anonymous report, it would name the
+    /// author.
+    pub fn is_signed(&self, format: ReportFormat) -> bool {
+        format == ReportFormat::Json && self.naming != PeopleNaming::Anonymous
+    }
+
     /// Returns whether the report has `section`.
     pub fn includes(&self, section: ReportSection) -> bool {
         match self.extent {

@@ -59,6 +59,16 @@ impl<T> Task<T> {
         }
     }
 
+    /// Blocks until the result has arrived. Only for background threads: the window's thread delivers it.
+    pub fn wait(self) -> Result<T, Advice> {
+        let stopped = || Err(window_advice(&CommandError::Stopped));
+        match self {
+            Self::Running(receiver) => receiver.recv().unwrap_or_else(|_| stopped()),
+            Self::Done(result) => result,
+            Self::Idle => stopped(),
+        }
+    }
+
     /// Like [`Self::take`], but a failure stays, so that the page can go on showing it.
     pub fn take_value(&mut self) -> Option<T> {
         self.poll().value()?;

@@ -200,6 +200,7 @@ advice-headline-report-no-pdf-program = Für PDF wird das Programm muster-pdf ge
 advice-headline-report-no-sections = { $form }: Der Inhalt lässt sich nicht auf diese Abschnitte beschränken
 advice-headline-report-form = Der Bericht lässt sich nicht als { $form } schreiben; auf Englisch: { $why }
 advice-headline-report-template = Die Vorlage lässt sich nicht verwenden; auf Englisch: { $why }
+advice-headline-report-not-signed = Der Bericht ließ sich nicht unterschreiben
 
 advice-headline-disconnect-leaving = dieses Gerät ging offline
 advice-headline-disconnect-stranger = das andere Gerät ist hier nicht als Mitglied bekannt
@@ -220,7 +221,6 @@ advice-final-export-write = { $path } lässt sich nicht schreiben: { $why }
 advice-final-export-folder-remedy = Einen leeren, beschreibbaren Ordner wählen; nichts wurde vernichtet
 advice-final-export-no-framework = Das Rahmenwerk dieser Bewertung ist noch nicht angekommen, also lässt sich nichts schreiben
 advice-final-export-sync-remedy = Mit einem Gerät abgleichen, das es hat; nichts wurde vernichtet
-advice-final-export-not-signed = Der Bericht ließ sich nicht unterschreiben
 advice-final-export-missing = Nachweise, die nicht auf diesem Gerät sind, wurden nicht geschrieben: { $names }
 advice-final-export-missing-remedy =
     Nichts wurde vernichtet. Mit einem Gerät abgleichen, das sie hat, und mit einem anderen Ordner neu beginnen

@@ -194,6 +194,7 @@ advice-headline-report-no-pdf-program = PDF needs the program muster-pdf, which 
 advice-headline-report-no-sections = { $form }: its content can’t be limited to these sections
 advice-headline-report-form = The report can't be written as { $form }: { $why }
 advice-headline-report-template = The template can't be used: { $why }
+advice-headline-report-not-signed = The report could not be signed
 
 advice-headline-disconnect-leaving = this device went offline
 advice-headline-disconnect-stranger = the other device is not recognised as a member’s
@@ -214,7 +215,6 @@ advice-final-export-write = { $path } can't be written: { $why }
 advice-final-export-folder-remedy = Choose an empty, writable folder; nothing was destroyed
 advice-final-export-no-framework = The framework of this assessment has not arrived yet, so nothing can be exported
 advice-final-export-sync-remedy = Sync with a device that has it; nothing was destroyed
-advice-final-export-not-signed = The report could not be signed
 advice-final-export-missing = Evidence that is not on this device was not exported: { $names }
 advice-final-export-missing-remedy =
     Nothing was destroyed. Sync with a device that has it, then try again with another folder

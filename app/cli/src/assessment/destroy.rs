@@ -128,14 +128,11 @@ fn export_failure(err: &FinalExportError) -> Failure {
             "Name an empty folder that can be written; nothing was destroyed"
         }
         FinalExportError::NoFramework => "Sync first; nothing was destroyed",
-        FinalExportError::NotSigned => "Nothing was destroyed; please report this",
         FinalExportError::Missing { .. } => {
             "Nothing was destroyed. Sync with a device that has it, then begin again with another folder; or say \
              --without-export"
         }
-        FinalExportError::Report(_) | FinalExportError::Command(_) => {
-            return Failure::Failed(err.advice());
-        }
+        FinalExportError::Report(_) => return Failure::Failed(err.advice()),
     };
     Failure::failed(labels::capitalize(&err.to_string()), remedy)
 }

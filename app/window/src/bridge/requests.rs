@@ -6,12 +6,16 @@ use std::{
 };
 
 use muster_model::{
+    framework::Framework,
     ids::{AssessmentId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::EditPlan,
     time::Timestamp,
-    workspace::{GuestHistory, QuestionHistory, Workspace},
+    workspace::{GuestHistory, QuestionHistory, Review, Workspace},
 };
-use muster_report::final_export::{FinalExport, FinalExportError};
+use muster_report::{
+    FinishedReport, ReportFormat, ReportOptions, ReportSource, final_export::FinalExport,
+    make_signed_report,
+};
 use muster_sync::{
     answer_opener::AnswerOpener,
     bundle::{NeedFile, Passphrase},
@@ -174,10 +178,28 @@ impl Request for ExportAssessment {
         };
         let (workspace, assessment, folder) = (&*synced.workspace, self.assessment, &*self.folder);
         let export = FinalExport { node, workspace, assessment, folder };
-        match export.write(&mut report_file).await {
-            Ok(_) => Ok(()),
-            Err(FinalExportError::Command(err)) => Err(window_advice(&err)),
-            Err(err) => Err(err.advice()),
-        }
+        export.write(&mut report_file).await.map(drop).map_err(|err| err.advice())
+    }
+}
+
+/// Makes a report with the signature of this device.
+#[derive(Debug)]
+pub struct MakeSignedReport {
+    pub workspace: Arc<Workspace>,
+    pub review: Arc<Review>,
+    /// Framework of the review.
+    pub framework: Arc<Framework>,
+    pub options: ReportOptions,
+    pub format: ReportFormat,
+}
+
+impl Request for MakeSignedReport {
+    type Reply = FinishedReport;
+
+    async fn run(self, context: RequestContext) -> Result<FinishedReport, Advice> {
+        let Self { workspace, review, framework, options, format } = &self;
+        let source = ReportSource { workspace, review, framework };
+        let report = make_signed_report(&context.node, source, options, *format).await;
+        report.map_err(|err| err.advice())
     }
 }

@@ -16,6 +16,7 @@ use super::{
     files::{self, BackgroundTask},
 };
 use crate::{
+    bridge::requests::MakeSignedReport,
     command::Effects,
     theme::{self, icon},
     widgets::{
@@ -94,7 +95,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         draw_template_choice(ui, draft);
     });
     if saves {
-        draft.start_export(ui, &input);
+        start_export(ui, cx, input);
     }
 }
 
@@ -145,16 +146,28 @@ impl ReportDraft {
         let compute = move || Some(Ok(i18n::with_locale(locale, || input.outline(&options))));
         self.running_outline = Some((key, files::run_in_background(ui.ctx().clone(), compute)));
     }
+}
 
-    /// Asks for a path, then creates and writes the report on a background thread.
-    fn start_export(&mut self, ui: &Ui, input: &ReportInput) {
-        let (options, format) = (self.options.to_report_options(), self.options.format);
-        let name = self.options.file_name(&input.review);
-        let input = input.clone();
-        let create = move || input.create_report(&options, format);
-        self.result = None;
-        self.running_export = Some(files::save_with(ui.ctx(), &name, create));
-    }
+/// Asks for a path, then creates and writes the report on a background thread.
+fn start_export(ui: &Ui, cx: &mut PageContext<'_>, input: ReportInput) {
+    let form = &cx.drafts.report.options;
+    let (options, format) = (form.to_report_options(), form.format);
+    let name = form.file_name(&input.review);
+    // Only the node has the key to sign with.
+    let signed = options.is_signed(format).then(|| {
+        let ReportInput { workspace, review, framework, .. } = input.clone();
+        let (workspace, options) = (Arc::clone(&workspace.workspace), options.clone());
+        cx.call(MakeSignedReport { workspace, review, framework, options, format })
+    });
+    let create = move || {
+        let mut report = match signed {
+            Some(task) => task.wait().map_err(|it| data::describe_failure(&it))?,
+            None => input.create_report(&options, format)?,
+        };
+        Ok((std::mem::take(&mut report.bytes), report))
+    };
+    cx.drafts.report.result = None;
+    cx.drafts.report.running_export = Some(files::save_with(ui.ctx(), &name, create));
 }
 
 fn draw_export_state(ui: &mut Ui, draft: &ReportDraft, effects: &mut Effects) {

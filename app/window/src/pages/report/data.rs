@@ -12,7 +12,10 @@ use muster_report::{
     ReportOptions, ReportSection, logo::Logo, template::ReportTemplate, template_folder,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::i18n::{self, Locale, tr};
+use muster_view::text::{
+    advice::Advice,
+    i18n::{self, Locale, tr},
+};
 
 /// Options chosen by the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -217,23 +220,23 @@ impl ReportInput {
         muster_report::document(self.source(), options).outline()
     }
 
-    /// Creates the report. Returns the content of the file, and facts about the report without that content. The error
-    /// is a sentence.
+    /// Creates a report without a signature. The error is a sentence.
     pub fn create_report(
         &self,
         options: &ReportOptions,
         format: ReportFormat,
-    ) -> Result<(Vec<u8>, FinishedReport), String> {
+    ) -> Result<FinishedReport, String> {
         let mut options = options.clone();
         if options.template.is_none() {
             let found = self.data_dir.as_deref().map(template_folder::read_default).transpose();
             options.template = found.map_err(|err| err.to_string())?.flatten().map(Arc::new);
         }
-        let mut report =
-            muster_report::make_report(self.source(), &options, format).map_err(|err| {
-                let advice = err.advice();
-                format!("{}. {}", advice.headline, advice.remedy)
-            })?;
-        Ok((std::mem::take(&mut report.bytes), report))
+        muster_report::make_report(self.source(), &options, format)
+            .map_err(|err| describe_failure(&err.advice()))
     }
+}
+
+/// Returns the reason why no report was made, with its remedy.
+pub fn describe_failure(advice: &Advice) -> String {
+    format!("{}. {}", advice.headline, advice.remedy)
 }
