@@ -306,5 +306,5 @@ fn an_answer_without_a_test_date_is_listed_once_and_few_answers_give_no_advice()
     assert_eq!(due.len(), 1, "{result}");
     assert!(result.contains("without the day they need"), "{result}");
     let lift = ana.ok(&["lift"]);
-    assert!(lift.contains("Too few answers") && !lift.contains('→'), "{lift}");
+    assert!(lift.contains("Too few answers") && !lift.contains("From "), "{lift}");
 }

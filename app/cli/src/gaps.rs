@@ -2,20 +2,18 @@
 
 use muster_model::{
     gaps::{DimensionGap, Gaps, NextRung, QuestionGap},
-    ids::{NodeId, OptionId},
-    scoring::{self, ConditionOutcome, Exact, QuestionValue, explanation::ClauseList},
-    setting::TargetLevel,
+    scoring,
 };
 use muster_view::{
-    review::{self, results},
-    text::{explain, i18n::tr, labels, result_json},
+    review::{self, results, shortfalls},
+    text::{labels, result_json},
 };
 
 use super::{
     failure::Failure,
     find,
     out::CliOutput,
-    result::{condition_text, round_figure},
+    result::no_result,
     session::{CliSession, ReviewContext},
 };
 
@@ -45,10 +43,7 @@ impl GapsCommand {
     pub(super) fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         let context = session.context()?;
         context.check_early_look(self.early.into())?;
-        let Some(inputs) = &context.review.inputs else {
-            let remedy = "Sync first: part of the review is not here";
-            return Err(Failure::failed(tr!("results-sign-no-result"), remedy));
-        };
+        let inputs = context.review.inputs.as_deref().ok_or_else(no_result)?;
         let lift = if inputs.targets.is_empty() {
             None
         } else {
@@ -106,38 +101,21 @@ impl GapsPrinter<'_> {
         if self.gaps.dimensions.is_empty() {
             return Ok(());
         }
-        let header = ["dimension", "now", "target", "gap", "questions short"];
-        let mut rows = vec![header.map(str::to_owned).into()];
-        rows.extend(self.gaps.dimensions.iter().map(Self::dimension_row));
+        let mut rows = vec![["dimension", "now", "target", "gap"].map(str::to_owned).into()];
+        rows.extend(self.gaps.dimensions.iter().map(|it| self.dimension_row(it)));
         out.table(&rows)
     }
 
-    /// Returns the row of a dimension: its score, target and gap.
-    ///
-    /// If the target is a tier, the cells show the tier's name with the score in brackets. If there is no numeric gap
-    /// then, the gap is the number of tiers still to reach.
-    fn dimension_row(dimension: &DimensionGap) -> Vec<String> {
-        let (mut current, mut target) =
-            (format_figure(dimension.now.as_ref()), format_figure(dimension.target.as_ref()));
-        let mut gap = format_figure(dimension.gap.as_ref());
-        if let Some(rung) = &dimension.target_rung {
-            let rung_name = dimension.rung.as_ref().map_or("-", |it| &it.name);
-            current = format!("{rung_name} ({current})");
-            target = format!(
-                "{}{}",
-                rung.name,
-                dimension.target.as_ref().map(minimum_text).unwrap_or_default()
-            );
-            if dimension.gap.is_none() && (dimension.rung.is_some() || dimension.rungs > 0) {
-                gap = labels::count(dimension.rungs, "tier", "tiers");
-            }
-        }
+    /// Returns the row of a dimension. Its value and its target each have a score, a tier, or both.
+    fn dimension_row(&self, dimension: &DimensionGap) -> Vec<String> {
+        let current = shortfalls::describe_current(&self.context.review, &dimension.id);
+        let score = dimension.target.as_ref().map(labels::format_figure);
+        let tier = dimension.target_rung.as_ref().map(|it| it.name.clone());
         vec![
             dimension.title.clone(),
-            current,
-            target,
-            gap,
-            dimension.questions_below_target.to_string(),
+            current.unwrap_or_else(|| "-".to_owned()),
+            score.into_iter().chain(tier).collect::<Vec<_>>().join(", "),
+            shortfalls::describe_gap(self.gaps, dimension),
         ]
     }
 
@@ -165,108 +143,31 @@ impl GapsPrinter<'_> {
         Ok(())
     }
 
-    fn question_row(&self, question_gap: &QuestionGap) -> Vec<String> {
-        let node = self.context.framework.node(&question_gap.id);
-        let level = |id: &OptionId| match node {
-            Some(node) => labels::target_level(
-                &self.context.framework,
-                &node.id,
-                &TargetLevel::Option(id.clone()),
-            ),
-            None => id.to_string(),
-        };
-        let result = self.context.review.result.as_ref();
-        let value =
-            result.and_then(|result| match &result.questions.get(&question_gap.id)?.value {
-                QuestionValue::Value { value, .. } => value.as_ref(),
-                QuestionValue::NotApplicable | QuestionValue::Blank => None,
-            });
-        // The combined value, such as a median, may lie between two levels, so it is shown as a number.
-        let now = match (value, &question_gap.now) {
-            (Some(value), Some(_)) => {
-                round_figure(&self.context.framework.as_level_number(&question_gap.id, value))
-            }
-            (None, Some(now)) => level(now),
-            (_, None) => "not answered".to_owned(),
-        };
-        let gap = question_gap.gap.as_ref().map_or_else(
-            || match &question_gap.now {
-                Some(_) => labels::count(question_gap.steps, "level", "levels"),
-                None => "-".to_owned(),
-            },
-            |it| format_figure(Some(it)),
-        );
-        let tier_note = if question_gap.helps_next_tier { "leads to the next tier" } else { "" };
-        let planned =
-            question_gap.planned.as_ref().map(|it| format!("planned: {}", it.action.short()));
-        vec![
-            self.title(&question_gap.id),
-            now,
-            level(&question_gap.target),
-            gap,
-            planned.unwrap_or_default(),
-            tier_note.to_owned(),
-        ]
+    fn question_row(&self, gap: &QuestionGap) -> Vec<String> {
+        let plan = self.context.workspace().plans.get(&self.context.review.assessment);
+        let it =
+            shortfalls::question_shortfall(&self.context.framework, gap, plan.map(AsRef::as_ref));
+        let tier_note = if gap.helps_next_tier { "leads to the next tier" } else { "" };
+        vec![it.title, it.current, it.target, it.gap, it.planned, tier_note.to_owned()]
     }
 
     fn print_next_rung(&self, next_rung: &NextRung, out: &mut CliOutput) -> Result<(), Failure> {
-        let part = next_rung.node.as_ref().and_then(|it| self.context.framework.node(it));
-        let part = part.map_or_else(String::new, |it| {
-            format!("{}: ", labels::node_name(&self.context.framework, it))
-        });
-        let meaning = if next_rung.meaning.is_empty() {
-            String::new()
-        } else {
-            format!(". {}", next_rung.meaning)
-        };
-        let next = if part.is_empty() { "Next".to_owned() } else { format!("{part}next") };
-        out.line(format!("{next} is {}{meaning}", next_rung.name))?;
-        // Details that name single questions are left out, because these questions are listed below.
-        let names_listed_question = |it: &ConditionOutcome| {
-            let detail = explain::condition_details(it);
-            next_rung.questions.iter().any(|question| detail.contains(&self.name(question)))
-        };
-        for condition in &next_rung.conditions {
-            let detail = if names_listed_question(condition) {
-                ClauseList::default()
-            } else {
-                condition.detail.clone()
-            };
-            let condition = ConditionOutcome { detail, ..condition.clone() };
-            out.line(format!("  {}", condition_text(&condition)))?;
-        }
-        if !next_rung.questions.is_empty() {
-            let n = labels::count(next_rung.questions.len(), "question", "questions");
+        let framework = &self.context.framework;
+        let card = shortfalls::next_rung_card(framework, next_rung);
+        let separator = if card.meaning.is_empty() { "" } else { ". " };
+        out.line(format!("Next is {}{separator}{}", card.title, card.meaning))?;
+        card.unmet_conditions.iter().try_for_each(|it| out.line(format!("  {it}")))?;
+        if !card.questions.is_empty() {
+            let n = labels::count(card.questions.len(), "question", "questions");
             out.line(format!("  {n} short of it:"))?;
-            for question in next_rung.questions.iter().take(self.limit) {
-                out.line(format!("    {}", self.title(question)))?;
+            for (question, _) in card.questions.iter().take(self.limit) {
+                out.line(format!("    {}", labels::node_title(framework, question)))?;
             }
-            let more = next_rung.questions.len().saturating_sub(self.limit);
+            let more = card.questions.len().saturating_sub(self.limit);
             if more > 0 {
                 out.line(format!("    and {more} more: `muster gaps --all`"))?;
             }
         }
         Ok(())
     }
-
-    fn title(&self, id: &NodeId) -> String {
-        let framework = &self.context.framework;
-        framework
-            .node(id)
-            .map_or_else(|| id.to_string(), |it| labels::question_title(framework, it))
-    }
-
-    fn name(&self, id: &NodeId) -> String {
-        let node = self.context.framework.node(id);
-        node.map_or_else(|| id.to_string(), labels::short_name)
-    }
-}
-
-/// Formats a figure with two decimal places; a dash if there is none.
-fn format_figure(number: Option<&Exact>) -> String {
-    number.map_or_else(|| "-".to_owned(), |it| it.display(2))
-}
-
-fn minimum_text(number: &Exact) -> String {
-    format!(" (from {})", number.display(2))
 }

@@ -13,10 +13,7 @@ use std::sync::Arc;
 use muster_model::{
     framework::Framework,
     ids::{FrameworkHash, MemberId, ReviewId},
-    scoring::{
-        Coverage, DimensionOutcome, DueItem, Exact, FigureLimits, ProvisionalTiers, ReviewOutcome,
-        Tier,
-    },
+    scoring::ReviewOutcome,
     time::{Date, Timestamp},
     workspace::{LaneView, Review, ReviewState, amendments::Amendment, decisions::LateDecision},
 };
@@ -24,10 +21,9 @@ use serde::Serialize;
 use serde_json::Value;
 
 use self::print::{ResultDetail, ResultPrinter};
-pub(super) use self::print::{condition_text, round_figure};
 use muster_system::local_time;
 use muster_view::{
-    review::results,
+    review::results::{self, ResultsPage},
     text::{explain::describe_alarm, i18n::tr, result_json},
 };
 
@@ -78,21 +74,9 @@ pub(super) struct ResultCommand {
 /// Output of `muster result --json`.
 #[derive(Debug, Serialize)]
 pub(crate) struct ResultJson<'a> {
-    /// Name of the tier; null while it can't be determined.
-    tier: Option<&'a str>,
-    tier_id: Option<String>,
-    /// Reason why the tier can't be determined.
-    undetermined: Option<String>,
-    /// Worst and best possible tier while answers are missing; null if no answer is missing.
-    provisional: Option<ProvisionalJson<'a>>,
-    coverage: Coverage,
-    dimensions: Vec<DimensionJson<'a>>,
-    /// Every measure of the whole framework and of its parts.
-    measures: Value,
-    /// Explanation: ladders with their conditions, and the origin of each question's value.
-    explanation: ExplanationJson,
-    /// Tests and evidence that are overdue or undated, and have to be renewed.
-    stale: &'a [DueItem],
+    /// The part that the JSON report has too.
+    #[serde(flatten)]
+    outcome: Value,
     framework: FrameworkJson<'a>,
     review: ReviewJson<'a>,
     /// Fingerprint of the inputs and the tier. Devices with equal fingerprints have the same result.
@@ -126,39 +110,6 @@ struct AlarmJson {
 }
 
 #[derive(Debug, Serialize)]
-struct ProvisionalJson<'a> {
-    worst: Option<&'a str>,
-    best: Option<&'a str>,
-    /// Whether the range is exact. Otherwise it may be wider than what is possible.
-    exact: bool,
-}
-
-#[derive(Debug, Serialize)]
-struct DimensionJson<'a> {
-    id: &'a str,
-    title: &'a str,
-    tier: Option<&'a str>,
-    tier_id: Option<String>,
-    score: Option<&'a Exact>,
-    /// Lowest score that the missing answers allow.
-    worst: Option<&'a Exact>,
-    /// Highest score that the missing answers allow.
-    best: Option<&'a Exact>,
-    /// Number of people who answered any of its questions.
-    n: usize,
-    answered: usize,
-    applicable: usize,
-    /// Worst and best possible tier of the dimension while answers are missing; null if no answer is missing.
-    provisional: Option<ProvisionalJson<'a>>,
-}
-
-#[derive(Debug, Serialize)]
-struct ExplanationJson {
-    ladders: Value,
-    questions: Value,
-}
-
-#[derive(Debug, Serialize)]
 struct FrameworkJson<'a> {
     id: &'a str,
     version: &'a str,
@@ -175,34 +126,15 @@ struct ReviewJson<'a> {
     as_of: Date,
 }
 
-fn tier_name(tier: Option<&Tier>) -> Option<&str> {
-    tier.map(|it| it.name.as_str())
-}
-
 impl<'a> ResultJson<'a> {
     /// Returns the JSON form of `outcome`.
     pub(crate) fn new(
         review: &'a Review,
         framework: &'a Framework,
-        outcome: &'a ReviewOutcome,
+        outcome: &ReviewOutcome,
     ) -> Self {
         Self {
-            tier: tier_name(outcome.tier.as_ref()),
-            tier_id: outcome.tier.as_ref().map(|it| it.id.to_string()),
-            undetermined: outcome.undetermined.as_ref().map(result_json::english_clause),
-            provisional: outcome.provisional.as_ref().map(ProvisionalJson::new),
-            coverage: outcome.coverage,
-            dimensions: outcome
-                .dimensions
-                .iter()
-                .map(|it| DimensionJson::new(it, outcome))
-                .collect(),
-            measures: result_json::measures_json(&outcome.measures),
-            explanation: ExplanationJson {
-                ladders: result_json::ladders_json(&outcome.ladders),
-                questions: result_json::questions_json(&outcome.questions),
-            },
-            stale: &outcome.due_items,
+            outcome: result_json::outcome_json(outcome),
             framework: FrameworkJson::new(framework),
             review: ReviewJson::new(review),
             fingerprint: &review.fingerprint,
@@ -240,32 +172,6 @@ impl AlarmJson {
     }
 }
 
-impl<'a> DimensionJson<'a> {
-    fn new(outcome: &'a DimensionOutcome, review_outcome: &'a ReviewOutcome) -> Self {
-        let ladder = review_outcome.ladder_of(&outcome.id);
-        Self {
-            id: outcome.id.as_str(),
-            title: &outcome.title,
-            tier: tier_name(outcome.tier.as_ref()),
-            tier_id: outcome.tier.as_ref().map(|it| it.id.to_string()),
-            score: outcome.score.as_ref(),
-            worst: outcome.worst.as_ref(),
-            best: outcome.best.as_ref(),
-            n: outcome.people,
-            answered: outcome.answered,
-            applicable: outcome.applicable,
-            provisional: ladder.and_then(|it| it.provisional.as_ref()).map(ProvisionalJson::new),
-        }
-    }
-}
-
-impl<'a> ProvisionalJson<'a> {
-    fn new(tiers: &'a ProvisionalTiers) -> Self {
-        let (worst, best) = (tier_name(tiers.worst.as_ref()), tier_name(tiers.best.as_ref()));
-        Self { worst, best, exact: tiers.exact }
-    }
-}
-
 impl ResultCommand {
     pub(super) async fn run(
         self,
@@ -276,12 +182,7 @@ impl ResultCommand {
         current.check_early_look(self.early.into())?;
         let partial = results::partial_result(current.workspace(), &current.review);
         let (context, moment) = self.context_at(session, current, out).await?;
-        let outcome = context.review.result.as_ref().ok_or_else(|| {
-            Failure::failed(
-                tr!("results-sign-no-result"),
-                "Sync first: part of the review is not here",
-            )
-        })?;
+        let outcome = context.review.result.as_ref().ok_or_else(no_result)?;
         let assumed;
         let outcome = if self.what_if.is_empty() {
             outcome
@@ -304,9 +205,11 @@ impl ResultCommand {
         if self.team {
             return team::print_teams(&context, partial, out);
         }
-        let limits = FigureLimits::from_framework(&context.framework);
-        let framework = &context.framework;
-        let printer = ResultPrinter { context: &context, outcome, framework, limits, partial };
+        let (review, framework) = (&context.review, &context.framework);
+        let page = ResultsPage::with_outcome(context.workspace(), review, framework, Some(outcome));
+        let result = page.result.as_ref().ok_or_else(no_result)?;
+        let printer =
+            ResultPrinter { context: &context, subtitle: &page.subtitle, result, partial };
         printer.print_header(out)?;
         printer.print_dimensions(out)?;
         printer.print_due_items(
@@ -321,7 +224,7 @@ impl ResultCommand {
         let json = ResultJson {
             at: moment,
             sealed: partial.is_some(),
-            ..ResultJson::new(&context.review, &context.framework, outcome)
+            ..ResultJson::new(review, framework, outcome)
         };
         if self.what_if.is_empty() {
             printer.print_footer(out)?;
@@ -353,4 +256,9 @@ impl ResultCommand {
             }
         }
     }
+}
+
+/// Returns the error for a review whose result can't be computed on this device.
+pub(crate) fn no_result() -> Failure {
+    Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
 }

@@ -1,11 +1,14 @@
-//! Views of a review that the window draws and reports print.
+//! Views of a review that the window draws, and that the command line and reports print.
 
 pub mod comparison;
 pub mod crosswalk_reading;
+pub mod discussion;
 pub mod early_access;
 pub mod exercise;
+pub mod lift;
 pub mod participation;
 pub mod results;
+pub mod shortfalls;
 pub mod sites;
 
 use muster_model::{

@@ -107,6 +107,7 @@ results-reach-fixed = ändert sich nicht mehr
 results-range-most = { $worst } bis höchstens { $best }
 results-next = Noch nicht { $rung }: { $why }
 results-is = { $condition } (ist { $value })
+results-is-margin = { $condition } (ist { $value }, Abstand { $margin })
 results-rounded = { $figure } ist { $rounded }, genau { $exactly }
 
 results-no-result = kein Ergebnis

@@ -104,6 +104,7 @@ results-reach-fixed = can't change
 results-range-most = { $worst } to { $best } at most
 results-next = Not { $rung } yet: { $why }
 results-is = { $condition } (is { $value })
+results-is-margin = { $condition } (is { $value }, margin { $margin })
 results-rounded = { $figure } is { $rounded }, exactly { $exactly }
 
 results-no-result = no result

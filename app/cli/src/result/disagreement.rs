@@ -2,12 +2,14 @@
 
 use muster_model::{
     answer::{Answer, AnswerState, AnswerValue},
-    disagreement::{Disagreement, GroupBy, GroupPerception, GroupView, compare_groups},
+    disagreement::{Disagreement, GroupPerception},
     ids::{MemberId, NodeId, OptionId},
-    scoring::Exact,
 };
 use muster_view::{
-    review::participation,
+    review::{
+        discussion::{self, AgreementState},
+        participation,
+    },
     text::{i18n::tr, labels},
 };
 use serde_json::{Value, json};
@@ -44,7 +46,7 @@ impl DisagreementCommand {
             .review
             .disagreements
             .iter()
-            .filter(|it| it.is_any() || (self.all && it.n > 1) || it.without_level() > 0)
+            .filter(|it| discussion::needs_discussion(it) || (self.all && it.n > 1))
             .collect();
         if rows.is_empty() {
             out.line("Nobody disagrees, as far as can be read here.")?;
@@ -60,7 +62,10 @@ impl DisagreementCommand {
             let n = labels::count(minor.len(), "question", "questions");
             out.line(format!("{n} with a smaller difference: `muster disagreement --all`"))?;
         }
-        let differences = group_differences(&context);
+        let inputs = context.review.inputs.as_deref();
+        let differences = inputs
+            .map(|it| discussion::group_differences(&context.framework, it))
+            .unwrap_or_default();
         for it in &differences {
             print_group_difference(&context, it, out)?;
         }
@@ -98,14 +103,21 @@ enum GroupOutcome {
     LeftOpen,
 }
 
-/// Returns the group's decision about a question, if there is one.
+/// Returns the group's decision about a question, if there is one and it still stands.
 fn group_outcome(context: &ReviewContext, row: &Disagreement) -> Option<GroupOutcome> {
+    let question = context.framework.node(&row.question)?;
+    if discussion::agreement_state(&context.review, question).is_pending() {
+        return None;
+    }
     let (agreement, _, _) = context.review.board.agreed.get(&row.question)?.first()?;
-    let Some(value) = &agreement.value else { return Some(GroupOutcome::LeftOpen) };
-    let value =
-        labels::describe_value(&context.framework, context.framework.node(&row.question), value);
-    let how = labels::decision(agreement.decision);
-    Some(GroupOutcome::Settled(format!("{value}, {how}")))
+    if agreement.value.is_none() {
+        return Some(GroupOutcome::LeftOpen);
+    }
+    Some(GroupOutcome::Settled(labels::describe_agreed_value(
+        &context.framework,
+        Some(question),
+        agreement,
+    )))
 }
 
 fn print_disagreement(
@@ -118,27 +130,18 @@ fn print_disagreement(
         || row.question.to_string(),
         |it| labels::question_title(&context.framework, it),
     );
-    let splits = if row.splits_tier { "  [splits a tier boundary]" } else { "" };
-    out.line(format!("{name}{splits}"))?;
+    out.line(name)?;
     match group_outcome(context, row) {
         Some(GroupOutcome::Settled(value)) => out.line(format!("    settled: {value}"))?,
         Some(GroupOutcome::LeftOpen) => out.line(format!("    {}", tr!("reports-left-open")))?,
-        None => {}
+        None => {
+            let state = question.map(|it| discussion::agreement_state(&context.review, it));
+            if let Some(state) = state.filter(|it| *it != AgreementState::Open) {
+                out.line(format!("    {}", state.describe()))?;
+            }
+        }
     }
-    let mut figures = vec![format!("n {}", row.n)];
-    if let Some(median) = &row.median {
-        figures.push(format!("median {}", median.display(2)));
-    }
-    if let Some((low, high)) = &row.range {
-        figures.push(format!("from {} to {}", low.display(2), high.display(2)));
-    }
-    if row.unsure > 0 {
-        figures.push(labels::count(row.unsure, "doesn't know", "don't know"));
-    }
-    if row.not_applicable > 0 {
-        figures.push(format!("{} not applicable", row.not_applicable));
-    }
-    out.line(format!("    {}", figures.join(", ")))?;
+    out.line(format!("    {}", discussion::describe_disagreement(row).join(". ")))?;
     for choice in &row.choices {
         let lane = context.review.lanes.get(&choice.member);
         let answer_state = lane.and_then(|it| it.counted.get(&row.question));
@@ -185,13 +188,6 @@ fn answers_without_level<'a>(
         .collect()
 }
 
-/// Returns the differences between roles and teams, the widest first.
-fn group_differences(context: &ReviewContext) -> Vec<GroupPerception> {
-    let Some(inputs) = context.review.inputs.as_deref() else { return Vec::new() };
-    let by_kind = GroupBy::ALL.map(|by| compare_groups(&context.framework, inputs, by));
-    by_kind.into_iter().flatten().collect()
-}
-
 fn print_group_difference(
     context: &ReviewContext,
     perception: &GroupPerception,
@@ -203,30 +199,15 @@ fn print_group_difference(
         "\nPerception gap: {one} (n {}) and {other} (n {}), over {questions}",
         perception.people.0, perception.people.1
     ))?;
-    let percent = (&perception.mean * &Exact::count(100)).rounded(0);
-    out.line(match (percent.is_zero(), percent.is_negative()) {
-        (true, _) => "    on average, both give the same rating".to_owned(),
-        (false, false) => format!("    on average, {one} rates {percent} % higher than {other}"),
-        (false, true) => {
-            format!("    on average, {other} rates {} % higher than {one}", -&percent)
-        }
-    })?;
+    out.line(format!("    {}", discussion::describe_average(&perception.mean, one, other)))?;
     for row in perception.questions.iter().filter(|it| !it.difference.is_zero()).take(MAX_LISTED) {
         let name = context.framework.node(&row.question);
         let name = name.map_or_else(|| row.question.to_string(), labels::short_name);
-        let (first, second) = (describe_view(&row.sides.0), describe_view(&row.sides.1));
+        let (first, second) =
+            (discussion::describe_view(&row.sides.0), discussion::describe_view(&row.sides.1));
         out.line(format!("    {name}  {one} {first}, {other} {second}"))?;
     }
     Ok(())
-}
-
-/// Describes a median with the number of answers, and with the spread if there are several.
-fn describe_view(view: &GroupView) -> String {
-    let spread = view.range.as_ref().filter(|it| it.0 != it.1);
-    let spread = spread.map_or_else(String::new, |it| {
-        format!(", {} to {}", super::round_figure(&it.0), super::round_figure(&it.1))
-    });
-    format!("{} (n {}{spread})", super::round_figure(&view.median), view.n)
 }
 
 fn disagreement_json(context: &ReviewContext, row: &Disagreement) -> Value {

@@ -1,14 +1,9 @@
 //! `muster lift` and `muster result --what-if`: the smallest changes that reach the next tier, and the effect
 //! of a given change.
 
-use muster_model::{
-    answer::AnswerValue,
-    framework::{Framework, Node},
-    ids::OptionId,
-    scoring::{self, AnswerChange, LiftStep, NoLift, ReviewOutcome, ScoringInputs},
-};
+use muster_model::scoring::{self, AnswerChange, NoLift, ReviewOutcome, ScoringInputs};
 use muster_view::{
-    review::results,
+    review::{lift::LiftText, results},
     text::{explain::describe_no_lift, i18n::tr, labels},
 };
 use serde_json::json;
@@ -73,44 +68,18 @@ impl LiftCommand {
             ))?;
             return out.json(json!({ "lift": null, "unanswered": unanswered }));
         }
-        let count = labels::count(lift.steps.len(), "answer", "answers");
-        let certainty =
-            if lift.is_smallest { "no smaller set does" } else { "fewer may be enough" };
-        out.line(format!("{} is {count} away ({certainty})", lift.rung.name))?;
-        for step in lift.steps.iter().filter(|_| !self.count) {
-            out.line(format!("  {}", describe_step(framework, step)))?;
+        let text = LiftText::new(framework, &lift);
+        out.line(format!("{}. {}", text.headline, text.certainty))?;
+        for step in text.steps.iter().filter(|_| !self.count) {
+            out.line(format!("  {}\n    {}", step.question, step.change))?;
         }
         out.json(json!({ "lift": lift, "unanswered": unanswered }))
     }
 }
 
-fn describe_step(framework: &Framework, step: &LiftStep) -> String {
-    let node = framework.node(&step.change.question);
-    let title = node.map_or_else(|| step.change.question.to_string(), labels::short_name);
-    let option = |id| option_name(framework, node, id);
-    // The value of several answers, such as their median, can lie between two levels.
-    let from = match &step.between {
-        Some(value) => {
-            super::round_figure(&framework.as_level_number(&step.change.question, value))
-        }
-        None => step.from.as_ref().map_or_else(|| "not answered".to_owned(), option),
-    };
-    if step.needs_only_proof() {
-        return format!("{title}: keep {from}; add evidence and a test");
-    }
-    let proof = if step.change.proven { ", with proof" } else { "" };
-    format!("{title}: {from} → {}{proof}", option(&step.change.to))
-}
-
-fn option_name(framework: &Framework, node: Option<&Node>, id: &OptionId) -> String {
-    labels::describe_value(framework, node, &AnswerValue::Option(id.clone()))
-}
-
 /// Returns the inputs from which the result was computed.
 fn scored_inputs(context: &ReviewContext) -> Result<&ScoringInputs, Failure> {
-    context.review.inputs.as_deref().ok_or_else(|| {
-        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
-    })
+    context.review.inputs.as_deref().ok_or_else(super::no_result)
 }
 
 /// Computes the result as if all respondents had given the answers in `requests`, each of the form `QUESTION=LEVEL`.

@@ -1,22 +1,11 @@
-//! Prints a result as text: tier, dimensions, activities to repeat, and the conditions of tiers.
+//! Prints the results page as text: tier, dimensions, activities to repeat, and the conditions of tiers.
 
-use muster_model::{
-    framework::Framework,
-    ids::NodeId,
-    scoring::{
-        ConditionOutcome, DimensionOutcome, Exact, FigureLimits, LadderOutcome, MeasureOutcome,
-        ProvisionalTiers, ReviewOutcome,
-    },
-    workspace::{Review, Workspace},
-};
 use muster_system::local_time;
 use muster_view::{
-    review::results::DueQuestion,
-    text::{
-        explain::{self, describe_alarm},
-        i18n::tr,
-        labels, late,
+    review::results::{
+        ConditionResult, FigureTrace, ReviewResult, RuleState, RungResult, TierBadge,
     },
+    text::{explain::describe_alarm, i18n::tr, labels, late},
 };
 
 use crate::{failure::Failure, notes, out::CliOutput, session::ReviewContext};
@@ -36,56 +25,38 @@ pub(super) enum ResultDetail {
 /// Prints a result as text.
 pub(super) struct ResultPrinter<'a> {
     pub(super) context: &'a ReviewContext,
-    pub(super) outcome: &'a ReviewOutcome,
-    pub(super) framework: &'a Framework,
-    pub(super) limits: FigureLimits,
+    /// Review, scope and framework in a line.
+    pub(super) subtitle: &'a str,
+    pub(super) result: &'a ReviewResult,
     /// Reason why this device's result differs from the shared one, such as sealed answers; `None` if it doesn't.
     pub(super) partial: Option<&'a str>,
 }
 
 impl ResultPrinter<'_> {
     pub(super) fn print_header(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        let Self { context, outcome, .. } = self;
+        let Self { context, result, .. } = self;
         let review = &context.review;
-        let title = assessment_title(context.workspace(), review);
-        out.line(format!("{title} · {}, {}", review.title, labels::review_state(review.state)))?;
+        out.line(format!("{} · {}", self.subtitle, labels::review_state(review.state)))?;
         if let Some(partial) = self.partial {
             out.line(partial)?;
         }
-        if main_ladder(outcome).is_some() {
-            out.line(format!("\nTier: {}", labels::tier(outcome.tier.as_ref())))?;
-            if let Some(why) = &outcome.undetermined {
-                out.line(format!("  {}", explain::describe_clause(why)))?;
+        if result.has_tiers {
+            out.line(format!("\nTier: {}", tier_name(result.tier.as_ref())))?;
+            if let Some(why) = &result.undetermined {
+                out.line(format!("  {why}"))?;
             }
         } else {
-            out.line("\nThis framework names no overall tier.")?;
+            out.line(format!("\n{}.", tr!("results-no-overall-tier")))?;
         }
-        self.print_overall_measures(out)?;
-        if let Some(possible_tiers) = &outcome.provisional {
-            out.line(if possible_tiers.worst == possible_tiers.best {
-                let tier = labels::tier(possible_tiers.worst.as_ref());
-                format!("Provisional: {tier}, whatever the missing answers turn out to be")
-            } else {
-                format!(
-                    "Provisional: {}, depending on the missing answers",
-                    describe_range(possible_tiers)
-                )
-            })?;
+        for it in result.figures.iter().filter(|it| it.is_overall) {
+            out.line(format!("{}: {}", it.title, it.value))?;
         }
-        let baselines = review.settings.baselines();
-        if !baselines.is_empty() {
-            let names: Vec<&str> = baselines.iter().map(muster_model::ids::Name::as_str).collect();
-            out.line(format!("Baseline: {}", names.join(" + ")))?;
+        if let Some(range) = &result.tier_range {
+            out.line(range)?;
         }
-        let coverage = outcome.coverage;
-        let people = labels::count(coverage.people, "person", "people");
-        out.line(format!(
-            "Coverage: {} of {} questions answered, by {people}",
-            coverage.answered, coverage.applicable
-        ))?;
-        let asked = review.questions(self.framework);
-        if let Some(note) = labels::unscored_questions(self.framework, &asked) {
-            out.line(note)?;
+        out.line(format!("Coverage: {}", result.coverage))?;
+        if result.unscored > 0 {
+            out.line(tr!("results-unscored", n = result.unscored))?;
         }
         if let Some(unassigned) = notes::unassigned(context.workspace(), review) {
             out.line(unassigned)?;
@@ -116,51 +87,27 @@ impl ResultPrinter<'_> {
         crate::review::late::print_remarks(self.context, out)
     }
 
-    /// Prints the overall figures, if the framework defines any.
-    fn print_overall_measures(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        for it in self.outcome.measures.iter().filter(|it| it.node.is_none()) {
-            let value =
-                it.value.as_ref().map(|value| self.limits.measure_figure(&it.measure, value));
-            let value = value.map_or_else(|| "no value yet".to_owned(), |it| it.to_string());
-            out.line(format!("{}: {value}", it.title))?;
-        }
-        Ok(())
-    }
-
     pub(super) fn print_dimensions(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        let any_provisional =
-            self.outcome.dimensions.iter().any(|it| self.possible_tiers(&it.id).is_some());
+        let dimensions = &self.result.dimensions;
         let mut header = vec!["", "tier", "score", "answered", "people"];
-        header.extend(any_provisional.then_some("tier by what is missing"));
+        if dimensions.iter().any(|it| !it.possible_tiers.is_empty()) {
+            header.push("tier by what is missing");
+        }
         let mut rows: Vec<Vec<String>> = vec![header.into_iter().map(str::to_owned).collect()];
-        for it in &self.outcome.dimensions {
-            let mut row = vec![
+        for it in dimensions {
+            let (answered, applicable) = it.answered;
+            rows.push(vec![
                 it.title.clone(),
-                it.tier.as_ref().map_or_else(|| "-".to_owned(), |it| it.name.clone()),
-                self.score(it),
-                format!("{} of {}", it.answered, it.applicable),
+                it.tier.as_ref().map_or("-", |it| &it.name).to_owned(),
+                it.score.clone(),
+                tr!("results-of", n = answered, of = applicable),
                 it.people.to_string(),
-            ];
-            row.extend(self.possible_tiers(&it.id).map(describe_range));
-            rows.push(row);
+                it.possible_tiers.clone(),
+            ]);
         }
         out.line("")?;
-        out.table(&rows)
-    }
-
-    /// Returns the score with two decimal places. Adds the exact score if rounding would move it across a tier's
-    /// threshold.
-    fn score(&self, dimension: &DimensionOutcome) -> String {
-        let Some(value) = &dimension.score else { return "-".to_owned() };
-        match self.limits.dimension_figure(self.outcome, &dimension.id, value).exactly {
-            None => value.display(2),
-            Some(exactly) => format!("{} (exactly {exactly})", value.display(2)),
-        }
-    }
-
-    /// Returns the tiers of a dimension that are still possible.
-    fn possible_tiers(&self, dimension: &NodeId) -> Option<&ProvisionalTiers> {
-        self.outcome.ladder_of(dimension)?.provisional.as_ref()
+        out.table(&rows)?;
+        self.result.rounded.iter().try_for_each(|it| out.line(it))
     }
 
     /// Prints activities and evidence to repeat: all of them, or the first few.
@@ -169,7 +116,7 @@ impl ResultPrinter<'_> {
         detail: ResultDetail,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let due = DueQuestion::all(self.outcome, self.framework);
+        let due = &self.result.due_questions;
         // `due` is sorted: overdue questions first, then those whose test or evidence has no date.
         let (overdue, undated) = due.split_at(due.partition_point(|it| it.has_day));
         let day = local_time::judged_on(&self.context.review);
@@ -180,16 +127,14 @@ impl ResultPrinter<'_> {
             if part.is_empty() {
                 continue;
             }
-            out.line(format!(
-                "\n{} {heading}:",
-                labels::count(part.len(), "question", "questions")
-            ))?;
+            let questions = labels::count(part.len(), "question", "questions");
+            out.line(format!("\n{questions} {heading}:"))?;
             let listed = match detail {
                 ResultDetail::Few => part.get(..MAX_LISTED).unwrap_or(part),
                 ResultDetail::All => part,
             };
             for it in listed {
-                let question = self.framework.node(&it.id);
+                let question = self.context.framework.node(&it.id);
                 let name = question.map_or_else(|| it.id.to_string(), labels::short_name);
                 out.line(format!("  {name}  {}", it.description))?;
             }
@@ -203,144 +148,79 @@ impl ResultPrinter<'_> {
 
     /// Prints the conditions that the next rung lacks, in a line or two.
     pub(super) fn print_next_rung(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        if self.outcome.undetermined.is_some() {
+        if self.result.undetermined.is_some() {
             return out.line("\n`muster result --explain` shows every rule with its numbers.");
         }
-        let Some((rung, missing)) = missing_conditions(self.outcome) else { return Ok(()) };
+        let Some((rung, missing)) = missing_conditions(&self.result.rungs) else { return Ok(()) };
         out.line(format!("\nNot {rung} yet:"))?;
         missing.iter().try_for_each(|it| out.line(format!("  {it}")))?;
         out.line("`muster result --explain` shows every rule with its numbers.")
     }
 
     pub(super) fn print_explanation(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        for ladder in &self.outcome.ladders {
-            let part = ladder.node.as_ref().and_then(|it| self.framework.node(it));
-            let part = part
-                .map_or_else(String::new, |it| format!(", {}", self.framework.localized(&it.text)));
-            let reached = labels::tier(ladder.reached.as_ref());
-            out.line(format!("\n{}{part}: {reached}", ladder.title))?;
-            if let Some(why) = &ladder.undetermined {
-                out.line(format!("  {}", explain::describe_clause(why)))?;
+        if self.result.has_tiers {
+            out.line(format!("\n{}", tr!("results-why-tier")))?;
+            print_rungs(&self.result.rungs, out)?;
+        }
+        for ladder in &self.result.ladders {
+            out.line(format!("\n{}: {}", ladder.title, tier_name(ladder.reached.as_ref())))?;
+            if ladder.reached.is_none() && !ladder.next.is_empty() {
+                out.line(format!("  {}", ladder.next))?;
             }
-            if let Some(possible_tiers) = &ladder.provisional {
-                out.line(format!("  provisional: {}", describe_range(possible_tiers)))?;
+            if !ladder.possible_tiers.is_empty() {
+                out.line(format!("  provisional: {}", ladder.possible_tiers))?;
             }
-            for rung in &ladder.rungs {
-                out.line(format!("  {}: {}", rung.name, condition_mark(rung.holds)))?;
-                for condition in &rung.conditions {
-                    let mark = condition_mark(condition.holds);
-                    out.line(format!("    {mark}: {}", condition_text(condition)))?;
-                }
-            }
+            print_rungs(&ladder.rungs, out)?;
         }
-        for measure in &self.outcome.measures {
-            self.print_measure(measure, out)?;
-        }
-        Ok(())
-    }
-
-    fn print_measure(&self, measure: &MeasureOutcome, out: &mut CliOutput) -> Result<(), Failure> {
-        let part = measure.node.as_ref().and_then(|it| self.framework.node(it));
-        let part =
-            part.map_or_else(String::new, |it| format!(", {}", self.framework.localized(&it.text)));
-        let value = match (&measure.value, &measure.blocked) {
-            (Some(value), _) => self.limits.measure_figure(&measure.measure, value).to_string(),
-            (None, Some(why)) => format!("no value: {}", explain::describe_clause(why)),
-            (None, None) => "no value".to_owned(),
-        };
-        out.line(format!("\n{}{part}: {value}", measure.title))?;
-        out.line(format!("  {}", explain::describe_rule(&measure.rule)))?;
-        let used: Vec<String> = measure
-            .used
-            .iter()
-            .map(|(name, value)| format!("{name} {}", round_figure(value)))
-            .collect();
-        if !used.is_empty() {
-            out.line(format!("  used: {}", used.join(", ")))?;
-        }
-        let excluded: Vec<String> = measure
-            .excluded
-            .iter()
-            .map(|(name, why)| format!("{name} ({})", explain::describe_clause(why)))
-            .collect();
-        if !excluded.is_empty() {
-            out.line(format!("  left out: {}", excluded.join(", ")))?;
-        }
-        if !measure.missing.is_empty() {
-            out.line(format!("  missing: {}", measure.missing.join(", ")))?;
-        }
-        Ok(())
+        self.result.figures.iter().try_for_each(|it| print_figure(it, out))
     }
 
     pub(super) fn print_footer(&self, out: &mut CliOutput) -> Result<(), Failure> {
-        let pack = self.framework.pack();
+        let pack = self.context.framework.pack();
         out.line("")?;
         if self.partial.is_none() {
-            out.line(format!("Fingerprint: {}", self.context.review.fingerprint))?;
-            out.line("Whoever sees the same fingerprint has the same answers and the same tier.")?;
+            out.line(format!("Fingerprint: {}", self.result.fingerprint))?;
+            out.line(tr!("results-fingerprint-means"))?;
         }
         let licence = if pack.licence.is_empty() { "" } else { ", " };
         out.line(format!("Framework: {} {}{licence}{}", pack.id, pack.version, pack.licence))
     }
 }
 
-/// Returns the ladder that decides the tier of the whole review.
-fn main_ladder(outcome: &ReviewOutcome) -> Option<&LadderOutcome> {
-    outcome.ladders.iter().find(|it| it.node.is_none())
+/// Returns the name of a tier, or “not determined”.
+pub(super) fn tier_name(tier: Option<&TierBadge>) -> &str {
+    tier.map_or(tr!("results-not-determined"), |it| &it.name)
+}
+
+fn print_rungs(rungs: &[RungResult], out: &mut CliOutput) -> Result<(), Failure> {
+    for rung in rungs {
+        out.line(format!("  {}: {}", rung.name, rung.holds.label()))?;
+        for it in &rung.conditions {
+            out.line(format!("    {}: {}", it.holds.label(), it.describe()))?;
+        }
+    }
+    Ok(())
+}
+
+fn print_figure(figure: &FigureTrace, out: &mut CliOutput) -> Result<(), Failure> {
+    out.line(format!("\n{}: {}", figure.title, figure.value))?;
+    out.line(format!("  {}", figure.rule))?;
+    let used = figure.used.iter().map(|(name, value)| format!("{name} {value}"));
+    let excluded = figure.excluded.iter().map(|(name, why)| format!("{name} ({why})"));
+    let lists: [(&str, Vec<String>); 3] = [
+        ("used", used.collect()),
+        ("left out", excluded.collect()),
+        ("missing", figure.missing.clone()),
+    ];
+    for (heading, items) in lists.iter().filter(|(_, items)| !items.is_empty()) {
+        out.line(format!("  {heading}: {}", items.join(", ")))?;
+    }
+    Ok(())
 }
 
 /// Returns the name of the rung that prevents a higher tier, and those of its conditions that don't hold.
-pub(super) fn missing_conditions(outcome: &ReviewOutcome) -> Option<(&str, Vec<String>)> {
-    let ladder = main_ladder(outcome)?;
-    let stopped_by = ladder.stopped_by.as_ref()?;
-    let rung = ladder.rungs.iter().find(|it| it.id == *stopped_by)?;
-    let missing = rung.conditions.iter().filter(|it| it.holds != Some(true));
-    Some((rung.name.as_str(), missing.map(condition_text).collect()))
-}
-
-fn assessment_title(workspace: &Workspace, review: &Review) -> String {
-    let assessment = workspace.assessments.get(&review.assessment);
-    assessment.map_or_else(|| workspace.name.clone(), |it| it.title.clone())
-}
-
-fn condition_mark(holds: Option<bool>) -> &'static str {
-    match holds {
-        Some(true) => "yes",
-        Some(false) => "no",
-        None => "not determined",
-    }
-}
-
-/// Formats a number with at most two decimal places.
-pub(crate) fn round_figure(number: &Exact) -> String {
-    let text = number.display(2);
-    if text.contains('.') {
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
-    } else {
-        text
-    }
-}
-
-/// Describes the tiers that are possible depending on the missing answers: `from Basic to Advanced`.
-fn describe_range(possible_tiers: &ProvisionalTiers) -> String {
-    let (worst, best) =
-        (labels::tier(possible_tiers.worst.as_ref()), labels::tier(possible_tiers.best.as_ref()));
-    let exact = if possible_tiers.exact { "" } else { " at most" };
-    if worst == best {
-        format!("it will be {best}")
-    } else {
-        format!("from {worst} to {best}{exact}")
-    }
-}
-
-/// Describes a condition with its value, the distance from its limit and details.
-pub(crate) fn condition_text(condition: &ConditionOutcome) -> String {
-    let margin = condition.margin_text().map(|it| format!(", margin {it}"));
-    let value = condition.value.as_ref().filter(|_| condition.has_figures());
-    let figures =
-        value.map(|it| format!(" (is {}{})", round_figure(it), margin.unwrap_or_default()));
-    let separator = if condition.detail.is_empty() { "" } else { ": " };
-    let (text, detail) =
-        (explain::describe_condition(&condition.text), explain::condition_details(condition));
-    format!("{text}{}{separator}{detail}", figures.unwrap_or_default())
+pub(super) fn missing_conditions(rungs: &[RungResult]) -> Option<(&str, Vec<String>)> {
+    let rung = rungs.iter().find(|it| it.is_blocking)?;
+    let missing = rung.conditions.iter().filter(|it| it.holds != RuleState::Met);
+    Some((&rung.name, missing.map(ConditionResult::describe).collect()))
 }

@@ -9,10 +9,13 @@ use muster_model::{
     ids::{MemberId, NodeId},
     scoring::{self, ReviewOutcome, ScoringInputs},
 };
-use muster_view::text::{explain, i18n::tr, labels};
+use muster_view::{
+    review::results,
+    text::{explain, labels},
+};
 use serde_json::{Value, json};
 
-use super::{FrameworkJson, ReviewJson, print::missing_conditions, round_figure, tier_name};
+use super::{FrameworkJson, ReviewJson, no_result, print::missing_conditions};
 use crate::{failure::Failure, out::CliOutput, session::ReviewContext};
 
 /// Minimum number of respondents that a team needs for a result, and that a question needs to count in it. With fewer,
@@ -26,9 +29,7 @@ pub(super) fn print_teams(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (review, framework) = (&context.review, &context.framework);
-    let inputs = review.inputs.as_deref().ok_or_else(|| {
-        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
-    })?;
+    let inputs = review.inputs.as_deref().ok_or_else(no_result)?;
     let teams = GroupBy::Team.members_by_group(inputs);
     if inputs.answers.is_empty() {
         let remedy = "Teams have results once people have answered";
@@ -53,7 +54,9 @@ pub(super) fn print_teams(
             Some((outcome, left_out)) => {
                 row.push(labels::tier(outcome.tier.as_ref()));
                 let figures = outcome.dimensions.iter().map(|it| it.score.as_ref());
-                row.extend(figures.map(|it| it.map_or_else(|| "-".to_owned(), round_figure)));
+                row.extend(
+                    figures.map(|it| it.map_or_else(|| "-".to_owned(), labels::format_figure)),
+                );
                 let whole = review.result.as_deref();
                 reasons.extend(explain_lower_tier(team, outcome, *left_out, whole));
             }
@@ -111,7 +114,8 @@ fn explain_lower_tier(
         return Some(format!("{team}, no tier: {why}{note}"));
     }
     let is_lower = outcome.tier.as_ref()?.rank < whole_tier.rank;
-    let (rung, missing) = missing_conditions(outcome).filter(|_| is_lower)?;
+    let rungs = results::main_rungs(outcome);
+    let (rung, missing) = missing_conditions(&rungs).filter(|_| is_lower)?;
     Some(format!("{team}, not {rung} yet:\n  {}", missing.join("\n  ")))
 }
 
@@ -119,6 +123,6 @@ fn result_json(outcome: &ReviewOutcome) -> Value {
     let dimensions = outcome.dimensions.iter();
     let dimensions: Vec<Value> =
         dimensions.map(|it| json!({ "id": it.id, "title": it.title, "score": it.score })).collect();
-    let tier_id = outcome.tier.as_ref().map(|it| &it.id);
-    json!({ "tier": tier_name(outcome.tier.as_ref()), "tier_id": tier_id, "dimensions": dimensions })
+    let (tier, tier_id) = outcome.tier.as_ref().map(|it| (&it.name, &it.id)).unzip();
+    json!({ "tier": tier, "tier_id": tier_id, "dimensions": dimensions })
 }

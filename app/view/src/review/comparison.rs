@@ -33,6 +33,17 @@ pub struct ComparedReview {
     outcome: Arc<ReviewOutcome>,
 }
 
+impl ReviewPair {
+    /// Compares the two results. Questions of different versions of a framework are matched first.
+    pub fn compare(&self) -> Comparison {
+        let (before, after) = (&self.before, &self.after);
+        compare::compare_results(
+            ComparedResult { framework: &before.framework, outcome: &before.outcome },
+            ComparedResult { framework: &after.framework, outcome: &after.outcome },
+        )
+    }
+}
+
 impl PartialEq for ReviewPair {
     fn eq(&self, other: &Self) -> bool {
         self.before == other.before && self.after == other.after
@@ -135,10 +146,7 @@ impl ComparisonPage {
     /// Compares the two reviews of `pair`.
     pub fn new(pair: &ReviewPair) -> Self {
         let (before, after) = (&pair.before, &pair.after);
-        let comparison = compare::compare_results(
-            ComparedResult { framework: &before.framework, outcome: &before.outcome },
-            ComparedResult { framework: &after.framework, outcome: &after.outcome },
-        );
+        let comparison = pair.compare();
         let badge = |tier: &Option<Tier>, framework: &Framework| {
             let ladder = framework.pack().ladders.iter().find(|it| it.at == RulePlace::Root);
             let tiers = ladder.map_or(1, |it| it.rungs.len().max(1));

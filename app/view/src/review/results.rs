@@ -28,6 +28,9 @@ pub use due::DueQuestion;
 pub use ladders::SideLadder;
 use ladders::{describe_range, misleading_figures, other_ladders, range_ends};
 
+/// Stands in the place of a figure that a condition doesn't have.
+const NO_FIGURE: &str = "–";
+
 /// Content of a tier's badge.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TierBadge {
@@ -73,6 +76,8 @@ pub struct ReviewResult {
     pub tiers: usize,
     /// Meaning of the tier, or the reason for its absence.
     pub sentence: String,
+    /// The rule that leaves the tier undetermined, if there is one.
+    pub undetermined: Option<String>,
     /// Effect of the missing answers on the tier, as a sentence.
     pub tier_range: Option<String>,
     /// A text such as “40 of 51 questions answered, by 4 people”.
@@ -83,7 +88,7 @@ pub struct ReviewResult {
     pub unscored: usize,
     /// Whether the framework has tiers for the overall result.
     pub has_tiers: bool,
-    /// Short code that participants compare; empty while sealed.
+    /// Short code that participants compare; empty while this isn't the shared result.
     pub fingerprint: String,
     /// Each dimension.
     pub dimensions: Vec<DimensionResult>,
@@ -217,6 +222,8 @@ pub struct ConditionResult {
 pub struct FigureTrace {
     /// Name of the figure.
     pub title: String,
+    /// Whether the figure is about the whole framework instead of one of its parts.
+    pub is_overall: bool,
     /// The value, or the reason for its absence.
     pub value: String,
     /// The rule.
@@ -225,6 +232,8 @@ pub struct FigureTrace {
     pub used: Vec<(String, String)>,
     /// Names of values that were excluded, with the reason.
     pub excluded: Vec<(String, String)>,
+    /// Names of values that the rule needs and that are missing.
+    pub missing: Vec<String>,
 }
 
 /// A figure of other organisations.
@@ -240,6 +249,16 @@ pub struct PeerFigure {
 impl ResultsPage {
     /// Builds the page for `review`.
     pub fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
+        Self::with_outcome(workspace, review, framework, review.result.as_deref())
+    }
+
+    /// Builds the page for `review` with another `outcome`, such as that of assumed answers.
+    pub fn with_outcome(
+        workspace: &Workspace,
+        review: &Review,
+        framework: &Framework,
+        outcome: Option<&ReviewOutcome>,
+    ) -> Self {
         let scope = labels::scope(workspace, review);
         let pack = framework.pack();
         let title = framework.localized(&pack.title);
@@ -248,7 +267,7 @@ impl ResultsPage {
         let parts = [review.title.as_str(), &scope, title, &version, &baselines];
         let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
         let sealed_notice = seal_notice(workspace, review);
-        let result = review.result.as_ref().map(|it| ReviewResult::new(it, review, framework));
+        let result = outcome.map(|it| ReviewResult::new(workspace, review, framework, it));
         let benchmarks = pack.benchmarks.iter().map(|it| peer_figure(framework, it)).collect();
         Self { subtitle: parts.join(" · "), sealed_notice, result, benchmarks }
     }
@@ -287,7 +306,12 @@ fn seal_notice(workspace: &Workspace, review: &Review) -> Option<SealNotice> {
 }
 
 impl ReviewResult {
-    fn new(outcome: &ReviewOutcome, review: &Review, framework: &Framework) -> Self {
+    fn new(
+        workspace: &Workspace,
+        review: &Review,
+        framework: &Framework,
+        outcome: &ReviewOutcome,
+    ) -> Self {
         let ladder = outcome.ladders.iter().find(|it| it.node.is_none());
         let tiers = ladder.map_or(1, |it| it.rungs.len().max(1));
         let answered = outcome.coverage.answered;
@@ -300,27 +324,32 @@ impl ReviewResult {
             let rung = rungs.flat_map(|it| &it.rungs).find(|it| it.id == tier.id);
             rung.map_or("", |it| framework.localized(&it.text)).to_owned()
         };
-        let undetermined = || {
+        let undetermined =
+            outcome.undetermined.as_ref().map(|it| capitalize(&explain::describe_clause(it)));
+        let no_tier = || {
             if answered < applicable {
                 // A short sentence is enough: the conditions on the page list what is missing.
                 return tr!("results-too-few").to_owned();
             }
-            let why =
-                outcome.undetermined.as_ref().map(|it| capitalize(&explain::describe_clause(it)));
-            why.unwrap_or_else(|| tr!("results-no-value-yet").to_owned())
+            undetermined.clone().unwrap_or_else(|| tr!("results-no-value-yet").to_owned())
         };
         Self {
             tier: outcome.tier.as_ref().map(|it| TierBadge::new(it, tiers)),
             tiers,
-            sentence: outcome.tier.as_ref().map_or_else(undetermined, meaning),
+            sentence: outcome.tier.as_ref().map_or_else(no_tier, meaning),
+            undetermined,
             tier_range: describe_tier_range(outcome),
             coverage,
             answered: (answered, applicable),
             unscored: review.questions(framework).iter().filter(|it| it.scale.is_none()).count(),
             has_tiers: ladder.is_some(),
-            fingerprint: if review.sealed { String::new() } else { review.fingerprint.clone() },
+            fingerprint: if is_partial(workspace, review) {
+                String::new()
+            } else {
+                review.fingerprint.clone()
+            },
             dimensions: outcome.dimensions.iter().map(|it| dimension_result(it, outcome)).collect(),
-            rungs: ladder.map(rung_results).unwrap_or_default(),
+            rungs: main_rungs(outcome),
             ladders: other_ladders(outcome, framework),
             due_questions: DueQuestion::all(outcome, framework),
             rounded: misleading_figures(outcome, framework),
@@ -401,6 +430,11 @@ fn dimension_result(it: &DimensionOutcome, outcome: &ReviewOutcome) -> Dimension
     }
 }
 
+/// Returns the rungs of the ladder for the overall result, lowest first; none if there is no such ladder.
+pub fn main_rungs(outcome: &ReviewOutcome) -> Vec<RungResult> {
+    outcome.ladders.iter().find(|it| it.node.is_none()).map(rung_results).unwrap_or_default()
+}
+
 fn rung_results(ladder: &LadderOutcome) -> Vec<RungResult> {
     let rung = |it: &RungOutcome| RungResult {
         name: it.name.clone(),
@@ -417,7 +451,7 @@ impl ConditionResult {
     pub fn new(it: &ConditionOutcome) -> Self {
         let figure = |value: &Option<Exact>| {
             let value = value.as_ref().filter(|_| it.has_figures());
-            value.map_or_else(|| "–".to_owned(), labels::format_figure)
+            value.map_or_else(|| NO_FIGURE.to_owned(), labels::format_figure)
         };
         let margin = it.margin_text().filter(|_| it.has_figures()).map(|figure| {
             let figure = i18n::format_decimal(&figure);
@@ -429,9 +463,20 @@ impl ConditionResult {
             holds: RuleState::new(it.holds),
             value: figure(&it.value),
             limit: figure(&it.limit),
-            margin: margin.unwrap_or_else(|| "–".to_owned()),
+            margin: margin.unwrap_or_else(|| NO_FIGURE.to_owned()),
             detail: capitalize(&explain::condition_details(it)),
         }
+    }
+
+    /// Describes the condition in one line: with its value, its distance from the limit and details.
+    pub fn describe(&self) -> String {
+        let (text, value, margin) = (&self.text, &self.value, &self.margin);
+        let line = match (value.as_str(), margin.as_str()) {
+            (NO_FIGURE, _) => text.clone(),
+            (_, NO_FIGURE) => tr!("results-is", condition = text, value = value),
+            _ => tr!("results-is-margin", condition = text, value = value, margin = margin),
+        };
+        if self.detail.is_empty() { line } else { format!("{line}. {}", self.detail) }
     }
 }
 
@@ -440,6 +485,8 @@ fn figure_trace(it: &MeasureOutcome, framework: &Framework) -> FigureTrace {
     let part = part.map(|it| framework.localized(&it.text));
     FigureTrace {
         title: part.map_or_else(|| it.title.clone(), |part| format!("{part}: {}", it.title)),
+        is_overall: it.node.is_none(),
+        missing: it.missing.clone(),
         value: match (&it.value, &it.blocked) {
             (Some(value), _) => labels::format_figure(value),
             (None, Some(why)) => capitalize(&explain::describe_clause(why)),

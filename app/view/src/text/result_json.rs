@@ -1,44 +1,69 @@
 //! Results as JSON, for the command line and the JSON report. Their explanations are sentences, always in English.
 
-use std::{collections::BTreeMap, sync::Arc};
-
 use muster_model::{
     compare::{Comparison, ConditionChange},
     gaps::{Gaps, NextRung},
-    ids::NodeId,
     scoring::{
-        ConditionOutcome, LadderOutcome, MeasureOutcome, QuestionOutcome, ReviewOutcome,
-        RungOutcome, explanation::Clause,
+        ConditionOutcome, DimensionOutcome, LadderOutcome, MeasureOutcome, ProvisionalTiers,
+        QuestionOutcome, ReviewOutcome, RungOutcome, explanation::Clause,
     },
 };
 use serde_json::{Value, json};
 
 use super::{explain, i18n::in_english};
 
-/// Returns a whole result.
+/// Returns a whole result, as `muster result --json` and the JSON report have it.
+///
+/// `tier` is a name, and null while `undetermined` gives a reason. `provisional` has the worst and the best possible
+/// tier while answers are missing. `due_items` are tests and evidence that are overdue or undated.
 pub fn outcome_json(it: &ReviewOutcome) -> Value {
+    let dimensions = it.dimensions.iter().map(|dimension| dimension_json(dimension, it));
+    let questions = it.questions.iter().map(|(id, it)| (id.as_str(), question_json(it)));
     json!({
-        "framework": it.framework,
-        "tier": it.tier,
+        "tier": it.tier.as_ref().map(|it| &it.name),
+        "tier_id": it.tier.as_ref().map(|it| &it.id),
         "undetermined": it.undetermined.as_ref().map(english_clause),
-        "dimensions": it.dimensions,
-        "measures": measures_json(&it.measures),
-        "ladders": ladders_json(&it.ladders),
+        "provisional": it.provisional.as_ref().map(provisional_json),
         "coverage": it.coverage,
-        "provisional": it.provisional,
-        "questions": questions_json(&it.questions),
-        "stale": it.due_items,
+        "dimensions": dimensions.collect::<Value>(),
+        "measures": it.measures.iter().map(|it| measure_json(it)).collect::<Value>(),
+        "explanation": {
+            "ladders": it.ladders.iter().map(ladder_json).collect::<Value>(),
+            "questions": questions.collect::<Value>(),
+        },
+        "due_items": it.due_items,
     })
 }
 
-/// Returns the English sentence of a clause.
-pub fn english_clause(it: &Clause) -> String {
-    in_english(|| explain::describe_clause(it))
+/// Returns the result of a dimension. `worst` and `best` are the scores that its missing answers allow.
+fn dimension_json(it: &DimensionOutcome, outcome: &ReviewOutcome) -> Value {
+    let provisional = outcome.ladder_of(&it.id).and_then(|it| it.provisional.as_ref());
+    json!({
+        "id": it.id,
+        "title": it.title,
+        "tier": it.tier.as_ref().map(|it| &it.name),
+        "tier_id": it.tier.as_ref().map(|it| &it.id),
+        "score": it.score,
+        "worst": it.worst,
+        "best": it.best,
+        "range": it.range,
+        "people": it.people,
+        "answered": it.answered,
+        "applicable": it.applicable,
+        "provisional": provisional.map(provisional_json),
+    })
 }
 
-/// Returns measures with their rules and inputs.
-pub fn measures_json(all: &[Arc<MeasureOutcome>]) -> Value {
-    all.iter().map(|it| measure_json(it)).collect()
+/// Returns the names of the worst and the best possible tier. Unless `exact`, the range may be wider than what is
+/// possible.
+fn provisional_json(it: &ProvisionalTiers) -> Value {
+    let [worst, best] = [&it.worst, &it.best].map(|it| it.as_ref().map(|it| &it.name));
+    json!({ "worst": worst, "best": best, "exact": it.exact })
+}
+
+/// Returns the English sentence of a clause.
+fn english_clause(it: &Clause) -> String {
+    in_english(|| explain::describe_clause(it))
 }
 
 fn measure_json(it: &MeasureOutcome) -> Value {
@@ -54,11 +79,6 @@ fn measure_json(it: &MeasureOutcome) -> Value {
         "excluded": excluded.collect::<Value>(),
         "missing": it.missing,
     })
-}
-
-/// Returns ladders with their rungs and conditions.
-pub fn ladders_json(all: &[LadderOutcome]) -> Value {
-    all.iter().map(ladder_json).collect()
 }
 
 fn ladder_json(it: &LadderOutcome) -> Value {
@@ -88,11 +108,6 @@ fn condition_json(it: &ConditionOutcome) -> Value {
         "margin": it.margin,
         "detail": in_english(|| explain::condition_details(it)),
     })
-}
-
-/// Returns the combined values of questions by id, each with its source.
-pub fn questions_json(all: &BTreeMap<NodeId, QuestionOutcome>) -> Value {
-    all.iter().map(|(id, it)| (id.as_str(), question_json(it))).collect()
 }
 
 fn question_json(it: &QuestionOutcome) -> Value {

@@ -16,7 +16,10 @@ use muster_model::{
     workspace::Review,
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::text::{i18n::tr, screen::Screen};
+use muster_view::{
+    review::discussion::AgreementState,
+    text::{i18n::tr, screen::Screen},
+};
 
 use super::{
     PageContext, compare, keys,
@@ -29,9 +32,7 @@ use crate::{
     theme::{self, icon},
     widgets::{Button, ToggleState, dialog, feedback, layout, picker, progress, text},
 };
-use data::{
-    AgreeCard, AgreeFilter, AgreePage, AgreePlace, AgreeRow, AgreementForm, AgreementState,
-};
+use data::{AgreeCard, AgreeFilter, AgreePage, AgreePlace, AgreeRow, AgreementForm};
 
 /// Choices and input on Agree.
 #[derive(Debug, Default)]

@@ -17,7 +17,10 @@ use muster_model::{
 };
 use muster_view::{
     charts::{self, gap::ChartGap},
-    review,
+    review::{
+        self,
+        shortfalls::{NextRungCard, QuestionShortfall},
+    },
     text::{i18n::tr, number::parse_typed_number, screen::Screen},
 };
 
@@ -31,7 +34,7 @@ use crate::{
         picker, table, text,
     },
 };
-use data::{CountedFact, GapsKey, NextRungCard, QuestionShortfall, TargetRow, TargetsPage};
+use data::{CountedFact, GapsKey, TargetRow, TargetsPage};
 
 /// Input and expanded dimensions on Targets and gaps.
 #[derive(Debug, Default)]

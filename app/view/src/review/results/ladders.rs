@@ -11,7 +11,7 @@ use muster_model::{
     },
 };
 
-use super::TierBadge;
+use super::{RungResult, TierBadge, rung_results};
 use crate::text::{
     explain,
     i18n::{self, tr},
@@ -25,8 +25,8 @@ pub struct SideLadder {
     pub title: String,
     /// The tier reached.
     pub reached: Option<TierBadge>,
-    /// Number of rungs.
-    pub rungs: usize,
+    /// Its rungs with their conditions, lowest first.
+    pub rungs: Vec<RungResult>,
     /// Rungs that are still possible; empty if no answer is missing.
     pub possible_tiers: String,
     /// Unmet conditions of the next rung, or the reason why there is no result; empty at the top.
@@ -81,7 +81,7 @@ fn side_ladder(it: &LadderOutcome, framework: &Framework) -> SideLadder {
     SideLadder {
         title,
         reached: it.reached.as_ref().map(|tier| TierBadge::new(tier, it.rungs.len().max(1))),
-        rungs: it.rungs.len(),
+        rungs: rung_results(it),
         possible_tiers: describe_range(it.provisional.as_ref()),
         next,
     }

@@ -10,14 +10,17 @@ use muster_model::{
     control::op::Role,
     disagreement::Disagreement,
     edit::{Agreement, Decision, Edit},
-    framework::{Framework, Node},
+    framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
     workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_view::{
+    review::discussion::{AgreementState, agreement_state, needs_discussion},
+    text::{i18n::tr, labels},
+};
 
 use crate::pages::{
-    compare::data::{BlindPhaseNotice, blind_phase_notice, needs_discussion},
+    compare::data::{BlindPhaseNotice, blind_phase_notice},
     rights,
 };
 
@@ -32,39 +35,6 @@ pub enum AgreeFilter {
     Pending,
     /// All questions with an answer or an agreed answer.
     All,
-}
-
-/// State of the agreed answer to a question.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AgreementState {
-    /// No agreed answer is recorded.
-    Open,
-    /// An agreed answer is recorded.
-    Settled(Decision),
-    /// An agreed answer is recorded, and this number of people changed their answer since.
-    Outdated(usize),
-    /// This number of different agreed answers was recorded concurrently.
-    Conflicting(usize),
-}
-
-impl AgreementState {
-    /// Returns whether the group still has to agree, or to agree again.
-    pub fn is_pending(self) -> bool {
-        match self {
-            Self::Open | Self::Outdated(_) | Self::Conflicting(_) => true,
-            Self::Settled(_) => false,
-        }
-    }
-
-    /// Returns it as text.
-    pub fn describe(self) -> String {
-        match self {
-            Self::Open => tr!("agree-state-open").to_owned(),
-            Self::Settled(decision) => labels::decision(decision).to_owned(),
-            Self::Outdated(n) => tr!("agree-state-moved", n = n),
-            Self::Conflicting(n) => tr!("agree-state-rivals", n = n),
-        }
-    }
 }
 
 /// A question in the list.
@@ -194,19 +164,6 @@ fn agree_rows(review: &Review, framework: &Framework) -> Vec<AgreeRow> {
         Some(AgreeRow { id: id.clone(), text, state: agreement_state(review, node), is_disputed })
     };
     answered.chain(agreed_only).filter_map(row).collect()
-}
-
-/// Returns the state of the agreed answer to `question`.
-pub fn agreement_state(review: &Review, question: &Node) -> AgreementState {
-    let agreements = review.board.agreed.get(&question.id).map_or(&[][..], Vec::as_slice);
-    match agreements {
-        [] => AgreementState::Open,
-        [(agreed, _, _)] => match review.changed_since_agreement(&question.id, agreed).len() {
-            0 => AgreementState::Settled(agreed.decision),
-            n => AgreementState::Outdated(n),
-        },
-        many => AgreementState::Conflicting(many.len()),
-    }
 }
 
 /// Returns whether at least two people chose the same level, and there is no other answer.

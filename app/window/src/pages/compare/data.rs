@@ -15,7 +15,10 @@ use muster_model::{
     workspace::{LaneAccess, LaneView, Review, Workspace},
 };
 use muster_view::{
-    review::participation,
+    review::{
+        discussion::{AgreementState, agreement_state, describe_disagreement, needs_discussion},
+        participation,
+    },
     text::{
         file_status,
         i18n::tr,
@@ -25,10 +28,7 @@ use muster_view::{
 };
 
 use self::groups::{GroupChoice, GroupComparison, GroupPair};
-use crate::{
-    pages::agree::data::{self as agree, AgreementState},
-    widgets::table::RowOrder,
-};
+use crate::widgets::table::RowOrder;
 
 /// Filter of the questions.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -299,14 +299,9 @@ fn sort_questions(
     }
 }
 
-/// Returns whether the group should discuss a question: people differ, or gave no level.
-pub fn needs_discussion(question: &Disagreement) -> bool {
-    question.is_any() || question.splits_tier || question.without_level() > 0
-}
-
 /// Returns the decision of the group about `question`, if no answer has changed since.
 fn agreement(review: &Review, question: &Node) -> Option<Decision> {
-    match agree::agreement_state(review, question) {
+    match agreement_state(review, question) {
         AgreementState::Settled(decision) => Some(decision),
         AgreementState::Open | AgreementState::Outdated(_) | AgreementState::Conflicting(_) => None,
     }
@@ -567,39 +562,4 @@ fn describe_dots(dots: &[(PersonLabel, usize)], numbers: &[usize]) -> String {
         }
     }
     if parts.is_empty() { tr!("compare-nobody-level").to_owned() } else { parts.join("; ") }
-}
-
-fn describe_disagreement(disagreement: &Disagreement) -> Vec<String> {
-    let mut out = Vec::new();
-    if disagreement.n == 1 {
-        out.push(tr!("compare-one-answer").to_owned());
-    }
-    if let (Some(median), true) = (&disagreement.median, disagreement.n > 1) {
-        out.push(tr!(
-            "compare-n-median",
-            n = disagreement.n,
-            median = labels::format_figure(median)
-        ));
-    }
-    if let Some((low, high)) = disagreement.range.as_ref().filter(|_| disagreement.n > 1) {
-        out.push(if low == high {
-            tr!("compare-all-same").to_owned()
-        } else {
-            tr!(
-                "compare-from-to",
-                low = labels::format_figure(low),
-                high = labels::format_figure(high)
-            )
-        });
-    }
-    if disagreement.splits_tier {
-        out.push(tr!("compare-splits-tier").to_owned());
-    }
-    if disagreement.unsure > 0 {
-        out.push(tr!("compare-unsure", n = disagreement.unsure));
-    }
-    if disagreement.not_applicable > 0 {
-        out.push(tr!("compare-not-applicable", n = disagreement.not_applicable));
-    }
-    out
 }

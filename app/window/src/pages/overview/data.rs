@@ -12,6 +12,7 @@ use muster_model::{
 use muster_sync::ticket::verification_words;
 use muster_view::{
     review::{
+        discussion::{agreement_state, needs_discussion},
         early_access,
         participation::{members_with_lost_answers, members_with_unavailable_answers},
         questions_below,
@@ -30,7 +31,6 @@ use super::{
     people_progress::{PersonProgress, people_progress},
 };
 use crate::pages::{
-    agree,
     answer::data::{AnswerContext, PendingAnswers},
     compare,
     correct::data::may_rename,
@@ -362,10 +362,9 @@ fn next_step(
 
 /// Returns the next step after the reveal: discussing different answers, then the result.
 fn revealed_step(workspace: &Workspace, context: &AnswerContext<'_>) -> NextStep {
-    let to_discuss =
-        context.review.disagreements.iter().filter(|it| compare::data::needs_discussion(it));
+    let to_discuss = context.review.disagreements.iter().filter(|it| needs_discussion(it));
     let questions = to_discuss.filter_map(|it| context.framework.node(&it.question));
-    let is_pending = |it: &Node| agree::data::agreement_state(context.review, it).is_pending();
+    let is_pending = |it: &Node| agreement_state(context.review, it).is_pending();
     let (pending_questions, settled_questions): (Vec<&Node>, Vec<&Node>) =
         questions.partition(|it| is_pending(it));
     match (pending_questions.len(), settled_questions.len()) {

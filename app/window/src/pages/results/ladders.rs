@@ -159,7 +159,7 @@ fn draw_side_ladder(ui: &mut Ui, ladder: &SideLadder) {
             ui.spacing_mut().item_spacing.y = 0.0;
             match &ladder.reached {
                 Some(badge) => tier::badge(ui, &badge.name, badge.rank, badge.tiers),
-                None => tier::unknown(ui, tr!("results-unknown"), ladder.rungs),
+                None => tier::unknown(ui, tr!("results-unknown"), ladder.rungs.len()),
             };
             draw_possible_tiers(ui, &ladder.possible_tiers);
             if !ladder.next.is_empty() {

@@ -5,16 +5,19 @@ use std::sync::Arc;
 use egui::Ui;
 use muster_model::{
     framework::Framework,
-    ids::{FrameworkHash, NodeId, OptionId},
+    ids::FrameworkHash,
     plan::ActionOrigin,
     scoring::{self, Lift, NoLift, ScoringInputs},
     workspace::Review,
 };
-use muster_view::text::{
-    explain,
-    i18n::{self, Locale, tr},
-    labels::{self, capitalize},
-    screen::Screen,
+use muster_view::{
+    review::lift::{LiftStepText, LiftText},
+    text::{
+        explain,
+        i18n::{self, Locale, tr},
+        labels::capitalize,
+        screen::Screen,
+    },
 };
 
 use crate::{
@@ -73,75 +76,6 @@ impl LiftKey {
             self.inputs = Arc::clone(&other.inputs);
         }
         is_same
-    }
-}
-
-/// A lift, as the page shows it.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LiftText {
-    /// Next tier, and number of answers to change.
-    pub headline: String,
-    /// Sentence that says whether fewer changes could be enough.
-    pub certainty: &'static str,
-    /// Answers to change.
-    pub steps: Vec<LiftStepText>,
-}
-
-/// An answer to change.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LiftStepText {
-    /// Id of the question.
-    pub id: NodeId,
-    /// Its dimension.
-    pub dimension: String,
-    /// The question.
-    pub question: String,
-    /// Current level, and the level that is needed.
-    pub change: String,
-}
-
-impl LiftText {
-    /// Describes `lift`.
-    pub fn new(framework: &Framework, lift: &Lift) -> Self {
-        Self {
-            headline: tr!("results-lift-headline", rung = &lift.rung.name, n = lift.steps.len()),
-            certainty: if lift.is_smallest {
-                tr!("results-lift-smallest")
-            } else {
-                tr!("results-lift-needed")
-            },
-            steps: lift.steps.iter().map(|it| describe_step(framework, it)).collect(),
-        }
-    }
-}
-
-fn describe_step(framework: &Framework, step: &scoring::LiftStep) -> LiftStepText {
-    let id = &step.change.question;
-    let node = framework.node(id);
-    let level = |option: &OptionId| {
-        let value = muster_model::answer::AnswerValue::Option(option.clone());
-        node.map_or_else(
-            || option.to_string(),
-            |it| labels::describe_statement(framework, it, &value),
-        )
-    };
-    let from = match &step.between {
-        Some(value) => labels::format_figure(&framework.as_level_number(id, value)),
-        None => step.from.as_ref().map_or_else(|| tr!("results-lift-no-answer").to_owned(), level),
-    };
-    let to = level(&step.change.to);
-    let dimension = labels::dimension_of(framework, id);
-    LiftStepText {
-        id: id.clone(),
-        dimension: dimension.map_or("", |it| framework.localized(&it.1.text)).to_owned(),
-        question: node.map_or_else(|| id.to_string(), |it| labels::question_title(framework, it)),
-        change: if step.needs_only_proof() {
-            tr!("results-lift-keep", level = from)
-        } else if step.change.proven {
-            tr!("results-lift-change-proven", from = from, to = to)
-        } else {
-            tr!("results-lift-change", from = from, to = to)
-        },
     }
 }
 

@@ -5,17 +5,22 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_model::{
     edit::Edit,
     framework::{Framework, Node, settings::AvailableTarget},
-    gaps::{self, DimensionGap, Gaps},
+    gaps::{DimensionGap, Gaps},
     ids::{Name, NodeId, ReviewId},
-    plan::ActionPlan,
     scoring::{Exact, ReviewOutcome},
     setting::{EffectiveSetting, ReviewSettings, Setting, TargetLevel},
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::{
     charts::gap::ChartGap,
-    review::questions_below,
-    text::{explain, i18n::tr, labels},
+    review::{
+        questions_below,
+        shortfalls::{
+            NextRungCard, QuestionShortfall, describe_current, describe_gap, next_rung_card,
+            question_shortfall,
+        },
+    },
+    text::{i18n::tr, labels},
 };
 
 use crate::pages::{compare, rights};
@@ -89,37 +94,6 @@ pub struct TargetRow {
     pub target_level: Option<TargetLevel>,
     /// Name of the target that a question gets from its dimension; may be empty.
     pub inherited: String,
-}
-
-/// A question below its target.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct QuestionShortfall {
-    pub id: NodeId,
-    /// Reference and text.
-    pub title: String,
-    /// Current level.
-    pub current: String,
-    /// Target level.
-    pub target: String,
-    /// Meaning of the target level; may be empty.
-    pub meaning: String,
-    /// Distance to the target.
-    pub gap: String,
-    /// Sentence about the planned action; may be empty.
-    pub planned: String,
-}
-
-/// The next rung of a ladder.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NextRungCard {
-    /// Part of the framework, and name of the rung.
-    pub title: String,
-    /// Meaning; may be empty.
-    pub meaning: String,
-    /// Unmet conditions, a sentence each.
-    pub unmet_conditions: Vec<String>,
-    /// Questions that keep the conditions from being met, each with its reference or id.
-    pub questions: Vec<(NodeId, String)>,
 }
 
 /// Inputs of the gaps. They are computed again only if these change.
@@ -277,7 +251,7 @@ fn describe_conflicts(
     }
     for (id, it) in &settings.targets {
         let Some(node) = framework.node(id) else { continue };
-        let title = tr!("targets-the-target-of", place = title(framework, node));
+        let title = tr!("targets-the-target-of", place = labels::node_name(framework, node));
         let level_name = |level: &TargetLevel| {
             let known = target_levels(framework, node).into_iter().find(|it| it.0 == *level);
             let (TargetLevel::Option(id) | TargetLevel::Rung(id)) = level;
@@ -311,16 +285,6 @@ fn describe_conflict<T>(
     Some(tr!("targets-set-at-once", what = name, values = values.join(", ")))
 }
 
-/// Returns the text of a dimension, or the reference of a question.
-fn title(framework: &Framework, node: &Node) -> String {
-    let text = framework.localized(&node.text);
-    if node.reference.is_empty() || !node.is_question() {
-        if text.is_empty() { node.id.to_string() } else { text.to_owned() }
-    } else {
-        node.reference.clone()
-    }
-}
-
 /// Returns the possible targets of `node` with their names.
 pub fn target_levels(framework: &Framework, node: &Node) -> Vec<(TargetLevel, String)> {
     let name = |level: &AvailableTarget<'_>| match level {
@@ -342,126 +306,21 @@ pub fn target_levels(framework: &Framework, node: &Node) -> Vec<(TargetLevel, St
 
 fn dimension_target(review: &Review, framework: &Framework, node: &Node, gaps: &Gaps) -> TargetRow {
     let gap = gaps.dimensions.iter().find(|it| it.id == node.id);
-    let answered = gaps.questions.iter().filter(|it| it.now.is_some());
-    let below_target = answered.filter(|it| it.dimension == node.id).count();
-    let result = review.result.as_ref();
-    let outcome = result.and_then(|it| it.dimensions.iter().find(|it| it.id == node.id));
-    let tier = outcome.and_then(|it| it.tier.as_ref()).map(|it| it.name.clone());
-    let score = outcome.and_then(|it| it.score.as_ref()).map(labels::format_figure);
-    let now = match (tier, score) {
-        (Some(tier), Some(score)) => format!("{score}, {tier}"),
-        (Some(one), None) | (None, Some(one)) => one,
-        (None, None) => String::new(),
-    };
     TargetRow {
         id: node.id.clone(),
-        title: title(framework, node),
-        current: if now.is_empty() {
-            tr!("targets-no-value-yet").to_owned()
-        } else {
-            tr!("targets-now", now = now)
+        title: labels::node_name(framework, node),
+        current: match describe_current(review, &node.id) {
+            Some(now) => tr!("targets-now", now = now),
+            None => tr!("targets-no-value-yet").to_owned(),
         },
         target_score: gap
             .and_then(|it| it.target.as_ref())
             .map(labels::format_figure)
             .unwrap_or_default(),
-        gap: gap.map(|it| describe_gap(it, below_target)).unwrap_or_default(),
+        gap: gap.map(|it| describe_gap(gaps, it)).unwrap_or_default(),
         levels: target_levels(framework, node),
         target_level: review.settings.targets.get(&node.id).and_then(|it| it.now.value.clone()),
         inherited: String::new(),
-    }
-}
-
-/// Describes the distance of a dimension from its target, and the number of its questions `below_target`.
-fn describe_gap(gap: &DimensionGap, below_target: usize) -> String {
-    let questions = (below_target > 0).then(|| tr!("targets-n-short", n = below_target));
-    let distance = match (&gap.gap, gap.rungs) {
-        (Some(gap), _) if !gap.is_negative() && !gap.is_zero() => {
-            Some(tr!("targets-gap-figure", gap = labels::format_figure(gap)))
-        }
-        (None, n) if n > 0 => Some(tr!("targets-n-tiers", n = n)),
-        (Some(_), _) if questions.is_none() => Some(tr!("targets-is-reached").to_owned()),
-        (Some(_) | None, _) => None,
-    };
-    distance.into_iter().chain(questions).collect::<Vec<_>>().join(", ")
-}
-
-fn question_shortfall(
-    framework: &Framework,
-    gap: &gaps::QuestionGap,
-    plan: Option<&ActionPlan>,
-) -> QuestionShortfall {
-    let planned = gap.planned.as_ref().and_then(|it| plan?.actions.get(&it.action));
-    let planned = planned.map(|it| it.title.as_str());
-    let node = framework.node(&gap.id);
-    let scale = node.and_then(|it| framework.scale_of(it));
-    let number = |id: &Name| scale.and_then(|it| it.level_number(id));
-    let level = |id: &Name| {
-        let option = scale.and_then(|it| it.option(id));
-        let label = option.map_or("", |it| framework.localized(&it.label));
-        let label = if label.is_empty() { id.as_str() } else { label };
-        match number(id) {
-            Some(number) => format!("{number} {label}"),
-            None => label.to_owned(),
-        }
-    };
-    // A median may be between two levels. Then its number is shown instead of a level.
-    let target_number = number(&gap.target).map(Exact::count);
-    let current_number = gap.gap.as_ref().zip(target_number).map(|(gap, target)| &target - gap);
-    let level_number = gap.now.as_ref().and_then(number).map(Exact::count);
-    let between_levels = current_number.filter(|it| level_number.as_ref() != Some(it));
-    let now = match (&gap.now, between_levels) {
-        (None, _) => tr!("targets-not-answered").to_owned(),
-        (Some(_), Some(number)) => labels::format_figure(&number),
-        (Some(now), None) => level(now),
-    };
-    let anchor = node.and_then(|node| node.anchors.get(&gap.target));
-    QuestionShortfall {
-        id: gap.id.clone(),
-        title: node.map_or_else(|| gap.id.to_string(), |it| labels::question_title(framework, it)),
-        current: now,
-        target: level(&gap.target),
-        meaning: anchor.map(|it| framework.localized(it).to_owned()).unwrap_or_default(),
-        gap: match (&gap.gap, &gap.now) {
-            (Some(gap), _) => labels::format_figure(gap),
-            (None, Some(_)) => tr!("targets-n-levels", n = gap.steps),
-            (None, None) => String::new(),
-        },
-        planned: planned.map_or_else(String::new, |it| tr!("targets-planned", title = it)),
-    }
-}
-
-fn next_rung_card(framework: &Framework, rung: &gaps::NextRung) -> NextRungCard {
-    let part = rung.node.as_ref().and_then(|it| framework.node(it));
-    let part = part.map(|it| format!("{}: ", title(framework, it))).unwrap_or_default();
-    let name = |id: &NodeId| {
-        let node = framework.node(id);
-        node.map(|it| it.reference.clone())
-            .filter(|it| !it.is_empty())
-            .unwrap_or_else(|| id.to_string())
-    };
-    let questions: Vec<(NodeId, String)> =
-        rung.questions.iter().map(|it| (it.clone(), name(it))).collect();
-    let unmet_conditions = rung.conditions.iter().map(|condition| {
-        let detail = explain::condition_details(condition);
-        // The card lists these questions already.
-        let is_listed = questions.iter().any(|(_, name)| detail.contains(name));
-        let detail = if is_listed { String::new() } else { detail };
-        let separator = if detail.is_empty() { "" } else { ": " };
-        let text = labels::capitalize(&explain::describe_condition(&condition.text));
-        let unmet = match &condition.value {
-            Some(value) => {
-                tr!("targets-lack-is", lack = text, value = labels::format_figure(value))
-            }
-            None => text,
-        };
-        format!("{unmet}{separator}{detail}")
-    });
-    NextRungCard {
-        title: format!("{part}{}", rung.name),
-        meaning: rung.meaning.clone(),
-        unmet_conditions: unmet_conditions.collect(),
-        questions,
     }
 }
 

@@ -7,13 +7,16 @@ use std::{collections::BTreeSet, sync::Arc};
 use muster_model::{
     control::op::Role,
     derived::DerivedValue,
-    disagreement::{self, Disagreement, GroupBy, GroupPerception, GroupView, compare_groups},
+    disagreement::{self, Disagreement, GroupBy, GroupPerception},
     framework::Framework,
     ids::{MemberId, NodeId},
-    scoring::{Exact, ScoringInputs},
+    scoring::ScoringInputs,
     workspace::Review,
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_view::{
+    review::discussion::{describe_average, describe_view, group_differences},
+    text::{i18n::tr, labels},
+};
 
 use super::NameDisplay;
 
@@ -55,8 +58,7 @@ impl GroupComparison {
         let group_differences = if let Some(previous) = previous.filter(has_same_inputs) {
             previous.group_differences
         } else {
-            let pairs = GroupBy::ALL.map(|by| compare_groups(framework, inputs, by));
-            Arc::new(pairs.into_iter().flatten().collect())
+            Arc::new(group_differences(framework, inputs))
         };
         Some(Self { inputs: Arc::clone(inputs), group, people, disagreements, group_differences })
     }
@@ -191,18 +193,6 @@ impl GroupPair {
     }
 }
 
-/// Returns a sentence about the mean difference: the group that gives higher answers, and by how much.
-fn describe_average(mean: &Exact, first: &str, second: &str) -> String {
-    let percent = (mean * &Exact::count(100)).rounded(0);
-    match (percent.is_zero(), percent.is_negative()) {
-        (true, _) => tr!("compare-average-same").to_owned(),
-        (false, false) => tr!("compare-average-better", who = first, percent = percent.to_string()),
-        (false, true) => {
-            tr!("compare-average-better", who = second, percent = (-&percent).to_string())
-        }
-    }
-}
-
 fn difference_row(it: &disagreement::QuestionDifference, framework: &Framework) -> DifferenceRow {
     let text = framework.node(&it.question).map(|node| labels::question_title(framework, node));
     let figure = labels::format_figure(&it.difference);
@@ -217,21 +207,5 @@ fn difference_row(it: &disagreement::QuestionDifference, framework: &Framework) 
         first: describe_view(&it.sides.0),
         second: describe_view(&it.sides.1),
         difference,
-    }
-}
-
-/// Returns median, number of people and range: `2 (n 3, 2–3)`.
-fn describe_view(view: &GroupView) -> String {
-    let median = labels::format_figure(&view.median);
-    match view.range.as_ref().filter(|(low, high)| low != high) {
-        Some((low, high)) => {
-            format!(
-                "{median} (n {}, {}–{})",
-                view.n,
-                labels::format_figure(low),
-                labels::format_figure(high)
-            )
-        }
-        None => format!("{median} (n {})", view.n),
     }
 }
