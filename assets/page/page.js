@@ -9,21 +9,21 @@ const data = JSON.parse(document.getElementById("data").textContent);
 let sections = data.sections;
 let questions = [];
 
-/** What the guest entered. An answer is `{said, note}`, by question; `said` is written as Muster's model writes it. */
+/** What the guest entered. An answer is `{value, note}`, by question; `value` is written as Muster's model writes it. */
 const entered = { name: "", answers: {}, ...history.state };
 let language = preferredLanguage();
 /** The result of the last encryption: `{text, code, delivered}`. */
 let sealed = null;
 
 function preferredLanguage() {
-  const known = Object.keys(data.words);
+  const known = Object.keys(data.texts);
   const wanted = navigator.languages.map((it) => it.slice(0, 2));
   return entered.language ?? wanted.find((it) => known.includes(it)) ?? known[0];
 }
 
 /** Returns a text of the page in the chosen language, with `values` in place of `{name}`. */
 function say(key, values = {}) {
-  const text = data.words[language][key];
+  const text = data.texts[language][key];
   return text.replace(/\{(\w+)\}/g, (whole, name) => values[name] ?? whole);
 }
 
@@ -88,16 +88,16 @@ function saveDraft() {
 // ---- Answers ----
 
 const answerOf = (question) => entered.answers[question.id];
-const kindOf = (said) => (typeof said === "string" ? said : Object.keys(said)[0]);
+const kindOf = (value) => (typeof value === "string" ? value : Object.keys(value)[0]);
 const isAnswered = (question) => answerOf(question) !== undefined;
 
 /** Returns the key of the sentence that says why an answer can't be sent, if there is one. */
 function problemOf(question) {
-  const said = answerOf(question)?.said;
-  if (said === undefined) return null;
-  if (kindOf(said) === "not-applicable" && said["not-applicable"].reason.trim() === "") return "reason-missing";
-  if (kindOf(said) !== "number") return null;
-  const number = said.number;
+  const value = answerOf(question)?.value;
+  if (value === undefined) return null;
+  if (kindOf(value) === "not-applicable" && value["not-applicable"].reason.trim() === "") return "reason-missing";
+  if (kindOf(value) !== "number") return null;
+  const number = value.number;
   const fits = /^-?\d{1,15}(\.\d{1,15})?$/.test(number);
   return fits && (question.open !== "percent" || (number >= 0 && number <= 100)) ? null : "number-wrong";
 }
@@ -117,17 +117,17 @@ function change(question, answer) {
 /** The buttons that repeat the last answers of a section. */
 let repeatButtons = [];
 
-function wordsOf(question, said) {
-  if (kindOf(said) === "option") return inLanguage(question.levels.find((it) => it.id === said.option)?.label);
-  if (kindOf(said) === "dont-know") return say("dont-know");
-  return kindOf(said) === "not-applicable" ? say("not-applicable") : said[kindOf(said)];
+function wordsOf(question, value) {
+  if (kindOf(value) === "option") return inLanguage(question.levels.find((it) => it.id === value.option)?.label);
+  if (kindOf(value) === "dont-know") return say("dont-know");
+  return kindOf(value) === "not-applicable" ? say("not-applicable") : value[kindOf(value)];
 }
 
 /** The last answer, with a button that gives it again while the question is open. */
 function lastAnswer(question, place, draw) {
   if (!question.last) return null;
   const repeat = () => {
-    change(question, { said: question.last });
+    change(question, { value: question.last });
     draw();
     (place.querySelector(":checked") ?? place.querySelector("input, textarea")).focus({ preventScroll: true });
   };
@@ -140,7 +140,7 @@ function lastAnswer(question, place, draw) {
 function repeatButton(section, places) {
   const open = () => section.questions.filter((it) => it.last && !isAnswered(it));
   const repeat = () => {
-    for (const question of open()) change(question, { said: question.last });
+    for (const question of open()) change(question, { value: question.last });
     for (const place of places) place.draw();
     places[0].focus({ preventScroll: true });
   };
@@ -162,7 +162,7 @@ function drawQuestion(question, number) {
     const guidance = inLanguage(question.guidance);
     fill(
       place,
-      make("legend", {}, question.ref && make("small", {}, question.ref), inLanguage(question.text)),
+      make("legend", {}, question.reference && make("small", {}, question.reference), inLanguage(question.text)),
       guidance && make("p", { className: "guidance" }, guidance),
       lastAnswer(question, place, draw),
       ...(question.open ? [openField(question, number)] : question.levels.map((it) => levelOption(question, number, it, draw))),
@@ -176,12 +176,12 @@ function drawQuestion(question, number) {
 }
 
 /** A choice. Choosing keeps the focus on it, although the question is drawn again. */
-function option(question, number, said, words, draw) {
-  const chosen = answerOf(question)?.said;
-  const isSame = chosen !== undefined && kindOf(chosen) === kindOf(said) && (chosen.option === said.option);
-  const id = `choice-${number}-${said.option ?? kindOf(said)}`;
+function option(question, number, value, words, draw) {
+  const chosen = answerOf(question)?.value;
+  const isSame = chosen !== undefined && kindOf(chosen) === kindOf(value) && (chosen.option === value.option);
+  const id = `choice-${number}-${value.option ?? kindOf(value)}`;
   const choose = () => {
-    change(question, { said });
+    change(question, { value });
     draw();
     document.getElementById(id).focus({ preventScroll: true });
   };
@@ -201,24 +201,24 @@ function otherOptions(question, number, draw) {
     "div",
     { className: "others" },
     option(question, number, "dont-know", say("dont-know"), draw),
-    question.na ? option(question, number, applies, say("not-applicable"), draw) : null,
+    question.allowsNotApplicable ? option(question, number, applies, say("not-applicable"), draw) : null,
   );
 }
 
 /** The field of a question without levels. */
 function openField(question, number) {
-  const said = answerOf(question)?.said ?? {};
+  const value = answerOf(question)?.value ?? {};
   const kind = question.open === "text" ? "text" : "number";
   const input = make(kind === "text" ? "textarea" : "input", {
-    value: said[kind] ?? "",
+    value: value[kind] ?? "",
     maxLength: kind === "text" ? 4000 : 32,
     "aria-label": inLanguage(question.text),
   });
   if (kind === "number") Object.assign(input, { type: "text", inputMode: "decimal" });
   const problem = problemLine(question);
   input.oninput = () => {
-    const value = kind === "text" ? input.value.trim() : input.value.trim().replace(",", ".");
-    change(question, value === "" ? null : { said: { [kind]: value } });
+    const typed = kind === "text" ? input.value.trim() : input.value.trim().replace(",", ".");
+    change(question, typed === "" ? null : { value: { [kind]: typed } });
     for (const other of document.getElementsByName(`question-${number}`)) other.checked = false;
     problem.update();
   };
@@ -240,12 +240,12 @@ function problemLine(question) {
 function remarks(question, draw) {
   const answer = answerOf(question);
   if (answer === undefined || question.open) return null;
-  const isReason = kindOf(answer.said) === "not-applicable";
-  const text = isReason ? answer.said["not-applicable"].reason : answer.note;
+  const isReason = kindOf(answer.value) === "not-applicable";
+  const text = isReason ? answer.value["not-applicable"].reason : answer.note;
   const input = make("textarea", { value: text, rows: 1, maxLength: 2000 });
   input.oninput = () => {
-    const value = input.value;
-    change(question, isReason ? { said: { "not-applicable": { reason: value } } } : { note: value });
+    const typed = input.value;
+    change(question, isReason ? { value: { "not-applicable": { reason: typed } } } : { note: typed });
   };
   const clear = () => {
     change(question, null);
@@ -261,14 +261,14 @@ function remarks(question, draw) {
 
 // ---- Encryption ----
 
-/** Returns the answers as `[question, said, note]`, sorted by question. Their code is made from exactly this text. */
+/** Returns the answers as `[question, value, note]`, sorted by question. Their code is made from exactly this text. */
 function finalAnswers() {
   // Without control characters and halves of characters.
   const tidy = (text) => text.replace(/\r\n?/g, "\n").replace(/[\0-\x08\v-\x1f\x7f\p{Cs}]/gu, "").trim();
   const answers = questions.filter(isAnswered).map((question) => {
-    const { said, note } = answerOf(question);
-    if (kindOf(said) !== "not-applicable") return [question.id, said, tidy(note)];
-    return [question.id, { "not-applicable": { reason: tidy(said["not-applicable"].reason) } }, ""];
+    const { value, note } = answerOf(question);
+    if (kindOf(value) !== "not-applicable") return [question.id, value, tidy(note)];
+    return [question.id, { "not-applicable": { reason: tidy(value["not-applicable"].reason) } }, ""];
   });
   return answers.sort(([one], [other]) => (one < other ? -1 : 1));
 }
@@ -465,7 +465,7 @@ function goOn() {
 
 function languageButtons() {
   const names = { en: "English", de: "Deutsch" };
-  const known = Object.keys(data.words);
+  const known = Object.keys(data.texts);
   if (known.length < 2) return null;
   const choose = (it) => () => {
     language = it;

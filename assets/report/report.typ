@@ -34,7 +34,7 @@
     )
   },
   background: if data.draft != none {
-    rotate(-35deg, text(size: 110pt, weight: 600, fill: rgb("#f3f3f1"), data.words.draft))
+    rotate(-35deg, text(size: 110pt, weight: 600, fill: rgb("#f3f3f1"), data.labels.draft))
   },
 )
 
@@ -46,12 +46,12 @@
   heading(level: level, outlined: outlined, bookmarked: true, words)
 }
 
-#let chip(step, words) = box(
-  fill: rgb(step.on),
+#let chip(position, words) = box(
+  fill: rgb(position.fill),
   radius: 2.5pt,
   inset: (x: 4.5pt),
   outset: (y: 2.6pt),
-  text(fill: rgb(step.ink), weight: 600, size: 0.9em, words),
+  text(fill: rgb(position.ink), weight: 600, size: 0.9em, words),
 )
 
 #let facts(all) = table(
@@ -78,7 +78,7 @@
     inset: (x: 6pt, y: 4.2pt),
     table.header(..it.columns.map(column => column.title)),
     ..it.rows.map(row => row.enumerate().map(((x, cell)) => {
-      if cell.step != none { chip(cell.step, cell.text) }
+      if cell.position != none { chip(cell.position, cell.text) }
       // Figures stand below each other. Hyphens would become as wide as digits, so words keep their own widths.
       else if it.columns.at(x).align == "end" { text(number-width: "tabular", cell.text) }
       else { cell.text }
@@ -88,14 +88,14 @@
 
 #let a-tier(it) = block(above: 6pt, below: 12pt, {
   let name = text(size: 20pt, weight: 600, it.name)
-  if it.step == none {
+  if it.position == none {
     box(stroke: 0.8pt + muted, radius: 5pt, inset: (x: 11pt, y: 8pt), name)
   } else {
-    box(fill: rgb(it.step.on), radius: 5pt, inset: (x: 11pt, y: 8pt), text(fill: rgb(it.step.ink), name))
+    box(fill: rgb(it.position.fill), radius: 5pt, inset: (x: 11pt, y: 8pt), text(fill: rgb(it.position.ink), name))
     h(10pt)
-    text(fill: muted, it.step.told)
+    text(fill: muted, it.position.description)
   }
-  if it.words != "" { par(it.words) }
+  if it.explanation != "" { par(it.explanation) }
 })
 
 #let note(words) = block(
@@ -108,11 +108,11 @@
   text(fill: warm-ink, words),
 )
 
-#let a-voice(it) = block(above: 7pt, below: 7pt, inset: (left: 21pt), {
-  if it.step != none { place(left, dx: -21pt, chip(it.step, str(it.number))) }
-  text(weight: 600, it.who)
-  text(": " + it.words)
-  for line in it.more { block(above: 4.6pt, below: 0pt, text(size: 8.6pt, fill: muted, line)) }
+#let an-answer(it) = block(above: 7pt, below: 7pt, inset: (left: 21pt), {
+  if it.position != none { place(left, dx: -21pt, chip(it.position, str(it.level))) }
+  text(weight: 600, it.respondent)
+  text(": " + it.text)
+  for line in it.details { block(above: 4.6pt, below: 0pt, text(size: 8.6pt, fill: muted, line)) }
 })
 
 #let a-card(it) = block(
@@ -120,13 +120,13 @@
   above: 13pt,
   below: 13pt,
   // A few answers stay beside their question; many may go on over the page.
-  breakable: it.said.len() > 8 or it.said.any(voice => voice.more.map(line => line.len()).sum(default: 0) > 600),
+  breakable: it.answers.len() > 8 or it.answers.any(answer => answer.details.map(line => line.len()).sum(default: 0) > 600),
   inset: (left: 9pt, y: 1pt),
   stroke: (left: 1.4pt + hair),
   {
     titled(it.level, 9.5pt, 0pt, 5pt, false, it.title)
     if it.outcome != "" { block(above: 0pt, below: 5pt, text(fill: muted, size: 8.6pt, it.outcome)) }
-    for voice in it.said { a-voice(voice) }
+    for answer in it.answers { an-answer(answer) }
   },
 )
 
@@ -136,7 +136,7 @@
     column-gutter: 12pt,
     row-gutter: 4pt,
     line(length: 100%, stroke: 0.6pt + ink), line(length: 100%, stroke: 0.6pt + ink), line(length: 100%, stroke: 0.6pt + ink),
-    ..(it + ": " + data.words.name, data.words.signature, data.words.date).map(word => text(size: 8pt, fill: muted, word)),
+    ..(it + ": " + data.labels.name, data.labels.signature, data.labels.date).map(word => text(size: 8pt, fill: muted, word)),
   ))
 }
 
@@ -157,9 +157,9 @@
 
 // The first page, or the head of the only one.
 #if data.logo != none {
-  place(top + right, image(data.logo, alt: data.words.logo, height: if data.one-page { 11mm } else { 16mm }))
+  place(top + right, image(data.logo, alt: data.labels.logo, height: if data.one_page { 11mm } else { 16mm }))
 }
-#if data.one-page {
+#if data.one_page {
   text(fill: muted, data.workspace)
   block(above: 5pt, below: 5pt, title(text(size: 19pt, weight: 600, data.title)))
   text(fill: muted, data.subtitle + " · " + data.day)
@@ -177,7 +177,7 @@
   pagebreak()
 }
 
-#for part in data.parts {
-  if not data.one-page { titled(1, 16pt, 26pt, 12pt, true, part.title) }
-  for it in part.blocks { a-block(it) }
+#for section in data.sections {
+  if not data.one_page { titled(1, 16pt, 26pt, 12pt, true, section.title) }
+  for it in section.blocks { a-block(it) }
 }

@@ -275,7 +275,6 @@ pub enum Decision {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 pub struct Agreement {
     /// The answer; `None` when it was left open.
-    #[serde(rename = "said")]
     pub value: Option<AnswerValue>,
     /// Way in which the group decided.
     pub decision: Decision,

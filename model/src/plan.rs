@@ -24,7 +24,7 @@ pub const MAX_TEXT: usize = 10_000;
 
 /// Reason for an action.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case", tag = "kind", content = "of")]
+#[serde(rename_all = "kebab-case", tag = "kind", content = "value")]
 pub enum ActionOrigin {
     /// The gap of a question or dimension.
     Gap(NodeId),
@@ -69,7 +69,7 @@ impl ActionOrigin {
 
 /// Owner of an action.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case", tag = "kind", content = "who")]
+#[serde(rename_all = "kebab-case", tag = "kind", content = "value")]
 pub enum ActionAssignee {
     /// A member of the workspace.
     Member(MemberId),

@@ -33,7 +33,6 @@ pub enum XrayCheck {
     /// Unresolved conflicts between concurrent edits.
     Undecided,
     /// Respondents who haven't submitted.
-    #[serde(rename = "not-handed-in")]
     NotSubmitted,
     /// Submissions that came too late for the reveal and can still be accepted.
     LateSubmission,
@@ -46,7 +45,7 @@ pub enum XrayCheck {
     /// Questions of an open review that aren't assigned.
     Unassigned,
     /// Agreed answers that were based on answers which have changed since.
-    BasisMoved,
+    AgreementOutdated,
     /// Disagreements without an agreed answer.
     NotAgreed,
     /// High levels without a test, evidence or planned action.
@@ -56,7 +55,7 @@ pub enum XrayCheck {
     /// Activities that are due again.
     Due,
     /// Questions with only one respondent.
-    OneVoice,
+    SingleRespondent,
     /// “Not applicable” answers without a reason.
     NoReason,
     /// An unusually high share of “not applicable” questions.
@@ -80,12 +79,12 @@ impl XrayCheck {
         Self::Excluded,
         Self::Unanswered,
         Self::Unassigned,
-        Self::BasisMoved,
+        Self::AgreementOutdated,
         Self::NotAgreed,
         Self::NeverTested,
         Self::EvidenceOld,
         Self::Due,
-        Self::OneVoice,
+        Self::SingleRespondent,
         Self::NoReason,
         Self::ManyNotApplicable,
         Self::BelowTarget,
@@ -221,7 +220,7 @@ impl<'a> XrayContext<'a> {
             }
             XrayCheck::Unanswered => FindingPlaces::from_questions(self.unanswered_questions()),
             XrayCheck::Unassigned => FindingPlaces::from_questions(self.unassigned_questions()),
-            XrayCheck::BasisMoved => FindingPlaces::from_questions(self.changed_basis()),
+            XrayCheck::AgreementOutdated => FindingPlaces::from_questions(self.changed_basis()),
             XrayCheck::NotAgreed => FindingPlaces::from_questions(self.not_agreed()),
             XrayCheck::NeverTested => FindingPlaces::from_questions(self.never_tested()),
             // A due item with a description (`what`) is a recurring activity. One without is outdated evidence.
@@ -231,7 +230,7 @@ impl<'a> XrayContext<'a> {
             XrayCheck::Due => {
                 FindingPlaces::from_questions(self.due_questions(&|it| !it.what.is_empty()))
             }
-            XrayCheck::OneVoice => FindingPlaces::from_questions(self.single_respondent()),
+            XrayCheck::SingleRespondent => FindingPlaces::from_questions(self.single_respondent()),
             XrayCheck::NoReason => FindingPlaces::from_questions(self.no_reason()),
             XrayCheck::ManyNotApplicable => {
                 FindingPlaces::from_questions(self.many_not_applicable())

@@ -200,7 +200,7 @@ fn no_command_changes_a_closed_review() {
     for device in [ana, ben] {
         let output = device.json(&["verify"]);
         assert_eq!(
-            (&output["ok"], &output["found"]["signatures"]),
+            (&output["ok"], &output["report"]["signatures"]),
             (&json!(true), &json!(1)),
             "{output}"
         );

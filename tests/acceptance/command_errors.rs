@@ -51,7 +51,7 @@ fn doctor_checks_the_computer_and_says_what_to_do() {
     let report = device(&temp_dir).json(&["doctor"]);
     assert_eq!(report["ok"], true, "nothing of this is an error: {report}");
     let findings = report["findings"].as_array().unwrap();
-    let finding = |what: &str| findings.iter().find(|it| it["what"] == what).unwrap();
+    let finding = |what: &str| findings.iter().find(|it| it["subject"] == what).unwrap();
     let remedy = finding("display")["remedy"].as_str().unwrap();
     assert!(remedy.contains("muster guide"), "{remedy}");
     for what in ["fonts", "keychain", "network"] {

@@ -9,7 +9,7 @@ use crate::devices::{Device, start_review};
 
 /// Returns the id of the level that the user of `device` chose.
 fn chosen_level(device: &Device, question: &str) -> Value {
-    device.json(&["answer", question])["values"][0]["answer"]["said"]["option"].clone()
+    device.json(&["answer", question])["values"][0]["answer"]["value"]["option"].clone()
 }
 
 /// Checks that a command fails, or waits for a decision, with `explanation` in its message.
@@ -49,10 +49,10 @@ fn a_digit_means_the_same_level_in_every_command_file_and_report() {
     ana.ok(&["report", "--out", &file("r.json")]);
     let report: Value = serde_json::from_slice(&fs::read(file("r.json")).unwrap()).unwrap();
     let questions = report["body"]["questions"].as_array().unwrap();
-    let answered = questions.iter().find(|it| it["voices"][0].is_object()).unwrap();
-    let counted = &answered["voices"][0]["counted"];
+    let answered = questions.iter().find(|it| it["answers"][0].is_object()).unwrap();
+    let counted = &answered["answers"][0]["counted"];
     assert_eq!(counted["level"], 2, "{counted}");
-    assert!(counted["words"].as_str().unwrap().contains("level 2"), "{counted}");
+    assert!(counted["text"].as_str().unwrap().contains("level 2"), "{counted}");
     assert_eq!(answered["agreed"][0]["level"], 1, "{answered}");
 }
 

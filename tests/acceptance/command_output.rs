@@ -110,7 +110,7 @@ fn a_request_to_join_shows_the_name_and_the_verification_words() {
         let output = device.run(&args);
         assert_eq!(output.code, 3, "{output:?}");
         let output: Value = serde_json::from_str(&output.out).unwrap();
-        output["words"].as_str().unwrap().to_owned()
+        output["verification_words"].as_str().unwrap().to_owned()
     });
     drop(online);
     let listed = ana.ok(&["members", "list"]);
@@ -119,7 +119,7 @@ fn a_request_to_join_shows_the_name_and_the_verification_words() {
         assert!(listed.contains(&format!("{name} asks to be let in")), "{listed}");
         assert!(listed.contains(words), "{listed}");
         let request = requests.as_array().unwrap().iter().find(|it| it["name"] == name).unwrap();
-        assert_eq!(request["words"], json!(words));
+        assert_eq!(request["verification_words"], json!(words));
         let output = ana.run(&["members", "accept", name]);
         assert!(
             output.out.contains(&format!("{name} is in")) && output.err.contains(words),

@@ -120,7 +120,7 @@ enum ReadableRecords {
 /// missing.
 fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRecords) {
     let Team { ana, ben, .. } = team;
-    let expected_count = ben.json(&["verify"])["found"]["envelopes"].as_u64().unwrap();
+    let expected_count = ben.json(&["verify"])["report"]["envelopes"].as_u64().unwrap();
     let log = ben.log();
     // The last command ended normally, so SQLite has merged its write-ahead log, and this file is the whole database.
     let mut bytes = fs::read(&log).unwrap();
@@ -140,7 +140,7 @@ fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRe
     // If records are missing, `verify` reports them and fails.
     let verified: serde_json::Value =
         serde_json::from_str(&ben.run(&["verify", "--json"]).out).unwrap();
-    let remaining = verified["found"]["envelopes"].as_u64().unwrap();
+    let remaining = verified["report"]["envelopes"].as_u64().unwrap();
     assert!(
         remaining <= expected_count && (remaining == 0) == (expected == ReadableRecords::None),
         "{remaining} of {expected_count} are left"
@@ -152,7 +152,7 @@ fn check_damage(team: &Team, damage: impl Fn(&mut Vec<u8>), expected: ReadableRe
     let verified = ben.json(&["verify"]);
     assert_eq!(verified["ok"], json!(true), "{verified}");
     assert_eq!(
-        verified["found"]["envelopes"],
+        verified["report"]["envelopes"],
         json!(expected_count),
         "other devices have returned the missing envelopes"
     );

@@ -18,14 +18,14 @@ fn both_devices_log_a_synchronisation_with_its_route_and_counts() {
         ben.sync_to(&online);
     }
     let output = last_exchange(ben);
-    assert_eq!(output["with"], json!("Ana"));
+    assert_eq!(output["peer"], json!("Ana"));
     assert_eq!(output["transport"], json!("this-machine"));
     assert_eq!(output["outcome"], json!("equal"));
     assert!(output["sent"].as_u64().is_some_and(|it| it > 0), "{output}");
     let text = ben.ok(&["--offline", "log", "--with", "Ana"]);
     assert!(text.contains("both are up to date"), "{text}");
     let all = ben.json(&["--offline", "log", "--with", "Cleo"]);
-    let is_cleo = |it: &Value| it["with"] == json!("Cleo");
+    let is_cleo = |it: &Value| it["peer"] == json!("Cleo");
     assert!(all["exchanges"].as_array().is_some_and(|it| it.iter().all(is_cleo)), "{all}");
 }
 
@@ -41,7 +41,7 @@ fn bundles_are_logged_too() {
     let (export, import) = (last_exchange(ana), last_exchange(ben));
     for exchange in [&export, &import] {
         assert_eq!(
-            (&exchange["transport"], &exchange["with"]),
+            (&exchange["transport"], &exchange["peer"]),
             (&json!("bundle"), &json!("a bundle"))
         );
     }

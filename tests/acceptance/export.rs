@@ -40,7 +40,7 @@ fn automerge_opens_exported_answers_and_decisions_with_their_history() {
     assert_eq!(changes, 3, "one change for each edit");
     assert_eq!(answers.as_object().unwrap().len(), 2, "{answers}");
     let capacity = entry(&answers, "staffing.capacity");
-    assert_eq!(capacity["said"], json!({ "option": "level3" }));
+    assert_eq!(capacity["value"], json!({ "option": "level3" }));
     assert_eq!(capacity["note"], "since May");
 
     ana.ok(&["agree", "staffing.capacity", "4", "--kind", "agreed", "--reason", "seen on site"]);
@@ -77,7 +77,7 @@ fn only_answers_that_the_device_may_read_are_exported() {
     ana.ok(&["--offline", "review", "reveal", "--yes"]);
     ana.ok(&export);
     assert_eq!(
-        entry(&read_document(&file).0, "staffing.capacity")["said"],
+        entry(&read_document(&file).0, "staffing.capacity")["value"],
         json!({ "option": "level5" })
     );
 }

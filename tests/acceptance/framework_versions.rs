@@ -170,13 +170,13 @@ fn questions_of_a_renamed_framework_are_matched_by_their_text() {
     for (question, level) in [("A2", "met"), ("A3", "partly")] {
         ana.ok(&["answer", question, "--confirm"]);
         let answer = ana.json(&["answer", question]);
-        assert_eq!(answer["values"][0]["answer"]["said"]["option"], level, "{answer}");
+        assert_eq!(answer["values"][0]["answer"]["value"]["option"], level, "{answer}");
     }
     assert_eq!(ana.run(&["answer", "B1", "--confirm"]).code, 2, "nobody was asked that before");
     assert_eq!(ana.ok(&["compare"]), ana.ok(&["compare", "2026", "2027"]));
     let before = ana.json(&["answer", "A3", "--review", "2026"]);
     assert_eq!(
-        before["values"][0]["answer"]["said"]["option"], "not-met",
+        before["values"][0]["answer"]["value"]["option"], "not-met",
         "the old review stays readable"
     );
 }
@@ -222,7 +222,10 @@ fn targets_and_open_actions_move_to_the_new_version_and_orphans_are_listed() {
     assert_eq!(ana.json(&["assessment", "list"])["assessments"].as_array().unwrap().len(), 1);
 
     let migrated = ana.json(&[&migrate[..], &["--open", "2027 H1"]].concat());
-    assert_eq!(migrated["carried_over"], json!({"settings": 4, "actions": 2, "left_behind": 1}));
+    assert_eq!(
+        migrated["carried_over"],
+        json!({"settings": 4, "actions": 2, "dropped_settings": 1})
+    );
     let targets = ana.json(&["target", "list"]);
     let nodes: Vec<&str> = targets["targets"]
         .as_array()

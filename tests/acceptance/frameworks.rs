@@ -95,7 +95,7 @@ fn assess(temp_dir: &tempfile::TempDir, framework: &str) -> String {
         "no tiers".to_owned()
     };
     let coverage = &result["coverage"];
-    let gates = gaps["gates"].as_array().unwrap();
+    let gates = gaps["next_rungs"].as_array().unwrap();
     let asked: usize = gates.iter().map(|it| it["questions"].as_array().unwrap().len()).sum();
     format!(
         "{framework}: {} · {} of {} · {next_tier} · {} gates, {asked} questions\n",

@@ -51,7 +51,8 @@ fn the_answer_of_a_guest_counts_on_all_devices_and_names_its_recorder() {
     for device in team.all() {
         assert_eq!(device.json(&["result"])["fingerprint"], fingerprint);
         let disagreement = device.json(&["disagreement", "--all"]);
-        let recording = json!({ "route": "interview", "by": id, "on": "2026-03-03", "sent": null });
+        let recording =
+            json!({ "route": "interview", "by": id, "date": "2026-03-03", "sent": null });
         assert_eq!(answer_of_jana(&disagreement)["recording"], recording);
         let output = device.ok(&["disagreement", "--all"]);
         let line = "Jana Novak (interview, recorded by Ana on 2026-03-03)";
@@ -140,7 +141,7 @@ fn different_answers_recorded_for_one_guest_are_a_conflict_that_a_facilitator_re
         let conflicts = device.json_undecided(&["conflicts"])["conflicts"].clone();
         assert_eq!(conflicts.as_array().map(Vec::len), Some(1), "{conflicts}");
         assert_eq!(
-            (&conflicts[0]["question"], &conflicts[0]["mine"]),
+            (&conflicts[0]["question"], &conflicts[0]["can_resolve"]),
             (&json!(QUESTION), &json!(true))
         );
         let both = device.run(&["answer", QUESTION, "--for", "Jana"]);

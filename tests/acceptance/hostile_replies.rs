@@ -71,7 +71,7 @@ impl GuestReview {
 
     /// Returns the id of the level that is recorded for Ben.
     fn level(&self, question: &str) -> Value {
-        self.ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"]["said"]["option"].clone()
+        self.ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"]["value"]["option"].clone()
     }
 }
 

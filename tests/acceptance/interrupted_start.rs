@@ -87,7 +87,7 @@ fn missing_records_are_reported_until_they_arrive() {
     ben.ok(&["--offline", "answer", "staffing.capacity", "2", "--note", "first"]);
     ben.ok(&["--offline", "answer", "staffing.skills", "3", "--note", "second"]);
     ana.sync_with(ben);
-    let count = ben.json(&["verify"])["found"]["envelopes"].as_u64().unwrap();
+    let count = ben.json(&["verify"])["report"]["envelopes"].as_u64().unwrap();
     assert_eq!(ben.json(&["doctor"])["ok"], json!(true));
 
     // Removes the second to last record, so that the last one lacks its predecessor.

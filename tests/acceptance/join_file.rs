@@ -215,13 +215,13 @@ fn a_facilitator_is_admitted_only_after_the_verification_words_were_shown() {
     let request = devices.request(ben, &ticket, "Ben");
     let answer = devices.file("ben.bundle");
     let accept = ["members", "accept", &request, "--out", &answer];
-    let words_of_ana = ana.json_undecided(&accept)["words"].clone();
+    let words_of_ana = ana.json_undecided(&accept)["verification_words"].clone();
     let again = devices.file("again.request");
     let words_of_ben =
-        ben.json(&["join", &ticket, "--me", "Ben", "--out", &again])["words"].clone();
+        ben.json(&["join", &ticket, "--me", "Ben", "--out", &again])["verification_words"].clone();
     assert_eq!(words_of_ana, words_of_ben, "both see the same words");
     assert!(!std::path::Path::new(&answer).exists());
-    assert_eq!(ana.json(&["members", "list"])["requests"][0]["words"], words_of_ben);
+    assert_eq!(ana.json(&["members", "list"])["requests"][0]["verification_words"], words_of_ben);
     ana.ok(&[&accept[..], &["--yes"]].concat());
     assert!(ben.ok(&["bundle", "import", &answer]).contains("as facilitator"));
 }

@@ -213,7 +213,7 @@ fn a_reply_that_is_imported_again_changes_nothing() {
     assert_eq!(again["changed"], 0, "{again}");
     for question in ["S1", "S2", "S3"] {
         let answer = ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"].clone();
-        assert_eq!(answer["said"]["option"], "level4", "{question}");
+        assert_eq!(answer["value"]["option"], "level4", "{question}");
         assert_eq!(answer["note"], "corrected by phone", "{question}");
     }
 }
@@ -289,8 +289,8 @@ fn a_reply_replaces_only_older_answers_with_their_notes() {
     assert!(output.contains("1 answer taken over"), "{output}");
     let answer =
         |question| ana.json(&["answer", question, "--for", "Ben"])["values"][0]["answer"].clone();
-    assert_eq!(answer("S1")["said"]["option"], "level4");
-    assert_eq!(answer("S2")["said"]["option"], "level2");
+    assert_eq!(answer("S1")["value"]["option"], "level4");
+    assert_eq!(answer("S2")["value"]["option"], "level2");
     assert_eq!(answer("S2")["note"], "");
 }
 
@@ -305,7 +305,7 @@ fn a_sheet_that_may_be_older_than_a_correction_by_phone_replaces_it_only_on_requ
     let sheet = format!("Code: {code}\n\nID,Level,Comment,My remarks\nS1,3,,ask Tom\nS2,3,,\n");
     fs::write(replies.join("ben.csv"), sheet).unwrap();
     let level =
-        || ana.json(&["answer", "S2", "--for", "Ben"])["values"][0]["answer"]["said"].clone();
+        || ana.json(&["answer", "S2", "--for", "Ben"])["values"][0]["answer"]["value"].clone();
     let import = ["answers", "import", replies.to_str().unwrap()];
     for options in [&["--dry-run"][..], &[]] {
         let output = ana.ok(&[&import[..], options].concat());

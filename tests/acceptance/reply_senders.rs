@@ -66,7 +66,7 @@ impl Inbox {
 
 fn level(device: &Device, options: &[&str]) -> Value {
     let answer = device.json(&[&["answer", "S1"], options].concat());
-    answer["values"][0]["answer"]["said"]["option"].clone()
+    answer["values"][0]["answer"]["value"]["option"].clone()
 }
 
 fn write_page(device: &Device, names: &[&str]) -> Value {

@@ -117,7 +117,7 @@ fn a_template_can_neither_read_other_files_nor_omit_content() {
     let test = TemplateTest::new();
     let error = test.pdf_error(&format!("#read(\"/etc/hostname\")\n{TYPST}"));
     assert!(error.contains("line 1"), "{error}");
-    let shortened = TYPST.replace("for part in data.parts", "for part in data.parts.slice(0, 1)");
+    let shortened = TYPST.replace("in data.sections", "in data.sections.slice(0, 1)");
     assert_ne!(shortened, TYPST);
     let error = test.pdf_error(&shortened);
     assert!(error.contains("its pages lack"), "{error}");

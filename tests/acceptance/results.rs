@@ -57,7 +57,7 @@ fn the_advice_of_the_x_ray_resolves_its_findings() {
     let findings = xray["findings"].as_array().unwrap();
     assert!(findings.len() > 3, "{findings:?}");
     for it in findings {
-        let (check, advice) = (it["check"].as_str().unwrap(), it["fix"].as_str().unwrap());
+        let (check, advice) = (it["check"].as_str().unwrap(), it["remedy"].as_str().unwrap());
         let Some(command) = advice.strip_prefix("muster ") else { continue };
         let Some(first) = it["questions"][0].as_str() else { continue };
         // The advice is a command with placeholders.
@@ -90,7 +90,11 @@ fn reports_and_the_command_line_list_gaps_in_the_same_order() {
     let references = references["questions"].as_array().unwrap();
     let question_label = |id: &Value| {
         let question = references.iter().find(|it| it["id"] == *id).unwrap();
-        format!("{} {}", question["ref"].as_str().unwrap(), question["text"].as_str().unwrap())
+        format!(
+            "{} {}",
+            question["reference"].as_str().unwrap(),
+            question["text"].as_str().unwrap()
+        )
     };
     let gaps: Vec<String> =
         gaps["questions"].as_array().unwrap().iter().map(|it| question_label(&it["id"])).collect();

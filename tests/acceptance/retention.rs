@@ -69,7 +69,7 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
         assert_eq!(output.code, 1, "{output:?}");
         assert!(output.err.contains("destroyed"), "{output:?}");
         let verified = device.json(&["verify"]);
-        assert_eq!(verified["found"]["problems"], json!([]), "{verified}");
+        assert_eq!(verified["report"]["problems"], json!([]), "{verified}");
     }
     assert!(
         leftover_files.as_flattened().iter().all(|it| !it.exists()),

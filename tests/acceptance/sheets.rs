@@ -11,7 +11,7 @@ use crate::{
 
 const QUESTION: &str = "staffing.capacity";
 
-/// Returns the current answer to [`QUESTION`] as JSON. Its key `said` holds the value, such as the chosen level.
+/// Returns the current answer to [`QUESTION`] as JSON. Its key `value` holds the value, such as the chosen level.
 fn answer(device: &Device) -> Value {
     device.json(&["answer", QUESTION])["values"][0]["answer"].clone()
 }
@@ -31,7 +31,7 @@ fn a_sheet_changes_only_the_answers_it_contains_and_keeps_attached_files() {
     let sentence = "“tested 2026-03-01” was the basis of your previous answer.";
     assert!(imported.err.contains(sentence), "{imported:?}");
     let after = answer(&ana);
-    assert_eq!(after["said"], json!({ "option": "level4" }));
+    assert_eq!(after["value"], json!({ "option": "level4" }));
     for part in ["note", "evidence"] {
         assert_eq!(after[part], before[part], "{part}");
     }
@@ -140,7 +140,7 @@ fn a_german_sheet_can_be_imported_by_the_english_command_line() {
     ana.ok(&["target", QUESTION, "Gesteuert"]);
     let answer_before = answer(&ana);
     let targets_before = ana.json(&["target", "list"])["targets"].clone();
-    assert_eq!(answer_before["said"], json!({ "option": "level2" }));
+    assert_eq!(answer_before["value"], json!({ "option": "level2" }));
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
     for command in ["answers", "target"] {
         ana.ok(&[command, "export", &file("de.csv"), "--language", "de", "--force"]);
@@ -198,7 +198,7 @@ fn levels_of_an_imported_list_keep_their_numbers_also_in_sheets_of_guests() {
     assert!(foreign.code == 3 && foreign.err.contains("the answers of “Ana”"), "{foreign:?}");
     let level = |respondent: &[&str]| {
         let output = ana.json(&[&["answer", "Q1"][..], respondent].concat());
-        output["values"][0]["answer"]["said"]["option"].clone()
+        output["values"][0]["answer"]["value"]["option"].clone()
     };
     assert_eq!([level(&[]), level(&["--for", "Horst"])], ["level2", "level0"]);
 }

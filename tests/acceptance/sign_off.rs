@@ -79,7 +79,7 @@ fn edits_after_two_signatures_are_shown_everywhere_and_the_signatures_stay_valid
     assert_eq!(after["people"][0]["fingerprint"], signed["fingerprint"]);
     for device in team.all() {
         let output = device.json(&["verify"]);
-        assert_eq!(output["found"]["signatures"], json!(2), "{output}");
+        assert_eq!(output["report"]["signatures"], json!(2), "{output}");
         assert_eq!(output["ok"], json!(true), "{output}");
     }
     // A second signature covers the current result. The note is kept until another one is given.
@@ -123,7 +123,7 @@ fn a_report_is_a_draft_until_all_have_signed_and_can_be_verified_without_a_works
         .map(|it| it["name"].as_str().unwrap())
         .collect();
     assert_eq!(names, ["Ben", "Ana"]);
-    assert_eq!(checked["sign_off"][0]["this_result"], json!(true));
+    assert_eq!(checked["sign_off"][0]["is_current"], json!(true));
     let bytes = std::fs::read(&file).unwrap();
     let note_position = bytes.windows(12).position(|it| it == b"seen on site").unwrap();
     // Each change of a byte near the note is refused.

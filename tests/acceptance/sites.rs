@@ -150,7 +150,7 @@ fn a_forged_card_that_comes_first_does_not_block_the_true_one() {
     site.ok(&["sites", "remove", "Kochi", "--words", &forged]);
     let left = site.json(&["sites"]);
     assert_eq!(left["sites"].as_array().unwrap().len(), 1, "{left}");
-    assert_eq!(left["sites"][0]["words"], genuine.as_str());
+    assert_eq!(left["sites"][0]["verification_words"], genuine.as_str());
     assert!(!site.ok(&["sites"]).contains("several devices"));
 }
 

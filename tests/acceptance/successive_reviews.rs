@@ -77,8 +77,9 @@ fn a_closed_review_still_shows_its_result_at_any_moment_after_its_opening() {
 #[test]
 fn previous_answers_can_be_confirmed_for_a_dimension_or_for_all_questions() {
     let (_temp_dir, ana) = start_review(FRAMEWORK);
-    let level =
-        |question| ana.json(&["answer", question])["values"][0]["answer"]["said"]["option"].clone();
+    let level = |question| {
+        ana.json(&["answer", question])["values"][0]["answer"]["value"]["option"].clone()
+    };
     for (question, digit) in [("S2", "2"), ("S3", "3"), ("L1", "4")] {
         ana.ok(&["answer", question, digit, "--note", "as seen"]);
     }

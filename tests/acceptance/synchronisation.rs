@@ -141,7 +141,7 @@ fn a_person_chooses_between_conflicting_answers_and_both_stay_in_the_history() {
     }
     let waiting = phone.json_undecided(&["conflicts"]);
     assert_eq!(waiting["conflicts"][0]["values"].as_array().map(Vec::len), Some(2), "{waiting}");
-    assert_eq!(waiting["conflicts"][0]["mine"], json!(true));
+    assert_eq!(waiting["conflicts"][0]["can_resolve"], json!(true));
     assert_eq!(phone.run(&["conflicts", "keep", QUESTION, "3"]).code, 2, "there are two values");
     let both = phone.json_undecided(&["answer", QUESTION]);
     let values = both["values"].as_array().unwrap();

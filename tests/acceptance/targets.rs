@@ -33,7 +33,8 @@ fn a_current_profile_is_compared_with_a_target_profile() {
     let questions = gaps["questions"].as_array().unwrap();
     assert!(questions.iter().all(|it| it["id"] != "GV.RM-02"), "it is above its target");
     // Questions that lead to the next tier come first, then those with the largest gap.
-    let rank = |it: &Value| Some((it["lifts"].as_bool()?, it["gap"].as_str()?.parse().ok()?));
+    let rank =
+        |it: &Value| Some((it["helps_next_tier"].as_bool()?, it["gap"].as_str()?.parse().ok()?));
     let ranks: Vec<(bool, f64)> = questions.iter().filter_map(rank).collect();
     assert!(!ranks.is_empty() && ranks.is_sorted_by(|a, b| a >= b), "{ranks:?}");
     ana.ok(&["target", "Govern", "--clear"]);
@@ -47,7 +48,7 @@ fn gaps_list_the_questions_of_the_next_rung_only() {
     let ana = start_review_in(&temp_dir, "c2m2-2", None);
     ana.ok(&["target", "ASSET", "mil3"]);
     let gaps = ana.json(&["gaps", "ASSET"]);
-    let gate = &gaps["gates"][0];
+    let gate = &gaps["next_rungs"][0];
     assert_eq!(
         (gate["name"].as_str(), gaps["dimensions"][0]["rungs"].as_u64()),
         (Some("MIL1"), Some(3))
@@ -57,7 +58,7 @@ fn gaps_list_the_questions_of_the_next_rung_only() {
     for question in level_one {
         ana.ok(&["answer", question.as_str().unwrap(), "FI"]);
     }
-    assert_eq!(ana.json(&["gaps", "ASSET"])["gates"][0]["name"], json!("MIL2"));
+    assert_eq!(ana.json(&["gaps", "ASSET"])["next_rungs"][0]["name"], json!("MIL2"));
     let refused = ana.run(&["target", "ASSET", "mil9"]);
     assert_eq!(refused.code, 2);
     assert!(refused.err.contains("MIL0, MIL1, MIL2, MIL3"), "{}", refused.err);

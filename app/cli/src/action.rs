@@ -182,9 +182,9 @@ pub(super) struct AddAction {
 /// List actions: open ones first, and of these the ones with the most impact for their effort
 ///
 /// Impact and effort count as medium until they are graded. `--json` has `as_of, all, actions [{id, title, description,
-/// origin {kind, of}, review, node, owner {kind, who}, owner_name, due, effort, impact, status, closed, overdue,
-/// helps_reach_tiers, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}],
-/// comments [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
+/// origin {kind, value}, review, node, owner {kind, value}, owner_name, due, effort, impact, status, closed, overdue,
+/// tiers_helped, conflicts {field: [{value, by, at}]}, history [{field, value, by, at, replaced, is_current}], comments
+/// [{text, by, at}], has_newer_content}]`; `action show --json` prints one such action.
 ///
 /// For the origin `exercise-finding`, `of` is `{exercise, text}`.
 /// `all` is the number of actions before filtering. `node` is the part of the framework that the action is about.

@@ -166,7 +166,7 @@ fn list_field_conflict(
     }
     Ok(json!({
         "kind": "action", "assessment": conflict.assessment, "action": conflict.action, "title": conflict.title,
-        "field": conflict.field, "mine": workspace.may_resolve(), "values": values,
+        "field": conflict.field, "can_resolve": workspace.may_resolve(), "values": values,
     }))
 }
 
@@ -339,6 +339,6 @@ fn conflict_json(workspace: &Workspace, review: &Review, conflict: &Conflict) ->
     }
     json!({
         "review": review.id, "question": conflict.question, "kind": kind, "member": member,
-        "mine": workspace.resolve_refusal(conflict).is_none(), "values": values,
+        "can_resolve": workspace.resolve_refusal(conflict).is_none(), "values": values,
     })
 }

@@ -354,9 +354,9 @@ fn list_evidence(
 
 /// Returns the status of a piece of evidence as text, which is empty unless it is a file, and the piece as JSON.
 fn describe_piece(context: &ReviewContext, member: MemberId, piece: &Evidence) -> (String, Value) {
-    let base = |what: &str| json!({ "what": what, "text": piece, "kind": piece.kind(), "date": piece.date() });
+    let base = |content: &str| json!({ "content": content, "text": piece, "kind": piece.kind(), "date": piece.date() });
     match piece.content() {
-        EvidenceContent::Words(_) => (String::new(), base("words")),
+        EvidenceContent::Words(_) => (String::new(), base("text")),
         EvidenceContent::Link(_) => (String::new(), base("link")),
         EvidenceContent::Newer => (String::new(), base("newer")),
         EvidenceContent::File(file) => {

@@ -453,7 +453,7 @@ fn question_json(framework: &Framework, dimension: &Node, question: &Node) -> Va
         .collect();
     json!({
         "id": question.id,
-        "ref": question.reference,
+        "reference": question.reference,
         "text": framework.localized(&question.text),
         "guidance": framework.pack().in_english(&question.guidance),
         "dimension": dimension.id,

@@ -71,7 +71,7 @@ impl VerifyCommand {
         let ok = problems.is_empty() && alarms.is_empty();
         let found = VerifyJson { report: &found, problems: &problems };
         out.json(json!({
-            "ok": ok, "workspace": workspace, "found": found, "alarms": alarms, "warnings": warnings,
+            "ok": ok, "workspace": workspace, "report": found, "alarms": alarms, "warnings": warnings,
         }))?;
         if !alarms.is_empty() {
             let n = labels::count(alarms.len(), "entry", "entries");
@@ -227,7 +227,7 @@ fn print_findings(
     let ok = findings.iter().all(|it| it.ok);
     let json: Vec<Value> = findings
         .iter()
-        .map(|it| json!({ "what": it.subject, "text": it.text, "ok": it.ok, "remedy": it.remedy }))
+        .map(|it| json!({ "subject": it.subject, "text": it.text, "ok": it.ok, "remedy": it.remedy }))
         .collect();
     out.json(json!({ "ok": ok, "data_dir": data_dir.display().to_string(), "findings": json }))?;
     if ok { Ok(()) } else { Err(Failure::failed("Something is wrong with this installation", "")) }

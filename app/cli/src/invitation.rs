@@ -378,7 +378,7 @@ impl JoinCommand {
             }
             JoinProgress::AwaitingApproval { words, .. } => words,
         };
-        out.json(json!({ "workspace": workspace, "joined": false, "words": words }))?;
+        out.json(json!({ "workspace": workspace, "joined": false, "verification_words": words }))?;
         let headline = format!("An owner must admit you first. Your words are: {words}");
         let remedy = "Compare the words with the owner, then join again with the same ticket";
         Err(Failure::decision(headline, remedy))
@@ -410,7 +410,7 @@ impl JoinCommand {
             out.note("Without --me, only a ticket for a further device of yours is accepted.")?;
         }
         out.json(json!({
-            "workspace": request.workspace, "joined": false, "words": words, "file": path,
+            "workspace": request.workspace, "joined": false, "verification_words": words, "file": path,
         }))
     }
 }

@@ -98,7 +98,7 @@ fn exchange_json(synced: &SyncedWorkspace, exchange: &ExchangeRecord) -> Value {
         }
     };
     json!({
-        "begun": exchange.begun, "ended": exchange.ended, "device": exchange.device, "with": describe_peer(synced, exchange), "transport": exchange.transport,
+        "begun": exchange.begun, "ended": exchange.ended, "device": exchange.device, "peer": describe_peer(synced, exchange), "transport": exchange.transport,
         "sent": exchange.sent, "received": exchange.received, "outcome": outcome, "reason": why,
         "reason_text": description,
     })

@@ -383,7 +383,7 @@ fn list_requests(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value
         let words = ticket::verification_words(workspace.id, &device);
         out.line(format!("\n{}", describe_request(workspace, request)))?;
         out.line(format!("  If it does: `muster members accept {}`", device.short()))?;
-        waiting.push(json!({ "name": name, "device": device, "at": request.at, "words": words }));
+        waiting.push(json!({ "name": name, "device": device, "at": request.at, "verification_words": words }));
     }
     Ok(waiting)
 }

@@ -301,7 +301,7 @@ pub(super) fn verify_report(path: &Path, out: &mut CliOutput) -> Result<(), Fail
         .map(|it| {
             json!({
                 "name": it.name, "device": it.device, "fingerprint": it.fingerprint,
-                "this_result": it.is_current, "note": it.note,
+                "is_current": it.is_current, "note": it.note,
             })
         })
         .collect();

@@ -38,8 +38,8 @@ use super::{
 ///
 /// Numbers are rounded here, and exact with --json.
 ///
-/// With `--as`, `--json` has `review {id, title, state, as_of}, framework {id, version, hash, licence}, sealed, as {id,
-/// version, title}, dimensions [{title, categories [{id, title, answers [{question, title, relation, to, within,
+/// With `--as`, `--json` has `review {id, title, state, as_of}, framework {id, version, hash, licence}, sealed, target
+/// {id, version, title}, dimensions [{title, categories [{id, title, answers [{question, title, relation, to, within,
 /// through, sources, level, respondents, documented, evidence [{name, level}]}], untouched}]}], sources`. A relation is
 /// `equal`, `subset` (the question asks for less), `superset` or `intersects`. `to` is the related category or a part
 /// of it. `within` is the question's group, if the relation was stated for the group. `through` is the framework in

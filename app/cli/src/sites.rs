@@ -263,5 +263,5 @@ async fn remove_site(
 }
 
 fn card_json(received: &ReceivedCard) -> Value {
-    json!({ "card": received.card, "author": received.author, "words": received.verification_words() })
+    json!({ "card": received.card, "author": received.author, "verification_words": received.verification_words() })
 }

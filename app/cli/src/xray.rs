@@ -67,7 +67,7 @@ fn describe_remedy(context: &ReviewContext, finding: &XrayFinding) -> String {
 pub(super) fn finding_json(context: &ReviewContext, finding: &XrayFinding) -> Value {
     let page = xray::remedy_page(finding.check, context.review.state);
     json!({
-        "check": finding.check, "what": xray::check_title(finding.check), "why": xray::check_reason(finding.check), "questions": finding.questions,
-        "people": finding.people, "actions": finding.actions, "count": finding.place_count(), "fix": describe_remedy(context, finding), "page": page.title(),
+        "check": finding.check, "title": xray::check_title(finding.check), "reason": xray::check_reason(finding.check), "questions": finding.questions,
+        "people": finding.people, "actions": finding.actions, "count": finding.place_count(), "remedy": describe_remedy(context, finding), "page": page.title(),
     })
 }

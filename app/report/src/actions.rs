@@ -72,8 +72,7 @@ struct PlanSource<'a> {
     actions: Vec<ActionFacts>,
 }
 
-/// Makes the file. Actions are overdue relative to `today`. The file is in English,
-/// whatever the window's language is.
+/// Makes the file. Actions are overdue relative to `today`. The file is in English, whatever the window's language is.
 pub fn make_plan_file(
     source: ReportSource<'_>,
     format: PlanFormat,

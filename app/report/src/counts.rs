@@ -6,7 +6,6 @@ use super::{
     document::Document,
     facts::ReportFacts,
     options::{ReportOptions, ReportSection},
-    slides,
 };
 
 /// Counts of a report's contents. A count is `None` if the format doesn't have it.

@@ -151,7 +151,6 @@ pub(super) struct ReviewFacts {
     /// Hash behind the fingerprint; empty in the same cases.
     pub(super) inputs_hash: String,
     /// Whether this is a blind or strict review that is not revealed. The report then contains only its author's answers.
-    #[serde(rename = "veiled")]
     pub(super) hides_answers: bool,
     /// Whether the device that made the report can't decrypt some of the answers that count.
     pub(super) sealed: bool,

@@ -92,12 +92,12 @@ fn typeset_job(
 /// Returns the words in the blocks of a report, as the template receives them. `TEXTS` and `LISTS` are the keys of
 /// `report.json` whose values a template has to show.
 fn words_in(report: &serde_json::Value) -> BTreeSet<String> {
-    const TEXTS: [&str; 5] = ["title", "text", "words", "who", "outcome"];
-    const LISTS: [&str; 2] = ["items", "more"];
+    const TEXTS: [&str; 5] = ["title", "text", "explanation", "respondent", "outcome"];
+    const LISTS: [&str; 2] = ["items", "details"];
     let mut out = BTreeSet::new();
-    let parts = report.get("parts").and_then(serde_json::Value::as_array);
+    let sections = report.get("sections").and_then(serde_json::Value::as_array);
     let mut to_visit: Vec<_> =
-        parts.into_iter().flatten().filter_map(|it| it.get("blocks")).collect();
+        sections.into_iter().flatten().filter_map(|it| it.get("blocks")).collect();
     while let Some(it) = to_visit.pop() {
         to_visit.extend(it.as_array().into_iter().flatten());
         let Some(map) = it.as_object() else { continue };

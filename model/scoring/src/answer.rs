@@ -81,7 +81,6 @@ pub struct Recording {
     /// The member who recorded it.
     pub by: MemberId,
     /// The day on which the guest answered.
-    #[serde(rename = "on")]
     pub date: Date,
     /// The time at which the guest sent it, if the reply states one. It orders the replies of one day.
     pub sent: Option<Timestamp>,
@@ -90,7 +89,6 @@ pub struct Recording {
 /// One respondent's answer to one question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Answer {
-    #[serde(rename = "said")]
     pub value: AnswerValue,
     /// Reason given by the respondent; may be empty.
     pub note: String,

@@ -27,7 +27,6 @@ pub struct Disagreement {
     /// Its dimension.
     pub dimension: NodeId,
     /// Level that each member chose, sorted by member.
-    #[serde(rename = "voices")]
     pub choices: Vec<RespondentChoice>,
     /// Number of respondents who chose a level with a value.
     pub n: usize,

@@ -55,7 +55,6 @@ pub struct DimensionGap {
     /// Its title.
     pub title: String,
     /// Its own target; `None` if only questions below have one.
-    #[serde(rename = "aim")]
     pub target_level: Option<TargetLevel>,
     /// Current figure.
     pub now: Option<Exact>,
@@ -71,7 +70,6 @@ pub struct DimensionGap {
     /// Number of rungs between current and target rung; 0 while the current one can't be determined.
     pub rungs: usize,
     /// Number of listed questions of the dimension that are below their target.
-    #[serde(rename = "open")]
     pub questions_below_target: usize,
 }
 
@@ -93,7 +91,6 @@ pub struct QuestionGap {
     /// Difference between the level numbers of target and current value, for scales with values.
     pub gap: Option<Exact>,
     /// Whether the lift to the next tier changes this question. It is `false` until [`Gaps::mark_lift`] is called.
-    #[serde(rename = "lifts")]
     pub helps_next_tier: bool,
     /// Its most useful open action. [`find_gaps`] doesn't know the plan and leaves it `None`.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -268,7 +268,6 @@ pub struct MigrationRow {
     /// Number of answers that were migrated.
     pub taken_over: usize,
     /// Whether respondents should check their answers because the question changed.
-    #[serde(rename = "look_again")]
     pub needs_confirmation: bool,
 }
 

@@ -33,7 +33,6 @@ pub struct Lane<'a>(pub &'a SharedDocument);
 /// An answer as the JSON text of its entry; `null` where the answer was taken back.
 #[derive(Serialize, Deserialize)]
 struct StoredAnswer {
-    #[serde(rename = "said")]
     value: AnswerValue,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     note: String,

@@ -16,7 +16,6 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct LiftedRung {
     /// Node of the ladder; `None` for the whole framework.
-    #[serde(rename = "place")]
     pub node: Option<NodeId>,
     /// The rung.
     pub rung: RungId,

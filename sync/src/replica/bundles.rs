@@ -30,7 +30,6 @@ pub struct BundleSummary {
     /// Of the new ones, how many can't be read here: sealed, or waiting for earlier ones.
     pub unread: usize,
     /// Differences in the snapshot.
-    #[serde(rename = "gain")]
     pub changes: SnapshotDiff,
     /// Attached files in it.
     pub files: usize,

@@ -73,7 +73,7 @@ fn csv_records(bytes: &[u8]) -> Vec<csv::StringRecord> {
 fn count_json(bytes: &[u8]) -> ReportCounts {
     let file: Value = serde_json::from_slice(bytes).unwrap();
     let questions = file["body"]["questions"].as_array().unwrap();
-    let answers = questions.iter().map(|it| it["voices"].as_array().unwrap().len());
+    let answers = questions.iter().map(|it| it["answers"].as_array().unwrap().len());
     ReportCounts { questions: Some(questions.len()), answers: Some(answers.sum()), ..NO_COUNTS }
 }
 

@@ -212,7 +212,7 @@ impl PlanSession<'_> {
         out.line(format!("{prefix}{new} new, {changed} changed, {same} the same{already_there}"))?;
         self.note_similar_members(&non_members, out)?;
         out.json(json!({
-            "new": new, "changed": changed, "same": same, "already_there": duplicates.len(), "saved": saved,
+            "new": new, "changed": changed, "same": same, "duplicates": duplicates.len(), "saved": saved,
         }))
     }
 }

@@ -277,7 +277,7 @@ fn action_json_with(
         "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
         "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
         "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
-        "helps_reach_tiers": outlook.tiers_helped(planning, action), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
+        "tiers_helped": outlook.tiers_helped(planning, action), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
         "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
     })
 }

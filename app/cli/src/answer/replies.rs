@@ -228,7 +228,7 @@ fn print_response(
 fn response_json(workspace: &Workspace, previewed: &PreviewedResponse) -> Value {
     let response = &previewed.response;
     let unread = previewed.unread.iter().map(|line| {
-        json!({ "question": line.question, "text": line.text, "why": describe::reason(line.reason) })
+        json!({ "question": line.question, "text": line.text, "reason": describe::reason(line.reason) })
     });
     let changes = previewed
         .changes
@@ -237,7 +237,7 @@ fn response_json(workspace: &Workspace, previewed: &PreviewedResponse) -> Value 
     json!({
         "source": response.source, "respondent": response.respondent, "sender": response.sender,
         "address": response.address, "doubt": describe::doubt(workspace, response),
-        "review": response.review, "route": response.route, "on": response.on,
+        "review": response.review, "route": response.route, "date": response.on,
         "changes": changes.collect::<Vec<Value>>(), "differing": previewed.differing(), "same": previewed.same,
         "outdated": previewed.outdated.len(), "complete": previewed.is_complete, "unread": unread.collect::<Vec<Value>>(), "imported": previewed.obstacle.is_none(),
         "repeated": previewed.repeated, "remarks": response.remarks,

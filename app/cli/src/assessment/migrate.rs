@@ -115,7 +115,7 @@ impl MigrateCommand {
             "offered": answers.rows.iter().map(|it| it.taken_over).sum::<usize>(),
             "rows": answers.rows, "skipped_answers": answers.skipped_answers.iter().map(skipped_json).collect::<Vec<_>>(),
             "rules_changed": changed_rule_names(plan.before, &plan.after),
-            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "left_behind": carried_over.dropped_settings.len() },
+            "carried_over": { "settings": carried_over.settings.len(), "actions": carried_over.actions, "dropped_settings": carried_over.dropped_settings.len() },
             "assigned": assignments.assigned, "dropped_assignments": assignments.gone,
             "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
         }))
@@ -405,5 +405,5 @@ fn question_matches(answers: &AnswerMigration) -> Vec<versions::QuestionMatch> {
 }
 
 fn skipped_json(it: &SkippedAnswer) -> Value {
-    json!({ "question": it.question, "member": it.member, "answer": it.answer, "why": skip_reason(it.why) })
+    json!({ "question": it.question, "member": it.member, "answer": it.answer, "reason": skip_reason(it.why) })
 }

@@ -86,7 +86,7 @@ impl AcceptCommand {
         )?;
         print_admission_notes(session, workspace.id, &device, out)?;
         let words = ticket::verification_words(workspace.id, &device);
-        out.json(json!({ "accepted": device, "name": name, "words": words }))
+        out.json(json!({ "accepted": device, "name": name, "verification_words": words }))
     }
 
     /// Answers a request file with a bundle. Without `--yes`, it is admitted only if its ticket needs no approval.
@@ -113,7 +113,7 @@ impl AcceptCommand {
         let JoinFile { workspace, device, name, bytes } = answer;
         let words = ticket::verification_words(workspace, &device);
         let Some(bundle) = bytes else {
-            out.json(json!({ "accepted": null, "name": name, "words": words }))?;
+            out.json(json!({ "accepted": null, "name": name, "verification_words": words }))?;
             let node_state = session.node_state();
             let joined = node_state.workspaces.get(&workspace).map(|it| &it.workspace);
             // The description ends with the words that the device has to show. The remedy refers to them.
@@ -126,7 +126,9 @@ impl AcceptCommand {
         let file = path.display();
         out.line(format!("{name} is in. Send them {file}: only their device can open it"))?;
         print_admission_notes(session, workspace, &device, out)?;
-        out.json(json!({ "accepted": device, "name": name, "words": words, "file": path }))
+        out.json(
+            json!({ "accepted": device, "name": name, "verification_words": words, "file": path }),
+        )
     }
 }
 

@@ -75,7 +75,7 @@ impl DisagreementCommand {
         let json: Vec<Value> = rows.iter().map(|it| disagreement_json(&context, it)).collect();
         out.json(json!({
             "review": context.review.id, "sealed": context.review.sealed, "disagreements": json,
-            "perception": differences, "conflicts": conflicts_json(&context),
+            "group_differences": differences, "conflicts": conflicts_json(&context),
         }))
     }
 }

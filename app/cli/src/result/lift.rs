@@ -41,7 +41,8 @@ impl LiftCommand {
             Ok(lift) => lift,
             Err(NoLift::AtTop) => {
                 out.line(format!("{}.", labels::capitalize(tr!("explain-at-top"))))?;
-                return out.json(json!({ "lift": null, "why": describe_no_lift(&NoLift::AtTop) }));
+                return out
+                    .json(json!({ "lift": null, "reason": describe_no_lift(&NoLift::AtTop) }));
             }
             Err(err @ (NoLift::NoLadder | NoLift::OutOfReach { .. })) => {
                 let remedy = match &err {

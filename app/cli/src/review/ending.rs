@@ -66,7 +66,7 @@ pub(super) async fn reveal_review(
         ))?;
     }
     out.json(json!({
-        "review": context.review.id, "state": "revealed", "missing": missing, "undecided": with_conflicts,
+        "review": context.review.id, "state": "revealed", "missing": missing, "with_conflicts": with_conflicts,
     }))
 }
 

@@ -61,7 +61,7 @@ struct PageData<'a> {
     recipients: Vec<String>,
     deliver_to: Option<&'a str>,
     /// Texts of the page by language and key.
-    words: BTreeMap<&'static str, BTreeMap<&'static str, String>>,
+    texts: BTreeMap<&'static str, BTreeMap<&'static str, String>>,
     sections: Vec<PageSection<'a>>,
 }
 
@@ -92,9 +92,9 @@ struct PageSection<'a> {
 }
 
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct PageQuestion<'a> {
     id: &'a str,
-    #[serde(rename = "ref")]
     reference: &'a str,
     text: &'a LocalizedText,
     guidance: &'a LocalizedText,
@@ -102,7 +102,7 @@ struct PageQuestion<'a> {
     /// Input of a question without levels: `text`, `number` or `percent`.
     open: Option<&'static str>,
     /// Whether “not applicable” is a valid answer.
-    na: bool,
+    allows_not_applicable: bool,
     /// The guest’s answer of the last review. A page for several guests has none.
     last: Option<&'a AnswerValue>,
 }
@@ -152,7 +152,7 @@ impl<'a> PageRequest<'a> {
         let last = self.guest.map(|it| last_answers(self.workspace, self.review, it.id));
         let last = last.unwrap_or_default();
         let names: Vec<&str> = readers.iter().map(|it| it.name.as_str()).collect();
-        let words = LANGUAGES.map(|it| (it.code(), with_locale(it, || self.page_texts(&names))));
+        let texts = LANGUAGES.map(|it| (it.code(), with_locale(it, || self.page_texts(&names))));
         let data = PageData {
             workspace: &self.workspace.name,
             title: format!("{assessment}, {}", self.review.title),
@@ -161,7 +161,7 @@ impl<'a> PageRequest<'a> {
             people: self.people(),
             recipients: keys.iter().map(|it| BASE64.encode(it)).collect(),
             deliver_to,
-            words: BTreeMap::from(words),
+            texts: BTreeMap::from(texts),
             sections: self.sections(&last),
         };
         // Inside a script element, only `<` has a special meaning.
@@ -232,7 +232,7 @@ impl<'a> PageRequest<'a> {
             guidance: &question.guidance,
             levels: levels.collect(),
             open,
-            na: scale.is_none_or(|it| it.na == Permission::Allow),
+            allows_not_applicable: scale.is_none_or(|it| it.na == Permission::Allow),
             last,
         }
     }
@@ -282,9 +282,9 @@ impl<'a> PageRequest<'a> {
             ("delivered-about", tr!("page-delivered-about")),
             ("not-delivered", tr!("page-not-delivered")),
         ];
-        let mut words: BTreeMap<&str, String> =
+        let mut texts: BTreeMap<&str, String> =
             fixed.into_iter().map(|(key, text)| (key, text.to_owned())).collect();
-        words.extend([
+        texts.extend([
             ("hello", hello),
             ("private", format!("{} {visibility}", tr!("page-private", names = &readers))),
             ("send-about", tr!("page-send-about", names = &readers)),
@@ -294,6 +294,6 @@ impl<'a> PageRequest<'a> {
             ("progress", tr!("page-progress", answered = "{answered}", all = "{all}")),
             ("some-open", tr!("page-some-open", open = "{open}", all = "{all}")),
         ]);
-        words
+        texts
     }
 }

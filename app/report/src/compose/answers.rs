@@ -401,7 +401,7 @@ fn card_answer(question: &QuestionFacts, answer: &RespondentAnswer) -> CardAnswe
 fn answer_details(answer: &StatedAnswer) -> Vec<String> {
     let mut origin = Vec::new();
     if let Some(recording) = &answer.recording {
-        let text = recording::describe(recording.route, &recording.by, recording.on);
+        let text = recording::describe(recording.route, &recording.by, recording.date);
         origin.push(labels::capitalize(&text));
     }
     origin.extend(answer.marked_device.as_deref().map(labels::capitalize));

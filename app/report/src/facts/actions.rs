@@ -1,6 +1,4 @@
 //! Actions of the plan with all their fields, changes and comments.
-//!
-//! The `serde` renames keep the keys that the JSON report had in its first version.
 
 use std::collections::BTreeMap;
 
@@ -49,7 +47,6 @@ pub(crate) struct ActionFacts {
     /// Whether it was due before the report's date, and still open.
     pub overdue: bool,
     /// Names of the tiers it helps to reach.
-    #[serde(rename = "lifts")]
     pub tiers_helped: Vec<String>,
     /// Fields with conflicting changes, with all values. The one that counts is first.
     pub conflicts: BTreeMap<ActionField, Vec<FieldValue>>,
@@ -72,7 +69,6 @@ fn serialize_status<S: Serializer>(status: &ActionState, to: S) -> Result<S::Ok,
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct FieldValue {
     /// The value as text.
-    #[serde(rename = "words")]
     pub text: String,
     pub by: String,
     pub at: Option<Timestamp>,

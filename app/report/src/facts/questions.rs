@@ -1,7 +1,5 @@
 //! Questions with all answers, the agreed answer and comments. Questions that have answers but are no longer in the
 //! framework follow at the end.
-//!
-//! The JSON report keeps the names that its fields had in its first version, such as `voices` for the answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +13,7 @@ use muster_model::{
     time::{Date, Timestamp},
     workspace::{LaneAccess, LaneView},
 };
-use muster_view::text::{explain, i18n::in_english, labels, marked_devices};
+use muster_view::text::{explain, labels, marked_devices};
 use serde::Serialize;
 
 use crate::{ReportSource, document::ScalePosition, options::PeopleNaming, pseudonyms::Pseudonyms};
@@ -35,14 +33,9 @@ pub(crate) struct QuestionFacts {
     /// Value of the question in the result.
     pub value: Option<Exact>,
     pub state: ValueState,
-    /// Explanation of the value, in English.
-    #[serde(rename = "how")]
-    pub(crate) english_explanation: String,
-    /// The same explanation in the language of the report.
-    #[serde(skip)]
+    /// Explanation of the value.
     pub explanation: String,
     pub disagreement: Option<AnswerSpread>,
-    #[serde(rename = "voices")]
     pub answers: Vec<RespondentAnswer>,
     pub agreed: Vec<AgreedAnswer>,
     pub comments: Vec<CommentFacts>,
@@ -76,7 +69,6 @@ pub(crate) struct AnswerSpread {
     /// Number of people who said “not applicable” while others chose a level.
     pub not_applicable: usize,
     /// Position in the order in which the group should discuss the questions, from 0.
-    #[serde(rename = "place")]
     pub(crate) discussion_rank: usize,
 }
 
@@ -100,17 +92,14 @@ pub(crate) enum LateAnswer {
     /// They withdrew their answer.
     TakenBack,
     /// Their new answer.
-    #[serde(rename = "now")]
     Changed(StatedAnswer),
 }
 
 /// The value of an answer with its details.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(crate) struct StatedAnswer {
-    #[serde(rename = "said")]
     pub value: AnswerValue,
     /// The value as text.
-    #[serde(rename = "words")]
     pub text: String,
     /// Number of the level, which is shown beside its label.
     pub level: Option<usize>,
@@ -134,16 +123,14 @@ pub(crate) struct RecordingFacts {
     /// Name or role of the member who recorded it; empty in an anonymous report.
     pub by: String,
     /// Day on which the guest answered; only in a report with names.
-    pub on: Option<Date>,
+    pub date: Option<Date>,
 }
 
 /// An agreed answer.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub(crate) struct AgreedAnswer {
-    #[serde(rename = "said")]
     pub value: Option<AnswerValue>,
     /// The value as text.
-    #[serde(rename = "words")]
     pub text: String,
     /// Number of the level, which is shown beside its label.
     pub level: Option<usize>,
@@ -157,7 +144,6 @@ pub(crate) struct AgreedAnswer {
     pub based_on: Vec<UnderlyingAnswer>,
     /// Names of respondents who have changed their answer since the agreement. Only answers that this device
     /// can read are compared.
-    #[serde(rename = "moved")]
     pub changed_since: Vec<String>,
     /// Whether it counts. Of conflicting agreed answers the first one counts until a facilitator chooses one.
     pub counts: bool,
@@ -288,9 +274,6 @@ impl<'a> QuestionReader<'a> {
             numbers,
             value,
             state,
-            english_explanation: outcome.map_or_else(String::new, |it| {
-                in_english(|| explain::describe_value_explanation(&it.how))
-            }),
             explanation: outcome
                 .map_or_else(String::new, |it| explain::describe_value_explanation(&it.how)),
             disagreement: self.spreads.get(id).cloned(),
@@ -362,9 +345,9 @@ impl<'a> QuestionReader<'a> {
     /// members.
     fn recording_facts(&self, it: Recording) -> Option<RecordingFacts> {
         let by = self.pseudonyms.name_or_empty(it.by);
-        let on = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
+        let date = (self.pseudonyms.naming == PeopleNaming::Names).then_some(it.date);
         let is_shown = self.pseudonyms.naming != PeopleNaming::Anonymous;
-        is_shown.then_some(RecordingFacts { route: it.route, by, on })
+        is_shown.then_some(RecordingFacts { route: it.route, by, date })
     }
 
     /// Returns an answer with names replaced.

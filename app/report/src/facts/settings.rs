@@ -22,7 +22,6 @@ pub(crate) struct SettingFacts {
     pub later_targets: Option<String>,
     pub baselines: Option<SettingFact>,
     /// Numbers that the framework asks for outside its questions.
-    #[serde(rename = "counted")]
     pub numbers: Vec<SettingFact>,
 }
 
@@ -33,7 +32,6 @@ pub(crate) struct SettingFact {
     pub about: String,
     pub title: String,
     /// The value that counts.
-    #[serde(rename = "now")]
     pub current: StatedSetting,
     pub conflicting_values: Vec<StatedSetting>,
     /// Review in which it was set; `None` if it was set before the first one.
@@ -46,7 +44,6 @@ pub(crate) struct StatedSetting {
     /// The chosen ids or numbers; empty if the setting was withdrawn.
     pub value: Vec<String>,
     /// The value as text.
-    #[serde(rename = "words")]
     pub text: String,
     pub by: String,
     pub at: Option<Timestamp>,

@@ -24,7 +24,7 @@ pub(crate) struct SignOffFacts {
     pub changed: bool,
     pub people: Vec<ApprovalFacts>,
     /// Sentence about guests whose answers count, and the members who recorded them.
-    #[serde(rename = "guests", skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) guest_note: Option<String>,
 }
 

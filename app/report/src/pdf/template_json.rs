@@ -1,6 +1,6 @@
 //! The document as JSON, which the typst template reads as `report.json`. Characters that no font has are replaced.
 //!
-//! Users write templates of their own, so the keys keep the names that they had in the first version.
+//! Users write templates of their own, so a key must keep its name and meaning.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ pub(super) fn template_data(
 ) -> Value {
     let mut writer =
         TemplateWriter { has_glyph, missing: BTreeSet::new(), heading_level: 1, card_level: 1 };
-    let mut parts: Vec<Value> = document
+    let mut sections: Vec<Value> = document
         .sections
         .iter()
         .map(|it| {
@@ -49,14 +49,14 @@ pub(super) fn template_data(
         "facts": writer.pairs(&document.facts),
         "logo": logo,
         "language": muster_view::text::i18n::current_locale().code(),
-        "words": {
+        "labels": {
             "draft": tr!("reports-watermark"),
             "name": tr!("reports-name"),
             "signature": tr!("reports-signature"),
             "date": tr!("reports-date"),
             "logo": tr!("report-logo"),
         },
-        "one-page": document.one_page,
+        "one_page": document.one_page,
     });
     if !writer.missing.is_empty() {
         let codes: Vec<String> =
@@ -64,10 +64,10 @@ pub(super) fn template_data(
         let (n, codes) = (codes.len(), codes.join(", "));
         let text = tr!("reports-missing-characters-listed", n = n, codes = codes);
         let block = json!({ "kind": "note", "text": writer.text(&text) });
-        parts.push(json!({ "title": tr!("reports-missing-characters"), "blocks": [block] }));
+        sections.push(json!({ "title": tr!("reports-missing-characters"), "blocks": [block] }));
     }
     if let Some(object) = out.as_object_mut() {
-        object.insert("parts".to_owned(), Value::Array(parts));
+        object.insert("sections".to_owned(), Value::Array(sections));
     }
     out
 }
@@ -120,8 +120,8 @@ impl TemplateWriter<'_> {
             Block::List(all) => json!({ "kind": "list", "items": self.texts(all) }),
             Block::Facts(all) => json!({ "kind": "facts", "items": self.pairs(all) }),
             Block::Tier(it) => json!({
-                "kind": "tier", "name": self.text(&it.name), "words": self.text(&it.explanation),
-                "step": position_json(it.position),
+                "kind": "tier", "name": self.text(&it.name), "explanation": self.text(&it.explanation),
+                "position": position_json(it.position),
             }),
             Block::Table(it) => self.table(it),
             Block::Chart(scene) => json!({
@@ -151,7 +151,7 @@ impl TemplateWriter<'_> {
                 json!({ "title": self.text(&column.title), "share": column.share, "align": align })
             })
             .collect();
-        let mut cell = |it: &DocumentCell| json!({ "text": self.text(&it.text), "step": position_json(it.position) });
+        let mut cell = |it: &DocumentCell| json!({ "text": self.text(&it.text), "position": position_json(it.position) });
         let rows: Vec<Vec<Value>> =
             it.rows.iter().map(|row| row.iter().map(&mut cell).collect()).collect();
         json!({ "kind": "table", "caption": self.text(&it.caption), "columns": columns, "rows": rows })
@@ -161,14 +161,14 @@ impl TemplateWriter<'_> {
         let answers: Vec<Value> = it.answers.iter().map(|it| self.answer(it)).collect();
         json!({
             "kind": "card", "title": self.text(&it.title), "outcome": self.text(&it.outcome),
-            "said": answers, "level": self.card_level,
+            "answers": answers, "level": self.card_level,
         })
     }
 
     fn answer(&mut self, it: &CardAnswer) -> Value {
         json!({
-            "who": self.text(&it.who), "words": self.text(&it.text), "step": position_json(it.position),
-            "number": it.level, "more": self.texts(&it.details),
+            "respondent": self.text(&it.who), "text": self.text(&it.text), "position": position_json(it.position),
+            "level": it.level, "details": self.texts(&it.details),
         })
     }
 }
@@ -208,11 +208,11 @@ pub(super) fn is_invisible(character: char) -> bool {
     matches!(character, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FE00}'..='\u{FE0F}' | '\u{FEFF}')
 }
 
-/// Returns the position of a level or tier: its index (`place`), the number of levels (`of`), the background and text
-/// colours (`on`, `ink`), and a description such as “2 of 3” (`told`).
+/// Returns the position of a level or tier: its index, the number of levels, the colours of background (`fill`) and
+/// text (`ink`), and a description such as “2 of 3”.
 fn position_json(position: Option<ScalePosition>) -> Value {
     position.map_or(Value::Null, |it| {
         let [fill, ink] = level_colors(it);
-        json!({ "place": it.index, "of": it.count, "on": fill, "ink": ink, "told": it.describe() })
+        json!({ "index": it.index, "count": it.count, "fill": fill, "ink": ink, "description": it.describe() })
     })
 }

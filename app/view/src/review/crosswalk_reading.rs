@@ -23,7 +23,6 @@ use crate::text::{explain, i18n::tr, labels};
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct CrosswalkReading {
     /// The other framework.
-    #[serde(rename = "as")]
     pub target: TargetFramework,
     pub dimensions: Vec<DimensionReading>,
     /// Sources of the relations.

@@ -70,7 +70,7 @@ fn measure_json(it: &MeasureOutcome) -> Value {
     let excluded = it.excluded.iter().map(|(name, why)| json!([name, english_clause(why)]));
     json!({
         "measure": it.measure,
-        "place": it.node,
+        "node": it.node,
         "title": it.title,
         "value": it.value,
         "blocked": it.blocked.as_ref().map(english_clause),
@@ -84,7 +84,7 @@ fn measure_json(it: &MeasureOutcome) -> Value {
 fn ladder_json(it: &LadderOutcome) -> Value {
     json!({
         "ladder": it.ladder,
-        "place": it.node,
+        "node": it.node,
         "title": it.title,
         "reached": it.reached,
         "undetermined": it.undetermined.as_ref().map(english_clause),
@@ -113,7 +113,7 @@ fn condition_json(it: &ConditionOutcome) -> Value {
 fn question_json(it: &QuestionOutcome) -> Value {
     json!({
         "value": it.value,
-        "how": in_english(|| explain::describe_value_explanation(&it.how)),
+        "explanation": in_english(|| explain::describe_value_explanation(&it.how)),
         "n": it.n,
         "dont_know": it.dont_know,
         "not_applicable": it.not_applicable,
@@ -125,8 +125,8 @@ pub fn gaps_json(it: &Gaps) -> Value {
     json!({
         "dimensions": it.dimensions,
         "questions": it.questions,
-        "gates": it.next_rungs.iter().map(next_rung_json).collect::<Value>(),
-        "later": it.needed_by_later_rungs,
+        "next_rungs": it.next_rungs.iter().map(next_rung_json).collect::<Value>(),
+        "needed_by_later_rungs": it.needed_by_later_rungs,
         "reached": it.reached,
     })
 }
@@ -135,7 +135,7 @@ fn next_rung_json(it: &NextRung) -> Value {
     json!({
         "ladder": it.ladder,
         "title": it.title,
-        "place": it.node,
+        "node": it.node,
         "next": it.next,
         "name": it.name,
         "meaning": it.meaning,

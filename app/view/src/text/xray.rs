@@ -72,8 +72,13 @@ fn remedy(check: XrayCheck, state: ReviewState) -> XrayRemedy {
             XrayRemedy::Answer
         }
         (XrayCheck::NoReason, ReviewState::Open) => XrayRemedy::GiveReason,
-        (XrayCheck::Unassigned | XrayCheck::OneVoice, ReviewState::Open) => XrayRemedy::Assign,
-        (XrayCheck::BasisMoved | XrayCheck::NotAgreed | XrayCheck::Late, ReviewState::Open)
+        (XrayCheck::Unassigned | XrayCheck::SingleRespondent, ReviewState::Open) => {
+            XrayRemedy::Assign
+        }
+        (
+            XrayCheck::AgreementOutdated | XrayCheck::NotAgreed | XrayCheck::Late,
+            ReviewState::Open,
+        )
         | (_, ReviewState::Revealed) => XrayRemedy::Agree,
     }
 }
@@ -172,12 +177,12 @@ pub fn check_title(check: XrayCheck) -> &'static str {
         XrayCheck::Excluded => tr!("results-xray-excluded"),
         XrayCheck::Unanswered => tr!("results-xray-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-unassigned"),
-        XrayCheck::BasisMoved => tr!("results-xray-basis-moved"),
+        XrayCheck::AgreementOutdated => tr!("results-xray-agreement-outdated"),
         XrayCheck::NotAgreed => tr!("results-xray-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-evidence-old"),
         XrayCheck::Due => tr!("results-xray-due"),
-        XrayCheck::OneVoice => tr!("results-xray-one-voice"),
+        XrayCheck::SingleRespondent => tr!("results-xray-single-respondent"),
         XrayCheck::NoReason => tr!("results-xray-no-reason"),
         XrayCheck::ManyNotApplicable => tr!("results-xray-many-not-applicable"),
         XrayCheck::BelowTarget => tr!("results-xray-below-target"),
@@ -197,12 +202,12 @@ pub fn check_reason(check: XrayCheck) -> &'static str {
         XrayCheck::Excluded => tr!("results-xray-why-excluded"),
         XrayCheck::Unanswered => tr!("results-xray-why-unanswered"),
         XrayCheck::Unassigned => tr!("results-xray-why-unassigned"),
-        XrayCheck::BasisMoved => tr!("results-xray-why-basis-moved"),
+        XrayCheck::AgreementOutdated => tr!("results-xray-why-agreement-outdated"),
         XrayCheck::NotAgreed => tr!("results-xray-why-not-agreed"),
         XrayCheck::NeverTested => tr!("results-xray-why-never-tested"),
         XrayCheck::EvidenceOld => tr!("results-xray-why-evidence-old"),
         XrayCheck::Due => tr!("results-xray-why-due"),
-        XrayCheck::OneVoice => tr!("results-xray-why-one-voice"),
+        XrayCheck::SingleRespondent => tr!("results-xray-why-single-respondent"),
         XrayCheck::NoReason => tr!("results-xray-why-no-reason"),
         XrayCheck::ManyNotApplicable => tr!("results-xray-why-many-not-applicable"),
         XrayCheck::BelowTarget => tr!("results-xray-why-below-target"),

@@ -15,7 +15,6 @@ pub struct UnsavedText {
     /// Answers on Answer.
     answers: Vec<(answer::data::AnswerPlace, answer::data::AnswerFields)>,
     /// Agreed answers on Agree.
-    #[serde(rename = "outcomes")]
     agreements: Vec<(ReviewId, NodeId, agree::data::AgreementForm)>,
     /// Comments on questions on Agree.
     comments: Vec<(ReviewId, NodeId, String)>,

@@ -64,7 +64,6 @@ pub struct GroupPerception {
     /// positive if the first group chose higher levels.
     pub mean: Exact,
     /// Questions that both groups answered, sorted by difference, then by the order of the framework.
-    #[serde(rename = "gaps")]
     pub questions: Vec<QuestionDifference>,
 }
 

@@ -38,7 +38,6 @@ pub(super) struct CommentId {
 pub(super) struct StoredComment {
     /// Higher than the sort key of every comment that the author had seen. It is stored because comments by others
     /// aren't among the parents of an edit, so [`CommentId::start`] can't order them.
-    #[serde(rename = "place")]
     pub(super) sort_key: u64,
     pub(super) text: String,
 }

@@ -33,7 +33,7 @@ fn odd_text(random: &mut RandomNumbers) -> String {
         1 => "gov".to_owned(),
         2 => "\u{202e}\u{0}".to_owned(),
         3 => "long".repeat(random.roll(2_000)),
-        4 => "{\"said\":null}".to_owned(),
+        4 => "{\"value\":null}".to_owned(),
         _ => char::from(random.byte()).to_string(),
     }
 }

@@ -159,10 +159,10 @@ fn a_lane_with_hundreds_of_heads_can_still_be_written() {
 fn an_answer_of_a_later_version_is_kept_and_shown_as_far_as_it_can_be_read() {
     let mut lane = new_lane();
     let texts = [
-        ("ops", r#"{"said":{"gesture":"thumbs-up"}}"#),
+        ("ops", r#"{"value":{"gesture":"thumbs-up"}}"#),
         (
             "gov",
-            r#"{"said":{"option":"two"},"basis":{"dreamt":"2026-01-01"},"evidence":{},"mood":1}"#,
+            r#"{"value":{"option":"two"},"basis":{"dreamt":"2026-01-01"},"evidence":{},"mood":1}"#,
         ),
     ];
     let entries = texts.map(|(key, text)| (key.to_owned(), text.to_owned()));
@@ -194,7 +194,7 @@ fn automerge_tools_can_read_a_saved_lane() {
     let mut lane = new_lane();
     answer(&mut lane, A, "gov", "two");
     let document = Automerge::load(&lane.save()).unwrap();
-    expect![[r#"{"gov":"{\"said\":{\"option\":\"two\"},\"basis\":\"claimed\"}"}"#]]
+    expect![[r#"{"gov":"{\"value\":{\"option\":\"two\"},\"basis\":\"claimed\"}"}"#]]
         .assert_eq(&serde_json::to_string(&AutoSerde::from(&document)).unwrap());
 }
 

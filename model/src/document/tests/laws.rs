@@ -151,7 +151,7 @@ proptest! {
                 r#"\{"(agreed|action|setting)":\[("0{32}"|null),("q"|"title"|"status"|"due"|"baselines"|\{"(target|fact)":"q"\})\]\}"#,
                 r#"\{"(comment|action-comment)":\["0{32}"(,"q")?,\{"start":1,"number":0\}\]\}"#,
             ],
-            prop_oneof![".{0,40}", r#"(null|"x"|"removed"|\{"status":"done"\}|\{"title":"x"\}|\{"place":18446744073709551615,"text":"x"\})"#],
+            prop_oneof![".{0,40}", r#"(null|"x"|"removed"|\{"status":"done"\}|\{"title":"x"\}|\{"sort_key":18446744073709551615,"text":"x"\})"#],
             1..12,
         ),
     ) {

@@ -91,7 +91,6 @@ pub enum ReviewSubject {
     /// An existing assessment.
     Existing(AssessmentId),
     /// An existing assessment that is migrated to another version of its framework.
-    #[serde(rename = "Moved")]
     Migrated(AssessmentId),
     /// A new assessment.
     New,
@@ -139,7 +138,6 @@ pub struct NewReviewForm {
     /// Assigned questions.
     pub assigned: AssignedQuestions,
     /// Review that the assignments were copied from, if so.
-    #[serde(rename = "carried")]
     pub people_from: Option<ReviewId>,
     /// Progress of opening the review.
     #[serde(skip)]

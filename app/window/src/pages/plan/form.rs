@@ -38,7 +38,6 @@ pub struct ActionForm {
     /// New comment that isn't added yet.
     pub comment: String,
     /// Copy of the form when it was opened, to recognise changes; `None` for an empty form.
-    #[serde(rename = "opened")]
     pub original: Option<Box<Self>>,
 }
 

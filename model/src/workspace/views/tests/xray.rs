@@ -44,7 +44,7 @@ fn unanswered_untested_and_single_respondent_questions_are_found() {
         Unanswered: doors
         NotAgreed: restore
         NeverTested: joiners
-        OneVoice: joiners
+        SingleRespondent: joiners
     "]],
     );
 }
@@ -82,16 +82,16 @@ fn an_agreed_answer_settles_a_disagreement_until_an_answer_changes() {
     let mut world = revealed_world();
     agrees_on(&mut world, "r", "restore", "2");
     let settled = findings_text(&world, "r");
-    assert!(!settled.contains("NotAgreed") && !settled.contains("BasisMoved"), "{settled}");
+    assert!(!settled.contains("NotAgreed") && !settled.contains("AgreementOutdated"), "{settled}");
     world.answers("ben r restore=2");
     check(
         &world,
         "r",
         expect![[r"
         Unanswered: doors
-        BasisMoved: restore
+        AgreementOutdated: restore
         NeverTested: joiners
-        OneVoice: joiners
+        SingleRespondent: joiners
     "]],
     );
     world.answers("ben r restore=3");
@@ -103,7 +103,8 @@ fn an_answer_changed_back_in_an_open_review_counts_as_unchanged() {
     let mut world = World::from_story(&format!("{TEAM}\n jb ben keys q ben jb openly\n"));
     world.answers("ben q restore=3");
     agrees_on(&mut world, "q", "restore", "2");
-    let basis_changed = |world: &World| findings_text(world, "q").contains("BasisMoved: restore");
+    let basis_changed =
+        |world: &World| findings_text(world, "q").contains("AgreementOutdated: restore");
     assert!(!basis_changed(&world));
     assert!(basis_changed(world.answers("ben q restore=1")));
     assert!(!basis_changed(world.answers("ben q restore=3")), "3 again, as when the group agreed");

@@ -40,7 +40,6 @@ pub struct AnswerFields {
     /// Day of the test.
     pub day: String,
     /// Fields of the stored answer that the input started from; `None` if unknown.
-    #[serde(rename = "before")]
     pub based_on: Option<Box<Self>>,
     /// Whether the fields hold unsaved input.
     #[serde(skip)]
