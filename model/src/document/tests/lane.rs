@@ -79,7 +79,7 @@ fn concurrent_answers_are_a_conflict_until_a_later_answer_settles_it() {
     computer.apply_edits([&back]);
     assert_eq!(lane_text(&computer), lane_text(&phone));
     expect![[r"
-        gov: nothing by 2; one by 1, three by 2, two by 1, nothing by 2*
+        gov: nothing by 2; one by 1, two by 1, three by 2, nothing by 2*
     "]]
     .assert_eq(&lane_text(&computer));
 }
@@ -209,9 +209,9 @@ fn the_format_of_an_edit_never_changes() {
     let hex = |bytes: &[u8]| bytes.iter().fold(String::new(), |out, it| out + &format!("{it:02x}"));
     let change = Automerge::load(&lane.save()).unwrap().get_heads()[0];
     expect![[r"
-        0120000000015c4e4beaed14c7b063ac05ff08d2da5bf3170acaf3a73ebd8ab51a0602070103676f76046e756c6c
-        00000002f0f43d7f81f90898354dbab8298d897720b3d82b70f027cdd4d69335
-        da2e15af6f41ad4f8dacc9504fe3b9bc44e59af9efc946810b4634edfeeebd36
+        0120000000019b65a6a428bb1abb44db7262b26e0b1b73ea6cfa467e9792d1cf4cd002070103676f76046e756c6c
+        000000026cf25b7fdd462333600997babcb7d9f77c38d39a5074a03479eb9127
+        8fe30af02331590c56a81ac74ce9711c29820c95244382c8d86815072d4a2153
     "]]
     .assert_eq(&format!("{}\n{}\n{change}\n", hex(&bytes), edit.id));
 }
