@@ -3,55 +3,41 @@
 //! The other modules build frameworks of their own from the test vectors. Here, the same cases are answered in the files
 //! of `assets/frameworks`.
 
-use std::{fs, path::Path};
-
-use muster_model::framework::Framework;
+use muster_scoring::framework::{Framework, shipped_framework};
 use serde_json::{Value, json};
 
-use crate::test_review::{
-    Tally, TestReview, check_measure, check_text, parse_number, reached_rung,
+use crate::{
+    test_review::{TestReview, check_measure, check_text, parse_number, reached_rung},
+    vectors::read_vectors,
 };
 
 /// A function that checks a framework with one case of a file. Its arguments are the framework, the file and the case. It
 /// returns `None` if the case doesn't apply.
 type CheckCase = fn(&Framework, &Value, &Value) -> Option<Result<(), String>>;
 
-/// Files of shipped frameworks, each with its test vectors and the check of a case.
-const SHIPPED: [(&str, &str, CheckCase); 3] = [
-    ("c2m2-2.yaml", "c2m2_v2_1.json", check_c2m2),
-    ("cmmc-2-l2.yaml", "sprs_cmmc.json", check_cmmc),
-    ("owasp-samm-2.yaml", "samm_v2.json", check_samm),
-];
+#[test]
+fn c2m2_gives_the_published_levels() {
+    check_pack("c2m2-2", "c2m2", check_c2m2, &["na-excluded"]);
+}
 
-/// Checks the frameworks in the folder `packs` with the test vectors in `folder`. Returns the lines of a report, and
-/// whether all results are as expected.
-pub(crate) fn check(packs: &Path, folder: &Path) -> (Vec<String>, bool) {
-    let (mut lines, mut is_success) = (Vec::new(), true);
-    for (pack, vectors, check_case) in SHIPPED {
-        let (Ok(bytes), Ok(file)) = (fs::read(packs.join(pack)), fs::read(folder.join(vectors)))
-        else {
-            lines.push(format!("{pack}: the framework or {vectors} is missing"));
-            is_success = false;
-            continue;
-        };
-        let framework = Framework::parse(&bytes, pack).unwrap();
-        let file: Value = serde_json::from_slice(&file).unwrap();
-        let (mut tally, mut total) = (Tally::default(), 0);
-        for case in file["cases"].as_array().unwrap() {
-            match check_case(&framework, &file, case) {
-                None => continue,
-                Some(Ok(())) => tally.passed += 1,
-                Some(Err(difference)) => {
-                    tally.failures.push(format!("  {}: {difference}", case["id"]));
-                }
-            }
-            total += 1;
-        }
-        lines.push(format!("{pack}: {} of {total}", tally.passed));
-        is_success &= tally.failures.is_empty();
-        lines.extend(tally.failures);
+#[test]
+fn cmmc_level_2_gives_the_published_points_and_status() {
+    check_pack("cmmc-2-l2", "sprs", check_cmmc, &["evidence-ineligible"]);
+}
+
+#[test]
+fn samm_gives_the_published_scores() {
+    check_pack("owasp-samm-2", "samm_2", check_samm, &[]);
+}
+
+/// Plays the list `cases` of a file in a shipped framework. Exactly the cases named in `inapplicable` may be skipped.
+fn check_pack(pack: &str, vectors: &str, check_case: CheckCase, inapplicable: &[&str]) {
+    let (framework, file) = (shipped_framework(pack).unwrap(), read_vectors(vectors));
+    for case in file["cases"].as_array().unwrap() {
+        let id = case["id"].as_str().unwrap();
+        let expected = if inapplicable.contains(&id) { None } else { Some(Ok(())) };
+        assert_eq!(check_case(&framework, &file, case), expected, "{id}");
     }
-    (lines, is_success)
 }
 
 /// Checks C2M2, without cases that use “not applicable”: the model doesn't have it.
@@ -92,8 +78,7 @@ fn check_cmmc(framework: &Framework, _: &Value, case: &Value) -> Option<Result<(
     }
     let outcome = review.outcome();
     // Two sources disagree about a review without answers. In this framework, it has the lowest score.
-    let lowest = json!(-203);
-    let score = if case.get("conflict").is_some() { &lowest } else { &expected["score"] };
+    let score = case.get("score_if_blanks_cost_points").unwrap_or(&expected["score"]);
     if let Err(difference) = check_measure(&outcome, "sprs", "", score) {
         return Some(Err(difference));
     }

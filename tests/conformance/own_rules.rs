@@ -1,10 +1,10 @@
 //! Checks the scoring of tiers, and the combination of several respondents' answers.
 //!
 //! [`tier_framework`] writes out a copy of the tier rules of Muster's default framework. The shipped pack isn't loaded
-//! here; `tests/five_dimensions.rs` tests it.
+//! here; `model/scoring/tests/five_dimensions.rs` tests it.
 //!
-//! These rules are our own, so the expected results come from no other program: they were worked out by hand. They
-//! are in `proposed_rules.json`, which was named before the rules were adopted. One shortened case of each list:
+//! These rules are our own, so the expected results come from no other program: they were worked out by hand.
+//! One shortened case of each list:
 //!
 //! ```text
 //! tier_cases        {"input": {"answers": [1, 1, 1, 1, [2, 3]], "exercise_age_days": null},
@@ -13,7 +13,7 @@
 //!                    "expected": {"mean": 4, "median": 4, "min": 3, "max": 5, "flag_spread": true, "how": "combined"}}
 //! ```
 
-use muster_model::{
+use muster_scoring::{
     answer::Answer,
     evidence::Evidence,
     framework::Framework,
@@ -23,19 +23,23 @@ use muster_model::{
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, build_framework, check_close, check_measure, check_text, group,
-        number_scale, parse_answer, parse_number, question, reached_rung, tolerance,
+        TestReview, build_framework, check_close, check_measure, check_text, group, number_scale,
+        parse_answer, parse_number, question, reached_rung, tolerance,
     },
+    vectors::{Tally, read_vectors},
 };
 
 const DIMENSIONS: [&str; 5] = ["leadership", "staffing", "processes", "technology", "measurement"];
 
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
-    let framework = tier_framework(source.file);
-    tally.run_cases(source.file, "tier_cases", |case| check_tier(&framework, case));
-    tally.run_cases(source.file, "respondent_cases", check_respondents);
+#[test]
+fn tiers_and_combined_answers_are_as_worked_out_by_hand() {
+    let file = &read_vectors("own_rules");
+    let mut tally = Tally::new(file);
+    let framework = tier_framework(file);
+    tally.run_cases("tier_cases", |case| check_tier(&framework, case));
+    tally.run_cases("respondent_cases", check_respondents);
+    tally.finish();
 }
 
 /// Returns the numbers in nested lists.

@@ -2,57 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::Framework,
     ids::{MemberId, NodeId},
     scoring::{Exact, QuestionValue, ReviewOutcome, ScoringInputs, score_review},
 };
 use serde_json::{Map, Value, json};
-
-/// Results of test cases.
-#[derive(Default)]
-pub(crate) struct Tally {
-    /// Number of cases with the expected result.
-    pub(crate) passed: usize,
-    /// Differences from expected results.
-    pub(crate) failures: Vec<String>,
-    /// Remarks on cases for which the sources disagree, with the result that was checked.
-    pub(crate) notes: Vec<String>,
-}
-
-impl Tally {
-    /// Runs all cases in the list `key` of a file.
-    pub(crate) fn run_cases(
-        &mut self,
-        file: &Value,
-        key: &str,
-        run: impl Fn(&Value) -> Result<(), String>,
-    ) {
-        for case in file[key].as_array().into_iter().flatten() {
-            match run(case) {
-                Ok(()) => self.passed += 1,
-                Err(difference) => {
-                    self.failures.push(format!("{key} {}: {difference}", case["id"]));
-                }
-            }
-        }
-    }
-
-    pub(crate) fn note(&mut self, note: &str) {
-        self.notes.push(note.to_owned());
-    }
-}
-
-/// Counts the cases of a file: all entries, at any depth, that have an id and an expected answer.
-pub(crate) fn count_cases(value: &Value) -> usize {
-    match value {
-        Value::Object(map) if map.contains_key("id") && map.contains_key("expected") => 1,
-        Value::Object(map) => map.values().map(count_cases).sum(),
-        Value::Array(list) => list.iter().map(count_cases).sum(),
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => 0,
-    }
-}
 
 /// Parses a JSON number without loss, also one with an exponent such as `1e-9`.
 pub(crate) fn parse_number(value: &Value) -> Exact {

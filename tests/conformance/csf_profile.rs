@@ -1,4 +1,4 @@
-//! Checks published NIST CSF assessments with a current and a target profile (ALMA).
+//! Checks published NIST CSF assessments with a current and a target profile.
 //!
 //! Every item has a score from 0 to 10 and a target. The reports give a mean score and a rating for each function of the
 //! CSF (such as GV, “Govern”), an overall rating that also depends on open audit findings, and bands for the scores, such
@@ -6,19 +6,19 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
+use muster_scoring::{
     framework::Framework,
     scoring::{Exact, ReviewOutcome},
 };
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, band_ladder, build_framework, check_close, check_count, check_measure,
+        TestReview, band_ladder, build_framework, check_close, check_count, check_measure,
         check_text, count_questions, group, measure_value, number_scale, parse_number, question,
         range_scale, reached_rung, tolerance,
     },
+    vectors::{Tally, read_vectors},
 };
 
 /// An assessed item with its current and target score.
@@ -31,23 +31,26 @@ struct Item {
     target: Exact,
 }
 
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
-    let file = source.file;
-    tally.run_cases(file, "cases", |case| {
-        // A case for the audit report has its own scores. A case for a quarterly self-assessment takes them from the
-        // file's list `items`.
-        if case["input"].get("scores").is_some() {
-            check_audit_report(case)
-        } else {
-            check_quarter(file, case)
+impl Item {
+    fn new(id: &str, score: &Value, target: &Value) -> Self {
+        Self {
+            id: id.to_owned(),
+            function: id.get(..2).unwrap().to_owned(),
+            score: parse_number(score),
+            target: parse_number(target),
         }
-    });
-    tally.note("audit-report-q1: rounded first, as the report does; the exact 4.95 is in the band below, and both are computed");
-    tally.note(
-        "self-assessment-q2: one percentage is of rounded means, as its note says the report did",
-    );
-    tally.run_cases(file, "band_cases", check_colour);
-    tally.run_cases(file, "snap_to_quarter_cases", check_snapped_score);
+    }
+}
+
+#[test]
+fn profiles_have_the_scores_and_ratings_of_the_published_reports() {
+    let file = &read_vectors("csf_profile");
+    let mut tally = Tally::new(file);
+    tally.run_cases("audit_cases", check_audit_report);
+    tally.run_cases("quarter_cases", check_quarter);
+    tally.run_cases("band_cases", check_colour);
+    tally.run_cases("snap_to_quarter_cases", check_snapped_score);
+    tally.finish();
 }
 
 /// Checks the colour of a score, which depends on its share of the highest possible score.
@@ -195,14 +198,7 @@ fn check_ratings(outcome: &ReviewOutcome, expected: &Value) -> Result<(), String
 fn check_audit_report(case: &Value) -> Result<(), String> {
     let (input, expected) = (&case["input"], &case["expected"]);
     let scores = input["scores"].as_object().unwrap().iter();
-    let items: Vec<Item> = scores
-        .map(|(id, score)| Item {
-            id: id.clone(),
-            function: id.get(..2).unwrap().to_owned(),
-            score: parse_number(score),
-            target: parse_number(&input["target"]),
-        })
-        .collect();
+    let items: Vec<Item> = scores.map(|(id, it)| Item::new(id, it, &input["target"])).collect();
     let outcome = score_profile(&items, 1, &input["open_findings"]);
     check_functions(&outcome, "rounded-score", &expected["functions"])?;
     check_functions(&outcome, "gap", &expected["gaps"])?;
@@ -231,20 +227,10 @@ fn check_audit_report(case: &Value) -> Result<(), String> {
 }
 
 /// Checks the numbers and ratings of a quarterly self-assessment, with two decimal places.
-fn check_quarter(file: &Value, case: &Value) -> Result<(), String> {
+fn check_quarter(case: &Value) -> Result<(), String> {
     let (input, expected) = (&case["input"], &case["expected"]);
-    let quarter = &input["quarter"];
-    let items: Vec<Item> = file["items"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|it| Item {
-            id: it["id"].as_str().unwrap().to_owned(),
-            function: it["function"].as_str().unwrap().to_owned(),
-            score: parse_number(&it[format!("q{quarter}")]),
-            target: parse_number(&it[format!("t{quarter}")]),
-        })
-        .collect();
+    let pairs = input["scores_and_targets"].as_object().unwrap().iter();
+    let items: Vec<Item> = pairs.map(|(id, pair)| Item::new(id, &pair[0], &pair[1])).collect();
     let outcome = score_profile(&items, 2, &input["open_findings"]);
     check_functions(&outcome, "rounded-score", &expected["functions"])?;
     check_functions(&outcome, "rounded-target", &expected["targets"])?;
@@ -255,10 +241,10 @@ fn check_quarter(file: &Value, case: &Value) -> Result<(), String> {
             .checked_div(&measure_value(&outcome, target, node)?)?;
         Some((&share * &Exact::whole(100)).rounded(0))
     };
-    let note = case["note"].as_str().unwrap();
+    let of_rounded_means = case["percent_of_rounded_means"].as_array().unwrap();
     for (function, expected) in expected["percent"].as_object().unwrap() {
-        // The note of the case names the percentages that the report computed from rounded means, like “RC 58 %”.
-        let computed = if note.contains(&format!("{function} {expected} %")) {
+        // The report computed some percentages from means that it had already rounded.
+        let computed = if of_rounded_means.contains(&json!(function)) {
             percent("rounded-score", "rounded-target", function)
         } else {
             percent("score", "target", function)

@@ -4,16 +4,19 @@
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, band_ladder, build_framework, check_text, number_scale, parse_number,
-        question, reached_rung,
+        TestReview, band_ladder, build_framework, check_text, number_scale, parse_number, question,
+        reached_rung,
     },
+    vectors::{Tally, read_vectors},
 };
 
-/// Checks all cases. Each has a score as `input` and the name of its band as `expected`; the bands of `NISify` are
+/// Each case has a score as `input` and the name of its band as `expected`; the bands of `NISify` are
 /// numbers.
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
+#[test]
+fn scores_fall_into_the_published_bands() {
+    let file = &read_vectors("score_bands");
+    let mut tally = Tally::new(file);
     let nisify_levels = [
         ("0", None),
         ("1", Some("0.5")),
@@ -21,13 +24,14 @@ pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
         ("3", Some("2.5")),
         ("4", Some("3.5")),
     ];
-    tally.run_cases(&source.file["nisify"], "cases", |case| {
+    tally.run_cases("nisify_cases", |case| {
         check_band(&nisify_levels, &case["input"], &json!(case["expected"].to_string()))
     });
     let enisa_bands = [("Basic", None), ("Intermediate", Some("2.6")), ("Advanced", Some("4"))];
-    tally.run_cases(&source.file["enisa_cra"], "cases", |case| {
+    tally.run_cases("enisa_cases", |case| {
         check_band(&enisa_bands, &case["input"], &case["expected"])
     });
+    tally.finish();
 }
 
 /// Checks the band of a score. Each band has a name and a lower limit.

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use muster_model::{framework::Framework, scoring::ReviewOutcome};
+use muster_scoring::{framework::Framework, scoring::ReviewOutcome};
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, build_framework, check_close, check_count, check_measure, group,
-        measure_value, number_scale, parse_number, question,
+        TestReview, build_framework, check_count, check_measure, group, measure_value,
+        number_scale, parse_number, question,
     },
+    vectors::{Tally, read_vectors},
 };
 
 /// A business function, such as “Governance”.
@@ -75,74 +75,63 @@ fn samm_framework(functions: &[Function], rules: &Rules) -> Framework {
     }))
 }
 
-/// Checks the example in the spreadsheet of version 1.5. Its questions have numbers, and name their level:
-/// `{"n": 1, "level": "SM1", "value": 0.2}`.
-pub(crate) fn check_v1(source: &Source<'_>, tally: &mut Tally) {
+/// Checks the example in the spreadsheet of version 1.5. A case lists the answers of each level: `{"SM1": [0.2, 1]}`.
+#[test]
+fn version_1_5_has_the_scores_of_its_worked_example() {
+    let file = &read_vectors("samm_1");
+    let mut tally = Tally::new(file);
     let rules = Rules {
         part_op: "mean",
         practice_op: "sum",
         blank: "worst",
         values: ["0", "0.2", "0.5", "1"],
     };
-    tally.run_cases(source.file, "cases", |case| {
-        let (questions, expected) = (&case["input"]["questions"], &case["expected"]);
-        let questions = questions.as_array().unwrap();
-        let expected_practices = expected["practices"].as_array().unwrap();
-        let functions = functions_of_v1(questions, expected_practices);
+    tally.run_cases("cases", |case| {
+        let functions = functions_of_v1(&file["functions"], &case["input"]);
         let mut review = TestReview::new(samm_framework(&functions, &rules));
-        for it in questions {
-            review.answer(&format!("q{}", it["n"]), &it["value"]);
-        }
-        let outcome = review.outcome();
-        let practices = functions.iter().flat_map(|it| &it.practices);
-        for (practice, expected) in practices.zip(expected_practices) {
-            check_measure(&outcome, "practice", &practice.id, &expected["score"])?;
-            for (part, expected) in
-                practice.parts.iter().zip(expected["levels"].as_array().unwrap())
-            {
-                check_measure(&outcome, "part", &part.id, expected)?;
+        for part in functions.iter().flat_map(|it| &it.practices).flat_map(|it| &it.parts) {
+            let answers = case["input"][&part.id].as_array().unwrap();
+            for (question, answer) in part.questions.iter().zip(answers) {
+                review.answer(question, answer);
             }
         }
-        for it in expected["functions"].as_array().unwrap() {
-            let name = it["function"].as_str().unwrap();
-            check_measure(&outcome, "function", name, &it["score"])?;
+        let outcome = review.outcome();
+        for (measure, scores) in case["expected"].as_object().unwrap() {
+            for (node, score) in scores.as_object().unwrap() {
+                check_measure(&outcome, measure, node, score)?;
+            }
         }
         Ok(())
     });
+    tally.finish();
 }
 
-/// Returns the functions with their practices, levels and questions.
-///
-/// The questions don't name their function. The expected practices do, and are in the same order as the questions.
-fn functions_of_v1(questions: &[Value], expected_practices: &[Value]) -> Vec<Function> {
-    let mut practices: Vec<Practice> = Vec::new();
-    for it in questions {
-        let level = it["level"].as_str().unwrap();
-        let practice = level.trim_end_matches(char::is_numeric);
-        if practices.last().is_none_or(|it| it.id != practice) {
-            practices.push(Practice { id: practice.to_owned(), parts: Vec::new() });
-        }
-        let parts = &mut practices.last_mut().unwrap().parts;
-        if parts.last().is_none_or(|it| it.id != level) {
-            parts.push(Part { id: level.to_owned(), questions: Vec::new() });
-        }
-        parts.last_mut().unwrap().questions.push(format!("q{}", it["n"]));
-    }
-    let mut functions: Vec<Function> = Vec::new();
-    for (practice, expected) in practices.into_iter().zip(expected_practices) {
-        let name = expected["function"].as_str().unwrap();
-        if functions.last().is_none_or(|it| it.name != name) {
-            functions.push(Function { name: name.to_owned(), practices: Vec::new() });
-        }
-        functions.last_mut().unwrap().practices.push(practice);
-    }
+/// Returns the functions with their practices, the three levels of each, and a question for each of the `answers`.
+fn functions_of_v1(practices_by_function: &Value, answers: &Value) -> Vec<Function> {
+    let build_level = |id: String| {
+        let count = answers[&id].as_array().unwrap().len();
+        Part { questions: (1..=count).map(|it| format!("{id}-{it}")).collect(), id }
+    };
+    let build_practice = |id: &Value| {
+        let id = id.as_str().unwrap();
+        let parts = (1..=3).map(|level| build_level(format!("{id}{level}"))).collect();
+        Practice { id: id.to_owned(), parts }
+    };
+    let functions = practices_by_function.as_object().unwrap().iter();
     functions
+        .map(|(name, practices)| Function {
+            name: name.clone(),
+            practices: practices.as_array().unwrap().iter().map(build_practice).collect(),
+        })
+        .collect()
 }
 
 /// Checks the results of version 2 by two programs: a toolbox, in which an unanswered question counts as the worst answer,
 /// and a calculator, in which its practice has no score.
-pub(crate) fn check_v2(source: &Source<'_>, tally: &mut Tally) {
-    let file = source.file;
+#[test]
+fn version_2_has_the_scores_of_calculator_and_toolbox() {
+    let file = &read_vectors("samm_2");
+    let mut tally = Tally::new(file);
     let ids: Vec<&str> =
         file["question_order"].as_array().unwrap().iter().map(|it| it.as_str().unwrap()).collect();
     let functions = functions_of_v2(file["function_order"].as_array().unwrap(), &ids);
@@ -151,7 +140,7 @@ pub(crate) fn check_v2(source: &Source<'_>, tally: &mut Tally) {
         samm_framework(&functions, &Rules { part_op: "sum", practice_op: "mean", blank, values })
     };
     let (toolbox, calculator) = (framework("worst"), framework("block"));
-    tally.run_cases(file, "cases", |case| {
+    tally.run_cases("cases", |case| {
         let answers = case["input"]["answers"].as_array().unwrap();
         let score = |framework: &Framework| {
             let mut review = TestReview::new(framework.clone());
@@ -162,12 +151,12 @@ pub(crate) fn check_v2(source: &Source<'_>, tally: &mut Tally) {
         };
         let expected = &case["expected"];
         let outcome = score(&calculator);
-        check_scores(file, &functions, &outcome, expected)?;
+        check_scores(&functions, &outcome, expected)?;
         check_answer_counts(&functions, &outcome, answers, &expected["response_count"])?;
         let expected_toolbox = case.get("expected_toolbox").unwrap_or(expected);
-        check_scores(file, &functions, &score(&toolbox), expected_toolbox)
+        check_scores(&functions, &score(&toolbox), expected_toolbox)
     });
-    tally.note("one-unanswered: both answers are reproduced, a blank as the worst and a practice dropped for a blank");
+    tally.finish();
 }
 
 /// Number of questions in a stream of version 2. A practice has two streams.
@@ -199,28 +188,18 @@ fn functions_of_v2(names: &[Value], question_ids: &[&str]) -> Vec<Function> {
 
 /// Compares the scores of practices, functions and the whole model.
 fn check_scores(
-    file: &Value,
     functions: &[Function],
     outcome: &ReviewOutcome,
     expected: &Value,
 ) -> Result<(), String> {
-    let check = |measure: &str, node: &str, expected: &Value| {
-        let score = measure_value(outcome, measure, node);
-        check_close(
-            &format!("{measure} {node}"),
-            score.as_ref(),
-            expected,
-            &parse_number(&file["tolerance"]),
-        )
-    };
     let practices = functions.iter().flat_map(|it| &it.practices);
     for (practice, expected) in practices.zip(expected["practices"].as_array().unwrap()) {
-        check("practice", &practice.id, expected)?;
+        check_measure(outcome, "practice", &practice.id, expected)?;
     }
     for (function, expected) in functions.iter().zip(expected["functions"].as_array().unwrap()) {
-        check("function", &function.name, expected)?;
+        check_measure(outcome, "function", &function.name, expected)?;
     }
-    check("overall", "", &expected["overall"])
+    check_measure(outcome, "overall", "", &expected["overall"])
 }
 
 /// Compares how often each answer was given, in practices that have a score.
@@ -239,10 +218,8 @@ fn check_answer_counts(
             }
         }
     }
-    for (answer, value) in
-        [("No", "0"), ("Yes, for some", "0.25"), ("Yes, for most", "0.5"), ("Yes, for all", "1")]
-    {
-        check_count(answer, counts.get(value).copied().unwrap_or(0), &expected[answer])?;
+    for (answer, expected) in expected.as_object().unwrap() {
+        check_count(answer, counts.get(answer).copied().unwrap_or(0), expected)?;
     }
     Ok(())
 }

@@ -6,30 +6,32 @@
 //! requirements may be postponed in a plan of action. A test case names the answers that differ from a default:
 //! `{"default": "met", "answers": {"3.1.1": "not_met"}}`.
 
-use muster_model::{framework::Framework, scoring::Exact, time::Date};
+use muster_scoring::{framework::Framework, scoring::Exact, time::Date};
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, build_framework, check_close, check_count, check_measure, check_text,
+        TestReview, build_framework, check_close, check_count, check_measure, check_text,
         count_questions, group, measure_value, parse_number, question, reached_rung, tolerance,
     },
+    vectors::{Tally, read_vectors},
 };
 
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
-    let file = source.file;
-    tally.run_cases(file, "cases", |case| check_assessment(file, case));
-    tally.note("empty-assessment: both answers are reproduced, absent practices as not applicable and at full cost");
-    tally.run_cases(file, "objective_cases", check_objectives);
-    tally.run_cases(file, "percent_compliant_cases", |case| check_percentage(case, "met"));
-    tally.run_cases(file, "half_credit_percent_cases", |case| check_percentage(case, "credit"));
-    tally.run_cases(file, "date_cases", |case| {
+#[test]
+fn points_and_status_are_those_of_public_calculators() {
+    let file = &read_vectors("sprs");
+    let mut tally = Tally::new(file);
+    tally.run_cases("cases", |case| check_assessment(file, case));
+    tally.run_cases("objective_cases", check_objectives);
+    tally.run_cases("percent_compliant_cases", |case| check_percentage(case, "met"));
+    tally.run_cases("half_credit_percent_cases", |case| check_percentage(case, "credit"));
+    tally.run_cases("date_cases", |case| {
         let opened: Date = case["input"]["opened"].as_str().unwrap().parse().unwrap();
         let due =
             Date::of_days(opened.days_since_epoch() + case["input"]["days"].as_i64().unwrap());
         check_text("due", Some(&due.to_string()), &case["expected"])
     });
+    tally.finish();
 }
 
 /// Checks the points, the status and the numbers of requirements by answer.
@@ -42,12 +44,12 @@ fn check_assessment(file: &Value, case: &Value) -> Result<(), String> {
     let mut review = TestReview::new(sprs_framework(file, needs_evidence.map(String::as_str)));
     // The sources disagree about an assessment without answers. For one of them, missing answers cost nothing, as if they
     // were “not applicable”; for the other, they cost all points.
-    let has_conflict = case.get("conflict").is_some();
-    if has_conflict {
-        check_measure(&review.outcome(), "score", "", &json!(-203))?;
+    let other_score = case.get("score_if_blanks_cost_points");
+    if let Some(score) = other_score {
+        check_measure(&review.outcome(), "score", "", score)?;
     }
     let not_applicable = json!("not_applicable");
-    let default = if has_conflict { &not_applicable } else { &input["default"] };
+    let default = if other_score.is_some() { &not_applicable } else { &input["default"] };
     for id in ids {
         let answer = input["answers"].get(id.as_str()).unwrap_or(default);
         // An answer with evidence is an object.

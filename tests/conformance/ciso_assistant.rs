@@ -1,6 +1,6 @@
 //! Checks the scores and compliance results that CISO Assistant computes from items and questionnaires.
 //!
-//! The test cases are in `ciso_assistant.json` (see `main.rs`). One shortened case of each list:
+//! One shortened case of each list:
 //!
 //! ```text
 //! aggregate_cases           {"input": {"tree": "T1", "scale": [0, 100], "answers": {"A1": 80, "A2": 60, "B1": 40},
@@ -18,7 +18,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_scoring::{
     answer::Answer,
     framework::Framework,
     scoring::{Exact, QuestionOutcome, QuestionValue, explanation::ValueSource},
@@ -26,25 +26,28 @@ use muster_model::{
 use serde_json::{Map, Value, json};
 
 use crate::{
-    Source,
     test_review::{
-        Tally, TestReview, build_framework, check_measure, check_text, group, number_scale,
-        parse_answer, parse_number, question, range_scale, reached_rung,
+        TestReview, build_framework, check_measure, check_text, group, number_scale, parse_answer,
+        parse_number, question, range_scale, reached_rung,
     },
+    vectors::{Tally, read_vectors},
 };
 
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
-    let file = source.file;
-    tally.run_cases(file, "aggregate_cases", |case| check_score(file, case));
-    tally.run_cases(file, "questionnaire_cases", check_questionnaire);
-    tally.run_cases(file, "result_aggregation_cases", |case| {
+#[test]
+fn scores_and_results_are_those_of_ciso_assistant() {
+    let file = &read_vectors("ciso_assistant");
+    let mut tally = Tally::new(file);
+    tally.run_cases("aggregate_cases", |case| check_score(file, case));
+    tally.run_cases("questionnaire_cases", check_questionnaire);
+    tally.run_cases("result_aggregation_cases", |case| {
         let results = case["input"].as_array().unwrap();
         let combined = combined_result(&review_of_results(results));
         check_text("result", combined.as_deref(), &case["expected"])
     });
-    tally.run_cases(file, "result_parse_cases", check_parsed_result);
-    tally.run_cases(file, "visibility_cases", check_visibility);
-    tally.run_cases(file, "outcome_cases", check_outcomes);
+    tally.run_cases("result_parse_cases", check_parsed_result);
+    tally.run_cases("visibility_cases", check_visibility);
+    tally.run_cases("outcome_cases", check_outcomes);
+    tally.finish();
 }
 
 /// A test case of `aggregate_cases`: scores of the items in a tree, and how they are combined.

@@ -4,31 +4,30 @@
 //! implemented. A domain reaches a level if all its practices up to this level are at least largely implemented. A test
 //! case gives the answers that differ from a default: `{"default": "FI", "responses": {"ASSET-1f": "NI"}}`.
 
-use std::{collections::BTreeMap, fs};
+use std::collections::BTreeMap;
 
-use muster_model::framework::Framework;
+use muster_scoring::framework::Framework;
 use serde_json::{Value, json};
 
 use crate::{
-    Source,
-    test_review::{Tally, TestReview, build_framework, check_text, group, question, reached_rung},
+    test_review::{TestReview, build_framework, check_text, group, question, reached_rung},
+    vectors::{Tally, read_vectors},
 };
 
 /// Practices by domain, each with its id and level.
 type PracticesByDomain = BTreeMap<String, Vec<(String, u64)>>;
 
-pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
-    let file = source.file;
-    let path = source.folder.join(file["practice_ids"].as_str().unwrap());
-    let model: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
-    let mut domains = PracticesByDomain::new();
-    for it in model["practices"].as_array().unwrap() {
-        let practice = (it["id"].as_str().unwrap().to_owned(), it["mil"].as_u64().unwrap());
-        domains.entry(it["domain"].as_str().unwrap().to_owned()).or_default().push(practice);
-    }
+#[test]
+fn domains_reach_the_published_levels() {
+    let file = &read_vectors("c2m2");
+    let mut tally = Tally::new(file);
+    let domains = file["practices"].as_object().unwrap().iter();
+    let domains: PracticesByDomain =
+        domains.map(|(domain, practices)| (domain.clone(), read_practices(practices))).collect();
     let official = c2m2_framework(&domains, "deny");
+    // C2M2 has no “not applicable”. The calculator has, and leaves such practices out.
     let with_not_applicable = c2m2_framework(&domains, "allow");
-    tally.run_cases(file, "cases", |case| {
+    tally.run_cases("cases", |case| {
         let not_applicable = case["input"]["not_applicable"].as_array();
         let framework = if not_applicable.is_some() { &with_not_applicable } else { &official };
         let mut review = TestReview::new(framework.clone());
@@ -49,14 +48,9 @@ pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
         }
         Ok(())
     });
-    tally.note(
-        "na-excluded: C2M2 has no “not applicable”; the source's rule (left out) is followed",
-    );
-    let practices = file["small_practices"].as_object().unwrap().iter();
-    let practices = practices.map(|(id, mil)| (id.clone(), mil.as_u64().unwrap()));
     // A model with a single domain of five practices.
-    let small = BTreeMap::from([("small".to_owned(), practices.collect())]);
-    tally.run_cases(file, "small_cases", |case| {
+    let small = BTreeMap::from([("small".to_owned(), read_practices(&file["small_practices"]))]);
+    tally.run_cases("small_cases", |case| {
         let mut review = TestReview::new(c2m2_framework(&small, "deny"));
         for id in case["input"]["achieved"].as_array().unwrap() {
             review.answer(id.as_str().unwrap(), &json!("FI"));
@@ -64,6 +58,12 @@ pub(crate) fn check(source: &Source<'_>, tally: &mut Tally) {
         let level = json!(case["expected"]["mil"].to_string());
         check_text("level", reached_rung(&review.outcome(), "mil", "small"), &level)
     });
+    tally.finish();
+}
+
+fn read_practices(levels: &Value) -> Vec<(String, u64)> {
+    let levels = levels.as_object().unwrap().iter();
+    levels.map(|(id, mil)| (id.clone(), mil.as_u64().unwrap())).collect()
 }
 
 /// Builds a framework. `na` says whether “not applicable” is an answer: `allow` or `deny`.
