@@ -2,16 +2,12 @@
 //! that sources of the same framework have the same questions, and that no framework changes when it is exported and
 //! imported again.
 //!
-//! `cargo run -p muster-model --example corpus -- FOLDER [FILE…]`. If files or folders are named, only these are imported
-//! together, and the result is printed. The frameworks are not part of the project; `.ci/run` says where they are kept.
+//! The frameworks are not part of the project, so this test runs only when it is asked for, as in `.ci/run`:
+//! `MUSTER_CORPUS=/path/to/folder cargo test -p muster-formats --test corpus`.
+// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
+#![cfg(test)]
 
-use std::{
-    collections::BTreeMap,
-    fs,
-    io::{self, Write as _},
-    path::Path,
-    process::ExitCode,
-};
+use std::{collections::BTreeMap, fs, io, path::Path};
 
 use muster_formats::{ImportError, ImportOptions, ImportedFramework, SourceFile, export};
 use muster_model::{
@@ -281,69 +277,25 @@ const SAME_REFERENCES: &[&[&str]] = &[
     &[SP_800_171, CISO_SP_800_171, CISO_CMMC, SP_800_171_WEIGHTS],
 ];
 
-fn main() -> ExitCode {
-    let Some(folder) = std::env::args_os().nth(1) else {
-        return print_and_exit("Which folder? corpus FOLDER\n", ExitCode::from(2));
-    };
-    let paths: Vec<String> = std::env::args().skip(2).collect();
-    if !paths.is_empty() {
-        let paths: Vec<&str> = paths.iter().map(String::as_str).collect();
-        return print_and_exit(&describe_import(Path::new(&folder), &paths), ExitCode::SUCCESS);
-    }
-    let (report, failure_count) = check_all(Path::new(&folder));
-    let code = if failure_count == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE };
-    print_and_exit(&report, code)
-}
-
-fn print_and_exit(text: &str, code: ExitCode) -> ExitCode {
-    let written = io::stdout().lock().write_all(text.as_bytes());
-    if written.is_ok() { code } else { ExitCode::FAILURE }
-}
-
-/// Imports files together, and describes the result.
-fn describe_import(folder: &Path, paths: &[&str]) -> String {
-    let files = match read_files(folder, paths) {
-        Ok(files) => files,
-        Err(err) => return format!("{err}\n"),
-    };
-    let files: Vec<SourceFile<'_>> =
-        files.iter().map(|(path, bytes)| SourceFile { path, bytes }).collect();
-    match muster_formats::import_framework(&files, &ImportOptions::default()) {
-        Ok(imported) => {
-            let skipped: Vec<String> =
-                imported.skipped.iter().map(|it| format!("- {it}\n")).collect();
-            format!("{}: {:#?}\n{}", imported.format, imported.counts, skipped.concat())
-        }
-        Err(err) => format!("{err}\n"),
-    }
-}
-
-/// Checks all sources. Returns a report and the number of failures.
-fn check_all(folder: &Path) -> (String, usize) {
-    let mut out = Vec::new();
-    let (mut total, mut failed) = (0, 0);
+#[test]
+fn published_frameworks_are_imported_with_their_known_numbers() {
+    let folder = std::env::var_os("MUSTER_CORPUS").expect("MUSTER_CORPUS names the folder");
+    let mut failures = Vec::new();
     let mut references: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for expected in EXPECTED {
-        let name = expected.paths.first().copied().unwrap_or_default();
-        let failures = match read_files(folder, expected.paths) {
+        let name = expected.paths[0];
+        let differences = match read_files(Path::new(&folder), expected.paths) {
             Ok(files) => check_import(expected, &files, references.entry(name).or_default()),
-            Err(err) => vec![format!("{err}")],
+            Err(err) => vec![err.to_string()],
         };
-        total += 1;
-        failed += usize::from(!failures.is_empty());
-        out.extend(failures.into_iter().map(|it| format!("{name}: {it}\n")));
+        failures.extend(differences.into_iter().map(|it| format!("{name}: {it}")));
     }
     for sources in SAME_REFERENCES {
-        total += 1;
-        let mut of_sources = sources.iter().map(|it| references.get(it));
-        let first = of_sources.next();
-        if of_sources.any(|it| Some(it) != first) {
-            failed += 1;
-            out.push(format!("{}: the references differ\n", sources.join(", ")));
+        if sources.iter().any(|it| references.get(it) != references.get(sources[0])) {
+            failures.push(format!("{}: the references differ", sources.join(", ")));
         }
     }
-    out.push(format!("corpus: {} of {total} as expected\n", total - failed));
-    (out.concat(), failed)
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Reads files, and all files in folders. Their paths are relative to `folder`.
