@@ -1,6 +1,6 @@
 //! `muster framework`: lists, shows, checks, compares, imports and exports frameworks.
 //!
-//! A *pack* is a framework in Muster's own file format (TOML, YAML or JSON). A *sheet* is a framework as CSV or XLSX.
+//! A *pack* is a framework in Muster's own file format (YAML or JSON). A *sheet* is a framework as CSV or XLSX.
 
 pub(super) mod diff;
 mod import;
@@ -37,7 +37,7 @@ pub(super) enum FrameworkCommand {
     },
     /// Check a pack or a sheet on disk, and list its problems
     Check {
-        /// A pack as TOML, YAML or JSON, or a sheet as CSV or XLSX
+        /// A pack as YAML or JSON, or a sheet as CSV or XLSX
         file: PathBuf,
     },
     /// Compare two versions: what became of each question, and which rules changed

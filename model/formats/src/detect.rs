@@ -5,10 +5,10 @@ use muster_model::framework::{Framework, NodeStatus, PackProblem, parse::tree::L
 use super::{
     ImportCounts, ImportError, ImportFault, ImportHint, ImportOptions, ImportProblem,
     ImportedFramework, ListPreview, SkippedItem, SourceFile, SourceFormat, build, ciso_assistant,
-    cprt, delimited, dsomm, layout, list, openssf, oscal, outline, samm,
+    cprt, delimited, dsomm, layout, list, oscal, outline, samm,
     source::{self, ParsedFile},
     table::{self, SourceTable},
-    workbook, xlsform,
+    unsupported, workbook,
 };
 
 /// Detects the format of the files and imports them.
@@ -29,7 +29,7 @@ pub(super) fn import_detected(
 enum SourceNotation {
     Json,
     Yaml,
-    /// Only Muster's own packs are written in TOML.
+    /// Recognised only to be refused by name.
     Toml,
     Xml,
     Csv,
@@ -47,7 +47,7 @@ fn import_one_file(
     match detect_notation(&delimited::decode(file)?.text, file.path) {
         SourceNotation::Json => import_tree(file, &source::read_json(file)?, options),
         SourceNotation::Yaml => import_tree(file, &source::read_yaml(file, notes)?, options),
-        SourceNotation::Toml => import_muster_pack(file),
+        SourceNotation::Toml => Err(unknown_format(file, ImportFault::UnsupportedFormat("TOML"))),
         SourceNotation::Csv => import_tables(file, vec![table::read_csv(file)?], options),
         SourceNotation::Xml if oscal::xml::is_oscal(source::read_text(file)?) => {
             import_tree(file, &oscal::xml::read_xml(file)?, options)
@@ -61,9 +61,6 @@ fn import_folder(
     options: &ImportOptions,
     notes: &mut Vec<SkippedItem>,
 ) -> Result<ImportedFramework, ImportError> {
-    if let Some((file, tables)) = xlsform::read_csv_sheets(files)? {
-        return xlsform::import_form(&file, &tables);
-    }
     let mut parsed: Vec<ParsedFile<'_>> = Vec::new();
     let mut skipped_files = 0_usize;
     for file in files {
@@ -92,6 +89,9 @@ fn import_folder(
     } else if let [only] = parsed.as_slice() {
         import_tree(&only.file, &only.tree, options)
     } else {
+        for file in files {
+            refuse_xlsform(file, table::read_csv(file).ok().as_slice())?;
+        }
         let first = parsed.first().map_or(SourceFile { path: "", bytes: b"" }, |it| it.file);
         Err(unknown_format(&first, ImportFault::MixedFiles))
     }?;
@@ -137,6 +137,13 @@ pub(super) fn refuse_foreign(file: &SourceFile<'_>) -> Result<(), ImportError> {
     Err(unknown_format(file, what))
 }
 
+fn refuse_xlsform(file: &SourceFile<'_>, tables: &[SourceTable]) -> Result<(), ImportError> {
+    if tables.iter().any(unsupported::is_xlsform) {
+        return Err(unknown_format(file, ImportFault::UnsupportedFormat("XLSForm")));
+    }
+    Ok(())
+}
+
 fn detect_notation(text: &str, path: &str) -> SourceNotation {
     let start = text.trim_start();
     if start.starts_with('<') {
@@ -176,6 +183,7 @@ pub(super) fn preview_detected(file: &SourceFile<'_>) -> Result<ListPreview, Imp
     } else {
         vec![table::read_csv(file)?]
     };
+    refuse_xlsform(file, &tables)?;
     let list = list::choose_sheets(file, tables, None)?;
     list::preview_sheets(&list).ok_or_else(|| unknown_format(file, ImportFault::NoTable))
 }
@@ -198,9 +206,7 @@ fn import_tables(
             options,
         );
     }
-    if xlsform::is_form(&tables) {
-        return xlsform::import_form(file, &tables);
-    }
+    refuse_xlsform(file, &tables)?;
     let list = list::choose_sheets(file, tables, options.sheet.as_deref())?;
     list::import_list(file, &list, options)
 }
@@ -211,7 +217,7 @@ fn import_tree(
     options: &ImportOptions,
 ) -> Result<ImportedFramework, ImportError> {
     if tree.get("muster_pack").is_some() {
-        return import_muster_pack(file);
+        return import_pack(file, SourceFormat::Pack, Framework::parse(file.bytes, file.path));
     }
     if tree.get("catalog").is_some() {
         return oscal::import_catalog(file, tree);
@@ -225,8 +231,8 @@ fn import_tree(
     if ciso_assistant::is_library(tree) {
         return ciso_assistant::import_library(file, tree, options);
     }
-    if openssf::is_criteria(tree) {
-        return openssf::import_openssf(file, tree);
+    if unsupported::is_openssf_criteria(tree) {
+        return Err(unknown_format(file, ImportFault::UnsupportedFormat("OpenSSF Best Practices")));
     }
     if samm::is_part(tree) {
         let what = format!(
@@ -242,10 +248,6 @@ fn import_tree(
         return outline::import_outline(file, tree);
     }
     Err(unknown_format(file, unknown_structure(tree)))
-}
-
-fn import_muster_pack(file: &SourceFile<'_>) -> Result<ImportedFramework, ImportError> {
-    import_pack(file, SourceFormat::Pack, Framework::parse(file.bytes, file.path))
 }
 
 /// Returns a parsed pack of Muster with the numbers of its items.

@@ -103,6 +103,9 @@ pub enum ImportFault {
     /// The file is another kind of OSCAL document: its English name.
     #[error("this is an OSCAL {0}, which holds no framework")]
     UnsupportedOscalDocument(&'static str),
+    /// The file has a well-known format that isn't imported: its name.
+    #[error("Muster doesn't read the format {0}")]
+    UnsupportedFormat(&'static str),
     /// The file has an unknown structure: its first keys.
     #[error("this is a table of {0}, which is no framework format that is known")]
     UnrecognisedTopLevelKeys(String),
@@ -158,8 +161,8 @@ pub enum ImportHint {
     StayBelowTableLimits,
     /// A list of the supported formats.
     #[error(
-        "Muster reads its own packs, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and DSOMM folders, OpenSSF \
-         criteria, XLSForms, and lists as CSV or XLSX"
+        "Muster reads its own packs as YAML or JSON, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and \
+         DSOMM folders, and lists as CSV or XLSX"
     )]
     ListSupportedFormats,
     /// A description in English; may be empty.

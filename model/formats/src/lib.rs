@@ -20,7 +20,6 @@ mod fault;
 mod layout;
 mod level_heading;
 mod list;
-mod openssf;
 mod oscal;
 mod outline;
 mod samm;
@@ -30,9 +29,9 @@ pub mod slide_template;
 mod source;
 mod table;
 mod tree;
+mod unsupported;
 mod wording;
 mod workbook;
-mod xlsform;
 
 use std::{collections::BTreeMap, fmt};
 
@@ -75,10 +74,6 @@ pub enum SourceFormat {
     Samm,
     /// `DevSecOps` maturity model, a folder.
     Dsomm,
-    /// `OpenSSF` best practices criteria.
-    Openssf,
-    /// `XLSForm`, a workbook or its sheets as CSV.
-    Xlsform,
     /// Spreadsheet in the layout of Muster's own export of a framework.
     Layout,
     /// Any other list of questions, as CSV or XLSX.
@@ -97,8 +92,6 @@ impl fmt::Display for SourceFormat {
             Self::CisoAssistant => "CISO Assistant library",
             Self::Samm => "OWASP SAMM core model",
             Self::Dsomm => "DevSecOps maturity model",
-            Self::Openssf => "OpenSSF criteria",
-            Self::Xlsform => "XLSForm",
             Self::Layout => "Muster spreadsheet",
             Self::List => "list",
             Self::Outline => "tree",

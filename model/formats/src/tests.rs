@@ -11,10 +11,10 @@ mod outline;
 mod profiles;
 mod scored;
 mod tables;
+mod unsupported;
 mod versions;
 mod wording;
 mod workbook;
-mod xlsform;
 
 use std::fmt::Write as _;
 

@@ -33,8 +33,8 @@ const MAX_CELL: usize = 28;
 /// Import a framework from another format
 ///
 /// The format is detected from the content: an OSCAL catalog or profile (JSON, XML), an export of NIST CPRT, a library
-/// of CISO Assistant, the folder of OWASP SAMM or DSOMM, criteria of the open source badge, a survey form (XLS), a list
-/// as CSV or XLSX, or a pack. Import a profile together with its catalog.
+/// of CISO Assistant, the folder of OWASP SAMM or DSOMM, a list as CSV or XLSX, or a pack. Import a profile together
+/// with its catalog.
 ///
 /// A file that relates two frameworks, such as a mapping library of CISO Assistant, is kept as a crosswalk for `muster
 /// result --as`.

@@ -28,12 +28,6 @@ const CPRT: &str = r#"{"response": {"elements": {"elements": [
   "relationships": [{"source_element_identifier": "A", "dest_element_identifier": "A.1", "relationship_identifier": "projection"}]}}}"#;
 const LIBRARY: &str = "urn: u\nref_id: R\nname: N\nobjects:\n  framework:\n    requirement_nodes:\n    \
   - {urn: a, name: A}\n    - {urn: b, parent_urn: a, assessable: true, name: B}\n";
-const OPENSSF: &str =
-    "--- !!omap\n- '0': !!omap\n  - B: !!omap\n    - W: !!omap\n      - c: {category: MUST}\n";
-const FORM: [(&str, &str); 2] = [
-    ("survey.csv", "type,name,label\nbegin_group,g,G\nselect_one yn,q,Q\nend_group,,\n"),
-    ("choices.csv", "list_name,name,label\nyn,yes,Yes\nyn,no,No\n"),
-];
 const LIST: &str = "id,parent,question\na,,First?\nb,a,Second?\n";
 const PACK: &str = r#"{"muster_pack": 1, "id": "o", "version": "1", "title": {"en": "O"}, "languages": ["en"],
   "scales": {"s": {"options": [{"id": "no", "value": "0"}, {"id": "yes", "value": "1"}]}},
@@ -52,8 +46,6 @@ fn samples() -> Vec<Sample> {
         ("library", file("a.yaml", LIBRARY)),
         ("samm", folder(&folders::SAMM)),
         ("dsomm", folder(&[("d.yaml", folders::DSOMM), ("meta.yaml", folders::DSOMM_META)])),
-        ("openssf", file("c.yml", OPENSSF)),
-        ("form", folder(&FORM)),
         ("layout", vec![("e.csv", layout)]),
         ("list", file("l.csv", LIST)),
     ]
@@ -147,7 +139,7 @@ fn a_file_that_is_cut_off_gives_a_framework_or_one_error() {
         import_damaged(cut_off, |name, path, found| match found {
             Ok(_) => assert!(
                 // These formats are still valid after some lines, or without some files.
-                ["list", "layout", "form", "dsomm", "library", "openssf", "samm"].contains(&name),
+                ["list", "layout", "dsomm", "library", "samm"].contains(&name),
                 "{name}, {path}: {part} of 24 is no framework"
             ),
             Err(err) => {
@@ -184,9 +176,6 @@ fn duplicate_ids_and_cycles_give_one_error_with_file_and_line() {
         ("samm twice", samm),
         ("samm in a circle", circular_samm),
         ("dsomm in a circle", file("d.yaml", "Y:\n  F:\n    P: &p {uuid: u, level: 1, <<: *p}\n")),
-        ("openssf twice", file("c.yml", &repeat_line(OPENSSF, "      - c: {category: MUST}\n"))),
-        ("form twice", folder(&[(FORM[0].0, &repeat_line(FORM[0].1, "select_one yn,q,Q\n")), FORM[1]])),
-        ("form in itself", folder(&[(FORM[0].0, "type,name,label\nbegin_group,g,G\nbegin_group,h,H\nselect_one yn,q,Q\nend_group,,\n"), FORM[1]])),
         ("layout twice", file("e.csv", &repeat_line(&layout, &format!("{row}\n")))),
         ("list twice", file("l.csv", &repeat_line(LIST, "b,a,Second?\n"))),
         ("list in a circle", file("l.csv", &LIST.replace("a,,First", "a,b,First"))),
@@ -215,9 +204,6 @@ fn duplicate_ids_and_cycles_give_one_error_with_file_and_line() {
         samm twice: s/again.yml: line 1: the id “s1” is there twice (take the whole folder of the core model, as it was published)
         samm in a circle: p/G.yml: line 1: “function” leads nowhere: “p1” (take the whole folder of the core model, as it was published)
         dsomm in a circle: taken: the steps of progress stand in meta.yaml, which is not here; done or not done is asked; dependsOn: what an activity builds on is kept, but every activity is asked
-        openssf twice: c.yml: line 6: “0.c” is there twice, first in line 5 (give each node its own id)
-        form twice: survey.csv: line 4: “q” is there twice in its group, first in line 3 (give each row of a group its own name)
-        form in itself: survey.csv: line 2: the group “g” is not ended (add a row “end_group”)
         layout twice: e.csv: line 17: the node “q” is there twice (give each node its own id)
         list twice: l.csv: line 4: “b” is there twice, first in line 3 (give each node its own id)
         list in a circle: l.csv: line 2: “a” is below itself, in a circle (correct the parents of the nodes in it)
@@ -234,7 +220,6 @@ fn deep_nesting_is_an_error_in_every_notation() {
         ("a.yaml", format!("objects: {}", nested("{a: ", "}"))),
         ("c.yml", (0..5_000).fold(String::new(), |all, it| all + &" ".repeat(it) + "a:\n")),
         ("a.xml", format!("<catalog>{}", "<group>".repeat(5_000))),
-        ("o.toml", format!("muster_pack = 1\nx = {}", nested("[", "]"))),
     ];
     for (path, text) in files {
         let err = import_files(&[(path, text.into_bytes())]).expect_err(path).to_string();

@@ -1,4 +1,4 @@
-//! Tests of OWASP SAMM and DSOMM folders, and of `OpenSSF` criteria.
+//! Tests of OWASP SAMM and DSOMM folders.
 
 use expect_test::expect;
 
@@ -67,7 +67,7 @@ fn an_unknown_reference_is_an_error_with_its_file() {
     check(
         &import_text(SAMM[6].0, SAMM[6].1),
         &expect![[r"
-            refused: q/G-SF-1-A.yml: this is one question of the OWASP SAMM core model (Muster reads its own packs, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and DSOMM folders, OpenSSF criteria, XLSForms, and lists as CSV or XLSX)
+            refused: q/G-SF-1-A.yml: this is one question of the OWASP SAMM core model (Muster reads its own packs as YAML or JSON, NIST OSCAL and CPRT, CISO Assistant libraries, OWASP SAMM and DSOMM folders, and lists as CSV or XLSX)
         "]],
     );
 }
@@ -139,58 +139,6 @@ fn activities_may_merge_others_and_repeat_anchors_and_keys() {
         note the steps of progress stand in meta.yaml, which is not here; done or not done is asked
         note dependsOn: what an activity builds on is kept, but every activity is asked
         note all.yaml: line 10: the key “tags” stands twice in the same table; the last one counts
-    "]],
-    );
-}
-
-pub(super) const OPENSSF: &str = "
---- !!omap
-- '0': !!omap
-  - Basics: !!omap
-    - Website: !!omap
-      - said_what:
-          category: MUST
-          met_url_required: true
-          rationale: Visitors want to know.
-      - said_how:
-          category: SHOULD
-          na_allowed: true
-          na_justification_required: true
-          autofill: guess
-- '1': !!omap
-  - Basics: !!omap
-    - Website: !!omap
-      - said_what: {category: SUGGESTED, description: Say it twice}
-";
-
-#[test]
-fn openssf_criteria_become_levels_and_a_badge() {
-    check(
-        &import_text("criteria.yml", OPENSSF),
-        &expect![[r"
-        OpenSSF criteria “openssf-best-practices” 1 by OpenSSF; 9 nodes, 3 assessable, 0 questions, 0 choices, 0 withdrawn, 2 groups
-          level level-0 | en: passing
-            section level-0/basics | en: Basics
-              subsection level-0/basics/website | en: Website
-                ? criterion 0.said_what | en: said_what | en: Visitors want to know. (must) #MUST
-                ? criterion 0.said_how | en: said_how (should-or-na) #SHOULD
-          level level-1 | en: silver
-            section level-1/basics | en: Basics
-              subsection level-1/basics/website | en: Website
-                ? criterion 1.said_what | en: Say it twice (suggested) #SUGGESTED
-        scale must: unmet met
-        scale should-or-na: unmet unmet-with-reason met
-        scale suggested: unmet met
-        measure level Share
-        measure overall Share
-        ladder badge: in-progress passing silver
-    "]],
-    );
-    let err = import_text("criteria.yml", &OPENSSF.replace("category: SHOULD", "category: MAYBE"));
-    check(
-        &err,
-        &expect![[r"
-        refused: criteria.yml: line 11: “said_how” has no category (a criterion is MUST, SHOULD or SUGGESTED)
     "]],
     );
 }

@@ -106,12 +106,10 @@ fn samples() -> Vec<(&'static str, Vec<u8>)> {
         ("a.xml", b"<catalog><metadata><title>x</title></metadata><control id=\"a\"><title>A</title></control></catalog>".to_vec()),
         ("b.json", br#"{"response": {"elements": {"elements": [{"element_type": "requirement", "element_identifier": "1.1", "title": "Abc", "text": "t"}], "relationships": []}}}"#.to_vec()),
         ("a.yaml", yaml.as_bytes().to_vec()),
-        ("a.yml", b"--- !!omap\n- '0': !!omap\n  - B: !!omap\n    - W: !!omap\n      - c: {category: MUST}\n".to_vec()),
         ("d.yaml", b"Y:\n  F:\n    P: &p {uuid: u, level: 1}\n    Q:\n      <<: *p\n      uuid: v\n".to_vec()),
         ("l.csv", b"id,question,level\na,Why?,1\n".to_vec()),
         ("e.csv", export::export_csv(&framework)),
         ("e.xlsx", export::export_xlsx(&framework).unwrap()),
-        ("survey.csv", b"type,name,label\nbegin_group,g,G\ntext,t,T\nend_group,,\n".to_vec()),
     ]
 }
 
@@ -120,8 +118,7 @@ fn undamaged_samples_can_be_imported() {
     for (path, bytes) in samples() {
         let found =
             import_framework(&[SourceFile { path, bytes: &bytes }], &ImportOptions::default());
-        // This survey has no choices, so it can't be scored.
-        assert!(found.is_ok() || path == "survey.csv", "{path}: {found:?}");
+        assert!(found.is_ok(), "{path}: {found:?}");
     }
 }
 
@@ -137,7 +134,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(cases()))]
     #[test]
     fn randomly_changed_files_give_a_framework_or_one_error(
-        sample in 0..10_usize,
+        sample in 0..SAMPLES.len(),
         // Position, new byte, and kind of change.
         changes in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>(), 0..4_u8), 1..6),
     ) {

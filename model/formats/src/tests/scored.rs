@@ -56,14 +56,6 @@ fn samm_sums_the_answers_of_a_stream_and_averages_the_nodes_above() {
 }
 
 #[test]
-fn the_openssf_badge_depends_on_criteria_that_must_be_met() {
-    check(
-        &import_text("criteria.yml", folders::OPENSSF).unwrap(),
-        &expect!["overall 100/3 (In progress); overall 100 (silver); overall 100 (silver)"],
-    );
-}
-
-#[test]
 fn states_of_progress_give_partial_credit() {
     let files = [("d.yaml", folders::DSOMM), ("meta.yaml", folders::DSOMM_META)];
     check(&import_texts(&files).unwrap(), &expect!["overall 0; overall 50; overall 100"]);

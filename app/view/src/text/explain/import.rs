@@ -54,6 +54,9 @@ pub fn import_problem(it: &ImportFault) -> String {
         ImportFault::UnsupportedOscalDocument(name) => {
             tr_or!("errors-import-unsupported-oscal-document", it, name = *name)
         }
+        ImportFault::UnsupportedFormat(name) => {
+            tr_or!("errors-import-unsupported-format", it, name = *name)
+        }
         ImportFault::UnrecognisedTopLevelKeys(names) => {
             tr_or!("errors-import-unrecognised-top-level-keys", it, names = names)
         }

@@ -292,9 +292,7 @@ fn format_name(format: SourceFormat) -> String {
         | SourceFormat::Cprt
         | SourceFormat::CisoAssistant
         | SourceFormat::Samm
-        | SourceFormat::Dsomm
-        | SourceFormat::Openssf
-        | SourceFormat::Xlsform => format.to_string(),
+        | SourceFormat::Dsomm => format.to_string(),
     }
 }
 

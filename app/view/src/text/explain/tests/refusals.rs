@@ -306,6 +306,7 @@ fn import_problems_exist_in_both_languages() {
         ImportFault::NoTable,
         ImportFault::NoRows,
         ImportFault::UnsupportedOscalDocument("x"),
+        ImportFault::UnsupportedFormat("x"),
         ImportFault::UnrecognisedTopLevelKeys(x()),
     ];
     for it in &all {

@@ -1,0 +1,39 @@
+//! Tests that well-known formats without an importer are refused by name, and not read as something else.
+
+use super::*;
+
+fn assert_refused(found: Result<ImportedFramework, ImportError>, format: &'static str) {
+    let fault = found.map(|it| it.format).map_err(|it| it.main_problem().what.clone());
+    assert_eq!(fault, Err(ImportFault::UnsupportedFormat(format)));
+}
+
+#[test]
+fn a_survey_form_is_not_read_as_a_list() {
+    let survey = "type,name,label\nselect_one yn,lock,Is there a lock?\ntext,why,Why?\n";
+    let choices = "list_name,name,label\nyn,yes,Yes\nyn,no,No\n";
+    assert_refused(import_text("form.csv", survey), "XLSForm");
+    assert_refused(import_texts(&[("choices.csv", choices), ("survey.csv", survey)]), "XLSForm");
+
+    // In a workbook, the name of the sheet is enough.
+    let rows = [["type", "name", "label"], ["text", "why", "Why?"]];
+    let rows = rows.iter().map(|it| it.map(str::to_owned).to_vec()).collect();
+    let bytes = crate::workbook::write_workbook(&[("survey".to_owned(), rows)]).unwrap();
+    let file = SourceFile { path: "form.xlsx", bytes: &bytes };
+    assert_refused(import_framework(&[file], &ImportOptions::default()), "XLSForm");
+    assert!(preview_list(&file).is_err());
+}
+
+#[test]
+fn a_list_may_have_the_columns_of_a_form() {
+    let list =
+        "name,type,question\nLocks,physical,Is there a lock?\nLogs,technical,Are logs kept?\n";
+    assert_eq!(import_text("survey.csv", list).unwrap().format, SourceFormat::List);
+}
+
+#[test]
+fn badge_criteria_and_toml_are_refused_by_name() {
+    let criteria =
+        "--- !!omap\n- '0': !!omap\n  - B: !!omap\n    - W: !!omap\n      - c: {category: MUST}\n";
+    assert_refused(import_text("criteria.yml", criteria), "OpenSSF Best Practices");
+    assert_refused(import_text("pack.toml", "muster_pack = 1\n"), "TOML");
+}
