@@ -339,7 +339,16 @@ fn plain_value(table: &LocatedValue) -> Value {
     fn walk(value: &mut Value, key: &str) {
         match value {
             Value::String(text) => {
-                let prose_keys = ["prose", "label", "choice", "description", "remarks", "usage"];
+                let prose_keys = [
+                    "prose",
+                    "title",
+                    "text",
+                    "label",
+                    "choice",
+                    "description",
+                    "remarks",
+                    "usage",
+                ];
                 if prose_keys.contains(&key) {
                     *text = strip_markdown(text);
                 }

@@ -2,50 +2,40 @@
 //!
 //! OSCAL in JSON has Markdown. Prose from XML is converted to Markdown first, so both give the same text.
 
-use std::collections::BTreeMap;
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-/// Characters that a backslash escapes in Markdown.
-const ESCAPABLE: &str = "\\*`[]{}()#+-.!_&<>|\"'~^$%,/:;=?@";
-
-/// Characters by their name after `&`.
-const ENTITIES: [(&str, char); 5] =
-    [("lt;", '<'), ("gt;", '>'), ("amp;", '&'), ("quot;", '"'), ("nbsp;", ' ')];
+/// Bytes of a text that are read. The parser needs many times their size in memory, and a pack keeps far less.
+const MAX_BYTES: usize = 100_000;
+/// Depth of nested lists from which items aren't indented further.
+const MAX_INDENT: usize = 4;
 
 /// Converts Markdown to plain text. The markup of emphasis, links, headings and tables is removed; list markers are
 /// kept.
 pub(super) fn strip_markdown(markdown: &str) -> String {
-    let mut out = String::new();
-    let mut previous: Option<LineKind> = None;
-    let (mut follows_blank, mut number) = (false, 0_u32);
-    for line in markdown.lines() {
-        let line = line.trim();
-        if line.is_empty() {
-            follows_blank = true;
-            continue;
-        }
-        let Some((kind, mut text)) = read_line(line) else { continue };
-        if kind == LineKind::Numbered {
-            // In Markdown, all items may have the number 1.
-            let (first, rest) = text.split_once(". ").unwrap_or_default();
-            let is_next = previous == Some(LineKind::Numbered);
-            number = if is_next { number.saturating_add(1) } else { first.parse().unwrap_or(1) };
-            text = format!("{number}. {rest}");
-        }
-        if let Some(previous) = previous {
-            let in_same_block = previous == kind && kind != LineKind::Text;
-            out.push_str(if follows_blank && !in_same_block { "\n\n" } else { "\n" });
-        }
-        out.push_str(&text);
-        (previous, follows_blank) = (Some(kind), false);
+    let markdown = markdown.get(..markdown.floor_char_boundary(MAX_BYTES)).unwrap_or_default();
+    let mut text = PlainText::default();
+    for event in Parser::new_ext(markdown, parser_options(markdown)) {
+        text.add_event(event);
     }
-    out
+    text.out.trim_end().to_owned()
 }
 
-/// Escapes a text so that [`strip_markdown`] returns it unchanged.
+/// Enables tables, unless the text could be one that is mostly empty. The parser fills short rows with cells, so a
+/// hostile text of a few kilobytes could unfold to hundreds of thousands.
+fn parser_options(markdown: &str) -> Options {
+    let columns = markdown.lines().map(|it| it.matches('|').count()).max().unwrap_or(0);
+    let cells = columns.saturating_mul(markdown.matches(['\n', '\r']).count());
+    if cells <= markdown.len() { Options::ENABLE_TABLES } else { Options::empty() }
+}
+
+/// Escapes one line of text so that [`strip_markdown`] returns it unchanged.
 pub(super) fn escape_markdown(text: &str) -> String {
+    // Headings, quotes and list items are marked at the start of a line, or after a number there.
+    let block_mark = text.find(|it: char| !it.is_ascii_digit());
     let mut out = String::with_capacity(text.len());
-    for symbol in text.chars() {
-        if matches!(symbol, '\\' | '*' | '`' | '[' | ']') {
+    for (offset, symbol) in text.char_indices() {
+        let is_block_mark = Some(offset) == block_mark && "#>+-.)~".contains(symbol);
+        if is_block_mark || "\\*_`[]<&|".contains(symbol) {
             out.push('\\');
         }
         out.push(symbol);
@@ -53,120 +43,104 @@ pub(super) fn escape_markdown(text: &str) -> String {
     out
 }
 
-/// Kind of a line of Markdown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum LineKind {
-    Text,
-    Bullet,
-    Numbered,
-    TableRow,
+/// Plain text that is being written.
+#[derive(Debug, Default)]
+struct PlainText {
+    out: String,
+    /// Open lists, the outermost first, each with the number of its next item; `None` for bullets.
+    lists: Vec<Option<u64>>,
+    /// Whether a marker ends the text, so that the next block continues its line.
+    is_after_marker: bool,
 }
 
-/// Returns the kind and text of a line, or `None` for the line between a table's header and body.
-fn read_line(line: &str) -> Option<(LineKind, String)> {
-    if line.starts_with('|') && line.ends_with('|') && line.len() > 1 {
-        let cells = line.trim_matches('|').split('|').map(|it| strip_inline(it.trim()));
-        let cells: Vec<String> = cells.collect();
-        let is_ruler = |cell: &String| cell.chars().all(|it| matches!(it, '-' | ':'));
-        return (!cells.iter().all(is_ruler)).then(|| (LineKind::TableRow, cells.join(" | ")));
-    }
-    let heading = line.trim_start_matches('#');
-    if heading.len() < line.len() && heading.starts_with(' ') {
-        return Some((LineKind::Text, strip_inline(heading.trim())));
-    }
-    if let Some(item) = line.strip_prefix("* ") {
-        return Some((LineKind::Bullet, ["- ", &strip_inline(item)].concat()));
-    }
-    let number = line.trim_start_matches(|it: char| it.is_ascii_digit());
-    let kind = if number.len() < line.len() && number.starts_with(". ") {
-        LineKind::Numbered
-    } else if line.starts_with("- ") {
-        LineKind::Bullet
-    } else {
-        LineKind::Text
-    };
-    Some((kind, strip_inline(line)))
-}
-
-/// Converts the text of a line, with single spaces.
-fn strip_inline(line: &str) -> String {
-    let mut out = String::with_capacity(line.len());
-    // Closing marks that lie ahead and will be skipped: the offset of their end, by the offset of their start.
-    let mut closing: BTreeMap<usize, usize> = BTreeMap::new();
-    let mut offset = 0;
-    while let Some(symbol) = line.get(offset..).and_then(|rest| rest.chars().next()) {
-        if let Some(end) = closing.remove(&offset) {
-            offset = end;
-            continue;
-        }
-        let after = offset + symbol.len_utf8();
-        let next = line.get(after..).and_then(|rest| rest.chars().next());
-        offset = after;
-        match symbol {
-            '\\' if next.is_some_and(|it| ESCAPABLE.contains(it)) => {
-                out.extend(next);
-                offset += 1;
+impl PlainText {
+    fn add_event(&mut self, event: Event<'_>) {
+        match event {
+            Event::Start(tag) => self.begin_element(&tag),
+            Event::End(TagEnd::List(_)) => drop(self.lists.pop()),
+            Event::End(TagEnd::TableCell) => self.add_text(" | "),
+            Event::End(TagEnd::TableHead | TagEnd::TableRow) => {
+                self.out.truncate(self.out.strip_suffix("| ").unwrap_or(&self.out).len());
             }
-            '*' | '`' => {
-                let marks = marks_at(line, after - 1, symbol);
-                offset = after - 1 + marks.len();
-                match end_of_emphasis(line, offset, marks) {
-                    Some(end) if symbol == '*' => drop(closing.insert(end, end + marks.len())),
-                    // In code every character stands for itself.
-                    Some(end) => {
-                        out.push_str(line.get(offset..end).unwrap_or_default());
-                        offset = end + marks.len();
-                    }
-                    None => out.push_str(marks),
-                }
+            // OSCAL has no HTML, so angle brackets are part of the text.
+            Event::Text(text) | Event::Code(text) | Event::Html(text) | Event::InlineHtml(text) => {
+                self.add_text(&text);
             }
-            '[' => match end_of_link(line, after) {
-                Some((text_end, link_end)) => drop(closing.insert(text_end, link_end)),
-                None => out.push(symbol),
-            },
-            '&' => {
-                let rest = line.get(after..).unwrap_or_default();
-                if let Some((name, character)) =
-                    ENTITIES.iter().find(|(name, _)| rest.starts_with(name))
-                {
-                    out.push(*character);
-                    offset = after + name.len();
-                } else {
-                    out.push(symbol);
-                }
-            }
-            ' ' | '\t' | '\u{a0}' if out.ends_with(' ') => {}
-            '\t' | '\u{a0}' => out.push(' '),
-            _ => out.push(symbol),
+            Event::SoftBreak | Event::HardBreak => self.begin_line("\n"),
+            Event::End(_)
+            | Event::Rule
+            | Event::InlineMath(_)
+            | Event::DisplayMath(_)
+            | Event::FootnoteReference(_)
+            | Event::TaskListMarker(_) => {}
         }
     }
-    out.trim().to_owned()
-}
 
-/// Returns the run of equal marks at an offset.
-fn marks_at(line: &str, start: usize, mark: char) -> &str {
-    let run = line.get(start..).unwrap_or_default();
-    let rest = run.trim_start_matches(mark);
-    run.get(..run.len() - rest.len()).unwrap_or_default()
-}
+    fn begin_element(&mut self, tag: &Tag<'_>) {
+        let is_block = matches!(
+            tag,
+            Tag::Paragraph
+                | Tag::Heading { .. }
+                | Tag::BlockQuote(_)
+                | Tag::CodeBlock(_)
+                | Tag::HtmlBlock
+                | Tag::List(_)
+                | Tag::Table(_)
+        );
+        if is_block && !self.is_after_marker {
+            self.begin_line(if self.lists.is_empty() { "\n\n" } else { "\n" });
+        }
+        if let Tag::List(first_number) = tag {
+            self.lists.push(*first_number);
+        } else if matches!(tag, Tag::Item) {
+            self.begin_item();
+        } else if matches!(tag, Tag::BlockQuote(_)) {
+            // A text such as “> 5 days” would change its meaning without the mark.
+            self.add_marker("> ");
+        } else if matches!(tag, Tag::TableRow) {
+            self.begin_line("\n");
+        }
+    }
 
-/// Returns the offset of the marks that close an emphasis whose text begins at `start`.
-fn end_of_emphasis(line: &str, start: usize, marks: &str) -> Option<usize> {
-    let inside = line.get(start..)?;
-    let text = inside.get(..inside.find(marks)?)?;
-    let is_escaped = !marks.starts_with('`') && text.ends_with('\\');
-    let is_tight = !text.is_empty() && text.trim() == text && !is_escaped;
-    is_tight.then_some(start + text.len())
-}
+    fn begin_item(&mut self) {
+        if !self.out.ends_with('\n') {
+            self.begin_line("\n");
+        }
+        let indent = "  ".repeat(self.lists.len().saturating_sub(1).min(MAX_INDENT));
+        let marker = if let Some(Some(next)) = self.lists.last_mut() {
+            let number = std::mem::replace(next, next.saturating_add(1));
+            format!("{indent}{number}. ")
+        } else {
+            format!("{indent}- ")
+        };
+        self.add_marker(&marker);
+    }
 
-/// Returns the end of a link's text, and the end of the whole link.
-fn end_of_link(line: &str, start: usize) -> Option<(usize, usize)> {
-    let inside = line.get(start..)?;
-    let end = inside.find(['[', ']'])?;
-    let address = inside.get(end..)?.strip_prefix("](")?;
-    let length = address.find([')', ' ', '['])?;
-    let is_closed = address.get(length..)?.starts_with(')');
-    is_closed.then_some((start + end, start + end + 2 + length + 1))
+    /// Replaces the white space at the end by line breaks. The text never begins with one.
+    fn begin_line(&mut self, breaks: &str) {
+        self.out.truncate(self.out.trim_end().len());
+        if !self.out.is_empty() {
+            self.out.push_str(breaks);
+        }
+        self.is_after_marker = false;
+    }
+
+    fn add_marker(&mut self, marker: &str) {
+        self.out.push_str(marker);
+        self.is_after_marker = true;
+    }
+
+    /// Appends text with single spaces, and with none at the start of a line.
+    fn add_text(&mut self, text: &str) {
+        for symbol in text.chars() {
+            if !matches!(symbol, ' ' | '\t' | '\u{a0}') {
+                self.out.push(symbol);
+            } else if !self.out.is_empty() && !self.out.ends_with([' ', '\n']) {
+                self.out.push(' ');
+            }
+        }
+        self.is_after_marker = false;
+    }
 }
 
 #[cfg(test)]
@@ -185,7 +159,11 @@ mod tests {
             (" 2 * 3 * 4 [x] \\*", "2 * 3 * 4 [x] *"),
             ("a  b\nc", "a b\nc"),
             ("&lt;a&gt; &amp; b &c", "<a> & b &c"),
-            ("*", "*"),
+            ("_Keep_ the\\_keys &copy;", "Keep the_keys ©"),
+            ("1. one\n   - inner\n1. two", "1. one\n  - inner\n2. two"),
+            ("> 5 days", "> 5 days"),
+            ("Enter <name> here", "Enter <name> here"),
+            ("a *", "a *"),
             ("**", "**"),
             ("{{ insert: param, a_b_c }}", "{{ insert: param, a_b_c }}"),
         ] {
@@ -195,14 +173,22 @@ mod tests {
 
     #[test]
     fn escaped_text_is_unchanged() {
-        for text in ["C:\\temp\\*.log", "a *b* `c` [d](e)", "\\", "**"] {
+        let inline = ["C:\\temp\\*.log", "a *b* `c` [d](e)", "\\", "**", "_a_ &amp; <http://a.b>"];
+        let blocks = ["# a", "+ a", "- a", "3) a", "---", "~~~ a", "[a]: b", "> a"];
+        for text in inline.into_iter().chain(blocks) {
             assert_eq!(strip_markdown(&escape_markdown(text)), text);
         }
     }
 
     #[test]
+    fn a_table_of_empty_cells_is_not_unfolded() {
+        let table = ["a|".repeat(500), "-|".repeat(500), "a\n".repeat(500)].join("\n");
+        assert!(strip_markdown(&table).contains("-|-"), "it stays a text");
+    }
+
+    #[test]
     fn many_unclosed_marks_are_handled_quickly() {
-        for mark in ["*a ", "[a ", "**a*", "[a](", "*[", "*"] {
+        for mark in ["*a ", "[a ", "**a*", "[a](", "*[", "*", "> "] {
             let text = mark.repeat(200_000);
             assert!(strip_markdown(&text).len() <= text.len(), "{mark}");
         }

@@ -68,8 +68,8 @@ const PROSE_ELEMENTS: [&str; 3] = ["remarks", "description", "usage"];
 const PARAGRAPHS: [&str; 9] = ["p", "li", "pre", "h1", "h2", "h3", "td", "th", "blockquote"];
 /// Elements for parts of a paragraph.
 const INLINE_ELEMENTS: [&str; 9] = ["a", "em", "strong", "i", "b", "code", "sub", "sup", "span"];
-/// Elements that group paragraphs.
-const PARAGRAPH_CONTAINERS: [&str; 3] = ["ul", "ol", "table"];
+/// Elements that are lists in prose.
+const LIST_ELEMENTS: [&str; 2] = ["ul", "ol"];
 
 /// Returns whether a text is OSCAL, judged by its first element.
 pub(crate) fn is_oscal(text: &str) -> bool {
@@ -250,8 +250,12 @@ impl XmlTreeBuilder<'_> {
         } else if PARAGRAPHS.contains(&name) {
             end_paragraph(parent, &closed);
         } else if name == "tr" {
-            add_paragraph(parent, closed.line, &[closed.plain_text().as_str(), " |"].concat());
-        } else if PARAGRAPH_CONTAINERS.contains(&name) {
+            let cells = closed.plain_text();
+            add_paragraph(parent, closed.line, cells.strip_prefix("| ").unwrap_or(&cells));
+        } else if name == "table" {
+            // The rows become the lines of one paragraph.
+            add_paragraph(parent, closed.line, &closed.paragraphs().replace("\n\n", "\n"));
+        } else if LIST_ELEMENTS.contains(&name) {
             add_paragraph(parent, closed.line, &closed.paragraphs());
         } else if is_inside_text || INLINE_ELEMENTS.contains(&name) {
             parent.text.push_str(&closed.text);
@@ -306,6 +310,8 @@ fn end_paragraph(parent: &mut OpenElement, closed: &OpenElement) {
             } else {
                 "- ".to_owned()
             };
+            // Further paragraphs and inner lists belong to the item only if they are indented.
+            let text = text.replace("\n\n", &format!("\n\n{}", " ".repeat(mark.len())));
             add_paragraph(parent, closed.line, &[mark.as_str(), &text].concat());
         }
         _ => add_paragraph(parent, closed.line, &text),
