@@ -1,5 +1,7 @@
-//! Pages of the window, each with an id of type [`Screen`]: their position in the sidebar, their icons and keys, and
-//! the reasons why one is disabled.
+//! The commands that go to a page: their position in the sidebar, their icons and keys, and the reasons why one is
+//! disabled.
+//!
+//! A [`Screen`] is the id of a page. It is defined in `muster_view`, because texts outside the window name pages too.
 
 use muster_model::workspace::ReviewState;
 use muster_sync::node::state::NodeState;
