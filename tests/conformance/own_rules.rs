@@ -1,7 +1,7 @@
 //! Checks the scoring of tiers, and the combination of several respondents' answers.
 //!
 //! [`tier_framework`] writes out a copy of the tier rules of Muster's default framework. The shipped pack isn't loaded
-//! here; `model/scoring/tests/five_dimensions.rs` tests it.
+//! here; the tests of `muster-scoring` cover it.
 //!
 //! These rules are our own, so the expected results come from no other program: they were worked out by hand.
 //! One shortened case of each list:

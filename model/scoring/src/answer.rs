@@ -92,6 +92,7 @@ pub struct Answer {
     pub value: AnswerValue,
     /// Reason given by the respondent; may be empty.
     pub note: String,
+    /// The way in which the answer is known: claimed, documented or tested.
     pub basis: AnswerBasis,
     /// Texts, links and files that support the answer, in the order given.
     pub evidence: Vec<Evidence>,

@@ -174,6 +174,7 @@ pub struct Pack {
     /// Purpose, in a few sentences.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub purpose: LocalizedText,
+    /// Organisation that issued the framework; may be empty.
     #[serde(default)]
     pub publisher: String,
     /// Licence of the text.
@@ -465,6 +466,7 @@ pub struct MetIf {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Cadence {
+    /// Nodes whose answers depend on the activity.
     pub nodes: Vec<NodeId>,
     /// Interval in days.
     pub every_days: u32,
@@ -492,6 +494,7 @@ pub struct BenchmarkFigure {
     /// Number of organisations, if the source states it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub n: Option<u32>,
+    /// Publication that states the figure.
     pub source: String,
     /// Date of publication (`2025` or `2025-03`).
     pub date: String,

@@ -101,7 +101,9 @@ pub struct QuestionGap {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlannedAction {
     pub action: ActionId,
+    /// Estimated cost of doing it; `None` if it wasn't estimated.
     pub effort: Option<Grade>,
+    /// Estimated benefit; `None` if it wasn't estimated.
     pub impact: Option<Grade>,
 }
 

@@ -2,7 +2,7 @@
 //! use these modules through `muster_model`.
 //!
 //! Every command parses a framework and scores a review, so this package is optimised in a development build too.
-//! Its tests are in `model/tests/scoring`. Unit tests here would have it compiled and optimised a second time.
+//! Unit tests have everything that they call optimised a second time, so tests that parse or score are in `tests`.
 //!
 //! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
 //! order of a hash map.

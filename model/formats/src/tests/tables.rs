@@ -431,6 +431,14 @@ fn unknown_keys_formulas_blanks_and_brackets_are_unchanged_by_export_and_import(
     check_round_trip(&framework);
 }
 
+#[test]
+fn an_export_as_json_is_indented_and_gives_the_same_pack() {
+    let framework = Framework::parse(UNUSUAL_PACK.as_bytes(), "odd.json").unwrap();
+    let exported = export::export_json(&framework);
+    assert!(exported.starts_with(b"{\n  \""), "each value has a line");
+    assert_eq!(Framework::parse(&exported, "odd.json").unwrap(), framework);
+}
+
 fn any_value() -> impl Strategy<Value = serde_json::Value> {
     use serde_json::{Value, json};
     let leaf = prop_oneof![

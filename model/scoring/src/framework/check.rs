@@ -303,7 +303,7 @@ pub fn is_node_key(key: &str) -> bool {
 
 /// Returns whether `key` is a misspelled `known`: with other case or separators, or with one letter wrong, missing,
 /// added or swapped.
-pub fn is_misspelled(key: &str, known: &str) -> bool {
+fn is_misspelled(key: &str, known: &str) -> bool {
     let key: Vec<char> = key.to_lowercase().replace(['-', ' '], "_").chars().collect();
     let known: Vec<char> = known.chars().collect();
     if key == known {
@@ -331,4 +331,35 @@ pub fn is_misspelled(key: &str, known: &str) -> bool {
 
 fn shorten(text: &str) -> String {
     text.chars().take(60).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_misspelled;
+
+    #[test]
+    fn misspelled_keys_are_distinguished_from_keys_of_the_source() {
+        for (key, known) in [
+            ("wieght", "weight"),
+            ("weigh", "weight"),
+            ("weightt", "weight"),
+            ("Weight", "weight"),
+            ("na-needs", "na_needs"),
+            ("assesable", "assessable"),
+            ("chidlren", "children"),
+            ("lavel", "level"),
+        ] {
+            assert!(is_misspelled(key, known), "{key}");
+        }
+        for (key, known) in [
+            ("answers", "answer"),
+            ("label", "level"),
+            ("texts", "text"),
+            ("rid", "id"),
+            ("way", "weight"),
+            ("", "level"),
+        ] {
+            assert!(!is_misspelled(key, known), "{key}");
+        }
+    }
 }

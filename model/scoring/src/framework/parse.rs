@@ -1,10 +1,9 @@
-//! Parser for framework packs in YAML 1.2, TOML or JSON. All problems of a file are reported together.
+//! Parser for framework packs in YAML 1.2 or JSON. All problems of a file are reported together.
 //!
 //! **Invariant:** no input causes a panic, an endless loop, or memory use beyond a small multiple of the limits in `tree`.
 
 pub mod json;
 mod part;
-mod toml;
 pub mod tree;
 pub mod yaml;
 
@@ -65,10 +64,17 @@ impl Framework {
 
 fn parse_tree(bytes: &[u8], file_name: &str) -> Result<LocatedValue, PackProblem> {
     let text = decode_text(bytes)?;
-    match detect_notation(text, file_name) {
-        PackNotation::Yaml => yaml::parse_yaml(text),
-        PackNotation::Toml => toml::parse_toml(text),
-        PackNotation::Json => json::parse_json(text),
+    let extension = file_name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
+    match extension.as_deref() {
+        Some("json") => json::parse_json(text),
+        Some("yaml" | "yml") => yaml::parse_yaml(text),
+        Some("toml") => Err(PackProblem::of_file(
+            None,
+            "Muster doesn't read the format TOML",
+            "write the pack as YAML or JSON",
+        )),
+        Some(_) | None if text.trim_start().starts_with('{') => json::parse_json(text),
+        Some(_) | None => yaml::parse_yaml(text),
     }
 }
 
@@ -94,34 +100,6 @@ fn decode_text(bytes: &[u8]) -> Result<&str, PackProblem> {
         let what = "there are bytes here that are not UTF-8 text";
         PackProblem::of_file(u32::try_from(line).ok(), what, "save the file as UTF-8")
     })
-}
-
-enum PackNotation {
-    Yaml,
-    Toml,
-    Json,
-}
-
-/// Detects the notation by the file's extension, or else by its first line.
-fn detect_notation(text: &str, file_name: &str) -> PackNotation {
-    let extension = file_name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
-    match extension.as_deref() {
-        Some("json") => return PackNotation::Json,
-        Some("toml") => return PackNotation::Toml,
-        Some("yaml" | "yml") => return PackNotation::Yaml,
-        Some(_) | None => {}
-    }
-    if text.trim_start().starts_with('{') {
-        return PackNotation::Json;
-    }
-    let first = text.lines().map(str::trim).find(|it| !it.is_empty() && !it.starts_with('#'));
-    let is_toml = first.is_some_and(|line| {
-        let key = line.split('=').next().unwrap_or_default().trim_end();
-        let is_key_char = |it: char| it.is_alphanumeric() || "_-.\"'".contains(it);
-        line.starts_with('[')
-            || (key.len() < line.len() && !key.is_empty() && key.chars().all(is_key_char))
-    });
-    if is_toml { PackNotation::Toml } else { PackNotation::Yaml }
 }
 
 /// Checks the format version. A file for a newer version of Muster is refused as a whole.

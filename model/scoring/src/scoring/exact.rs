@@ -73,7 +73,7 @@ impl Exact {
     }
 
     /// Converts a fraction in lowest terms.
-    pub fn from_rational(number: BigRational) -> Self {
+    fn from_rational(number: BigRational) -> Self {
         match (number.numer().to_i64(), number.denom().to_i64()) {
             (Some(numerator), Some(denominator)) => Self(ExactForm::Small(numerator, denominator)),
             (None, _) | (_, None) => Self(ExactForm::Big(Box::new(number))),
@@ -81,7 +81,7 @@ impl Exact {
     }
 
     /// Returns the number as a fraction in lowest terms.
-    pub fn to_rational(&self) -> BigRational {
+    fn to_rational(&self) -> BigRational {
         match &self.0 {
             ExactForm::Small(numerator, denominator) => {
                 BigRational::new_raw((*numerator).into(), (*denominator).into())
@@ -443,3 +443,6 @@ pub(crate) fn median(sorted: &[Exact]) -> Option<Exact> {
     }
     Some(sorted.get(half.checked_sub(1)?)?.midpoint(upper))
 }
+
+#[cfg(test)]
+mod tests;

@@ -25,6 +25,7 @@ const MAX_TRIES: usize = 4000;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct AnswerChange {
     pub question: NodeId,
+    /// The option that is assumed instead of the current answers.
     pub to: OptionId,
     /// Whether the answer is also assumed to have evidence and a test, dated on the day of the result. Some rules need
     /// such proof besides the level.

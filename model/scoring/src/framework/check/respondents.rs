@@ -1,4 +1,7 @@
 //! Checks of the rules that combine the answers of several respondents.
+//!
+//! The *quorum* is the number of voices that a question needs for a value. With `self_excluded`, a role or team has no
+//! voice in questions about itself, which carry a tag such as `about:ciso`.
 
 use super::PackChecker;
 use crate::framework::problem::ValuePath;
@@ -9,7 +12,7 @@ impl PackChecker<'_, '_, '_> {
         if rule.quorum == 0 || rule.quorum > 1000 {
             self.add_problem(
                 &path.with_key("quorum"),
-                "so many voices make no quorum",
+                "the number of answers that a question needs is out of range",
                 "use 1 to 1000",
             );
         }

@@ -1,4 +1,4 @@
-//! Tree of values with line numbers, the common result of the YAML, TOML and JSON parsers.
+//! Tree of values with line numbers, the common result of the YAML and JSON parsers.
 
 use serde_json::{Map, Value};
 
@@ -26,10 +26,13 @@ pub struct LocatedValue {
 pub enum ValueData {
     Null,
     Bool(bool),
+    /// An integer of any size.
     Whole(String),
+    /// A number with a fraction or an exponent.
     Float(String),
     Text(String),
     List(Vec<LocatedValue>),
+    /// Entries in the order of the file.
     Table(Vec<TableEntry>),
 }
 

@@ -159,6 +159,7 @@ pub struct EachCondition {
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AllMetCondition {
+    /// Questions that have to be met; all if omitted.
     #[serde(default, rename = "where")]
     pub filter: InputFilter,
     /// Effect of a missing answer; `block` by default.
@@ -170,6 +171,7 @@ pub struct AllMetCondition {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShareMetCondition {
+    /// Questions of which the share is taken; all if omitted.
     #[serde(default, rename = "where")]
     pub filter: InputFilter,
     /// Lowest share, 0 to 1.
@@ -220,6 +222,7 @@ impl UnmetException {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EvidenceCondition {
+    /// Kind of evidence that counts, such as `exercise`.
     pub kind: String,
     /// Greatest age, in days before the day of the result.
     pub max_age_days: u32,
@@ -246,6 +249,7 @@ pub struct AnsweredCondition {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FactCondition {
+    /// Name of a number that is entered outside the questions, such as that of open findings.
     pub id: Name,
     /// Highest number that is accepted.
     pub max: Exact,

@@ -1,10 +1,8 @@
 //! Tests of the default framework: its content is complete, and its tiers are as described.
-// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
-#![cfg(test)]
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     evidence::Evidence,
     framework::{Framework, Node},
@@ -12,7 +10,7 @@ use muster_model::{
     scoring::{ReviewOutcome, ScoringInputs, score_review},
 };
 
-const PACK: &[u8] = include_bytes!("../../assets/frameworks/five-dimensions.yaml");
+const PACK: &[u8] = include_bytes!("../../../../assets/frameworks/five-dimensions.yaml");
 /// Day of the reviews.
 const TODAY: &str = "2026-11-21";
 

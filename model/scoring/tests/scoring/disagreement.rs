@@ -6,7 +6,7 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     disagreement::*,
     framework::Framework,

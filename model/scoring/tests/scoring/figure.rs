@@ -1,6 +1,6 @@
 //! Tests of rounded figures.
 
-use muster_model::scoring::{
+use muster_scoring::scoring::{
     explanation::{ClauseList, ConditionText},
     *,
 };
@@ -43,7 +43,7 @@ fn a_margin_matches_the_rounded_figures() {
 
 #[test]
 fn limits_are_collected_from_the_conditions_of_a_framework() {
-    let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
+    let framework = muster_scoring::framework::shipped_framework("five-dimensions").unwrap();
     let overall = framework.pack().measures.iter().find(|it| it.id.as_str() == "overall");
     let overall = overall.unwrap().id.clone();
     let figure = FigureLimits::from_framework(&framework)

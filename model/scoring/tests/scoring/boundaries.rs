@@ -1,17 +1,16 @@
 //! Tests of results close to a limit, which calculators often get wrong. Most have a small framework of their own.
-// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
-#![cfg(test)]
 
 use std::fmt::Write as _;
 
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     framework::Framework,
     ids::MemberId,
     scoring::{ReviewOutcome, ScoringInputs, explanation::Clause, score_review},
 };
 
-const DEFAULT_FRAMEWORK: &[u8] = include_bytes!("../../assets/frameworks/five-dimensions.yaml");
+const DEFAULT_FRAMEWORK: &[u8] =
+    include_bytes!("../../../../assets/frameworks/five-dimensions.yaml");
 
 fn parse_framework(pack: &[u8]) -> Framework {
     Framework::parse(pack, "pack.yaml").unwrap_or_else(|problems| {

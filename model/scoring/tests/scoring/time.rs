@@ -1,6 +1,6 @@
 //! Tests of dates and timestamps.
 
-use muster_model::time::*;
+use muster_scoring::time::*;
 
 #[test]
 fn a_typed_time_is_the_end_of_its_day_or_minute() {

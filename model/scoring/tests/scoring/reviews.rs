@@ -13,7 +13,7 @@ mod ranges;
 use std::{fmt::Write as _, sync::Arc};
 
 use expect_test::{Expect, expect};
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::Framework,

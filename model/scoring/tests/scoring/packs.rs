@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use expect_test::{Expect, expect};
-use muster_formats::{ImportOptions, SourceFile, export, import_framework};
-use muster_model::framework::{
+use muster_scoring::framework::{
     Framework, PackProblem,
     parse::{json, tree},
 };
@@ -72,57 +71,8 @@ fn tiny_framework() -> Framework {
 
 #[test]
 fn a_pack_means_the_same_in_every_notation() {
-    let toml = r#"
-muster_pack = 1
-id = "tiny"
-version = "1"
-title = {en = "Tiny"}
-languages = ["en"]
-
-[[scales.s.options]]
-id = "No"
-label.en = "No"
-value = "0.5"
-[[scales.s.options]]
-id = "yes"
-label.en = "yes"
-value = 2
-
-[[measures]]
-id = "m"
-at = "root"
-of = "items"
-op = "mean"
-blank = "block"
-na = "exclude"
-
-[[ladders]]
-id = "tier"
-at = "root"
-mode = "cumulative"
-rungs = [{id = "low", name = {en = "Low"}}, {id = "high", name = {en = "High"}, require = [{measure = "m", min = "1.0"}]}]
-
-[[nodes]]
-id = "d"
-kind = "dimension"
-text.en = "Dimension"
-[[nodes.children]]
-id = "q"
-assessable = true
-scale = "s"
-text.en = "Is it so?"
-anchors = {No = {en = "no"}, yes = {en = "yes"}}
-colour = {shade = [1, 1.5, "dark"]}
-"#;
     let yaml = tiny_framework();
     let json = yaml.canonical_bytes();
-    assert_eq!(Framework::parse(toml.as_bytes(), "tiny.toml").unwrap(), yaml);
-    let file = SourceFile { path: "tiny.toml", bytes: toml.as_bytes() };
-    assert_eq!(import_framework(&[file], &ImportOptions::default()).unwrap().framework, yaml);
-    let exported = export::export_json(&yaml);
-    assert!(exported.starts_with(b"{\n  \""), "each value has a line");
-    assert_eq!(Framework::parse(&exported, "tiny.json").unwrap(), yaml);
-    assert_eq!(Framework::parse(toml.as_bytes(), "").unwrap(), yaml);
     assert_eq!(Framework::parse(&json, "tiny.json").unwrap(), yaml);
     assert_eq!(Framework::parse(&json, "").unwrap(), yaml);
     assert_eq!(Framework::parse(TINY.as_bytes(), "").unwrap(), yaml);
@@ -294,7 +244,7 @@ fn unsupported_rules_are_refused() {
             "languages: [en]\nrespondents: {self_excluded: true, quorum: 0}",
         ),
         &expect![[r"
-            line 7: respondents.quorum: so many voices make no quorum (use 1 to 1000)
+            line 7: respondents.quorum: the number of answers that a question needs is out of range (use 1 to 1000)
             line 7: respondents.self_excluded: no question says whom it is about (tag questions or what is above them “about:ROLE”, or leave the key out)
         "]],
     );
@@ -409,7 +359,7 @@ fn yaml_errors_are_reported_with_their_line() {
 }
 
 #[test]
-fn json_and_toml_errors_are_reported_with_their_line() {
+fn json_errors_are_reported_with_their_line() {
     let json_problems = |text: &str| render(&problems(text.as_bytes(), "a.json"));
     expect![[r"
         line 2: a value is expected: found “}” (this is not JSON; look at commas, quotes and brackets here)
@@ -430,13 +380,14 @@ fn json_and_toml_errors_are_reported_with_their_line() {
     ] {
         assert!(json_problems(text).starts_with(what), "{}", json_problems(text));
     }
-    let toml_problems = |text: &str| render(&problems(text.as_bytes(), "a.toml"));
+}
+
+#[test]
+fn a_pack_in_toml_is_refused_by_name() {
     expect![[r"
-        line 2: this is not TOML: string values must be quoted, expected literal string (look at this line: quotes, brackets, keys that stand twice)
-    "]].assert_eq(&toml_problems("muster_pack = 1\nid = \n"));
-    expect![[r"
-        line 3: this is not TOML: duplicate key (look at this line: quotes, brackets, keys that stand twice)
-    "]].assert_eq(&toml_problems("muster_pack = 1\nid = 'a'\nid = 'b'\n"));
+        Muster doesn't read the format TOML (write the pack as YAML or JSON)
+    "]]
+    .assert_eq(&render(&problems(b"muster_pack = 1\n", "a.toml")));
 }
 
 #[test]
@@ -511,12 +462,10 @@ fn oversized_and_deeply_nested_files_are_refused() {
     let four_values = r#"[1, "a", null]"#;
     assert!(json::parse_within(four_values, limits(4)).is_ok(), "each value counts once");
     assert!(json::parse_within(four_values, limits(3)).is_err());
-    for (hint, open) in [("a.json", "["), ("a.json", "{\"a\":"), ("a.toml", "a = [")] {
-        let deep = format!("{}{}", open, open.trim_start_matches("a = ").repeat(100_000));
+    for (hint, open) in [("a.json", "["), ("a.json", "{\"a\":")] {
+        let deep = open.repeat(100_001);
         assert_eq!(problems(deep.as_bytes(), hint).len(), 1, "{hint}");
     }
-    let dots = format!("{} = 1", vec!["a"; 100_000].join("."));
-    assert_eq!(problems(dots.as_bytes(), "a.toml").len(), 1);
     let large = vec![b' '; tree::MAX_BYTES + 1];
     expect![[r"
         the file has more than 8 MiB (split it, or leave texts out)
@@ -559,8 +508,8 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(10_000))]
 
     #[test]
-    fn arbitrary_bytes_are_refused_with_a_problem(bytes in prop::collection::vec(any::<u8>(), 0..200), hint in 0_usize..4) {
-        let hint = ["", "a.yaml", "a.toml", "a.json"][hint];
+    fn arbitrary_bytes_are_refused_with_a_problem(bytes in prop::collection::vec(any::<u8>(), 0..200), hint in 0_usize..3) {
+        let hint = ["", "a.yaml", "a.json"][hint];
         let problems = problems(&bytes, hint);
         prop_assert!(problems.iter().all(|it| !it.what.is_empty() && !it.hint.is_empty()));
     }
@@ -575,13 +524,13 @@ proptest! {
             prop::sample::select(vec![
                 "muster_pack: 1\n", "nodes:", "- ", "{", "}", "[", "]", "id: a", ", ", "\n", "\n  ", ": ", "\"", "'",
                 "&a ", "*a", "!!str ", "|\n", ">-\n", "# ", "scales:", "measures:", "2.6", "~", "---\n", "? ", "\t",
-                "%YAML 1.2\n", "é", "\r", "=", "[[a]]\n", "a.b = 1\n", "'''", "\\u0000", "<<: ",
+                "%YAML 1.2\n", "é", "\r", "\\u0000", "<<: ",
             ]),
             0..40,
         ),
-        hint in 0_usize..4,
+        hint in 0_usize..3,
     ) {
-        let hint = ["", "a.yaml", "a.toml", "a.json"][hint];
+        let hint = ["", "a.yaml", "a.json"][hint];
         let problems = problems(words.concat().as_bytes(), hint);
         prop_assert!(!problems.is_empty());
     }

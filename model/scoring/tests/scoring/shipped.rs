@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     evidence::Evidence,
     framework::{Framework, shipped::*},

@@ -1,6 +1,6 @@
 //! Tests of the comparison of two maps.
 
-use muster_model::map_diff::differing_keys;
+use muster_scoring::map_diff::differing_keys;
 use proptest::prelude::*;
 
 proptest! {

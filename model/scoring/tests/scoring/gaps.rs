@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, fmt::Write as _};
 
 use expect_test::{Expect, expect};
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerValue},
     framework::shipped_framework,
     gaps::*,

@@ -1,6 +1,6 @@
 //! Tests of levels.
 
-use muster_model::{
+use muster_scoring::{
     framework::{Framework, ScaleOption, shipped_framework},
     scoring::Exact,
 };

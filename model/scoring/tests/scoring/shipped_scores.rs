@@ -1,12 +1,10 @@
 //! Test that scores every shipped framework with several sets of answers, so that unintended changes to their rules
 //! show.
-// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
-#![cfg(test)]
 
 use std::{collections::BTreeMap, fmt::Write as _};
 
 use expect_test::{Expect, expect};
-use muster_model::{
+use muster_scoring::{
     answer::{Answer, AnswerBasis, AnswerValue},
     evidence::Evidence,
     framework::{self, EvidenceRule, Framework, Permission, Scale},

@@ -1,8 +1,8 @@
 //! Tests of exact numbers.
 
-use muster_model::scoring::exact::*;
-use num_rational::BigRational;
 use proptest::prelude::*;
+
+use super::*;
 
 fn exact(text: &str) -> Exact {
     text.parse().unwrap()

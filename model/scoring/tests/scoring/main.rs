@@ -1,0 +1,19 @@
+//! Tests of frameworks and scoring through the public interface. They form one program, so that it is linked once.
+//! Published results of other tools are checked in `tests/conformance`.
+// `.clippy.toml` allows `unwrap` and `panic` in tests. For helper functions, that needs `cfg(test)`.
+#![cfg(test)]
+
+mod boundaries;
+mod disagreement;
+mod evidence;
+mod figure;
+mod five_dimensions;
+mod gaps;
+mod ids;
+mod level;
+mod map_diff;
+mod packs;
+mod reviews;
+mod shipped;
+mod shipped_scores;
+mod time;
