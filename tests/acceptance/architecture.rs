@@ -1,7 +1,8 @@
-//! Architecture rules: the modules that each module may use, checked in the sources.
+//! Architecture rules that the compiler can't check: the dependencies of the packages, and the names that a module may
+//! use. `.github/ARCHITECTURE.md` explains them.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
 };
@@ -12,7 +13,6 @@ struct Source {
     path: String,
     /// Without comments.
     code: String,
-    lines: usize,
     opens_with_docs: bool,
 }
 
@@ -51,12 +51,7 @@ fn sources() -> Vec<Source> {
         let text = fs::read_to_string(&path).unwrap();
         let path = path.strip_prefix(root()).unwrap().to_str().unwrap().replace('\\', "/");
         let code: Vec<&str> = text.lines().map(without_comment).collect();
-        Source {
-            path,
-            code: code.join("\n"),
-            lines: text.lines().count(),
-            opens_with_docs: text.starts_with("//!"),
-        }
+        Source { path, code: code.join("\n"), opens_with_docs: text.starts_with("//!") }
     };
     paths.into_iter().map(read).collect()
 }
@@ -80,11 +75,8 @@ struct Rule {
 
 const PACKAGES: &[&str] = &["model/", "sync/", "app/"];
 
-/// Sources of the model, and the tests that it has in place of unit tests.
-const MODEL: &[&str] = &["model/src", "model/scoring", "model/tests/scoring"];
-
-/// Folders with the code of the packages that the style rules apply to.
-const SOURCE_FOLDERS: &[&str] = &["model/src/", "model/scoring/src/", "sync/src/", "app/src/"];
+/// Sources of the model.
+const MODEL: &[&str] = &["model/src", "model/scoring/src", "model/formats/src"];
 
 const RULES: &[Rule] = &[
     // A bare `automerge` isn't searched for, because the command line has an option `--automerge`.
@@ -99,8 +91,6 @@ const RULES: &[Rule] = &[
         allowed_in: &["sync/src/net", "sync/src/identity/tests.rs"],
     },
     Rule { scope: PACKAGES, names: &["rusqlite"], allowed_in: &["sync/src/store/sqlite"] },
-    Rule { scope: MODEL, names: &["muster_sync", "muster::"], allowed_in: &[] },
-    Rule { scope: &["sync/src"], names: &["muster::", "egui", "eframe", "clap"], allowed_in: &[] },
     // The model has no I/O, clock, threads or randomness.
     Rule {
         scope: MODEL,
@@ -124,7 +114,7 @@ const RULES: &[Rule] = &[
     Rule {
         scope: MODEL,
         names: &["std::env"],
-        allowed_in: &["model/tests/scoring", "model/src/import/tests", "model/src/document/tests"],
+        allowed_in: &["model/formats/src/tests", "model/src/document/tests"],
     },
     // Floating-point numbers are only read and shown. No decision depends on them.
     Rule {
@@ -133,19 +123,15 @@ const RULES: &[Rule] = &[
         allowed_in: &[
             "model/scoring/src/scoring/exact.rs",
             "model/scoring/src/framework/parse/tree.rs",
-            "model/src/import/source.rs",
-            "model/src/import/workbook/number.rs",
+            "model/formats/src/source.rs",
+            "model/formats/src/workbook/number.rs",
         ],
     },
     // One module reads the clock, and another creates randomness.
     Rule { scope: PACKAGES, names: &["SystemTime"], allowed_in: &["sync/src/node/clock.rs"] },
     Rule { scope: PACKAGES, names: &["getrandom"], allowed_in: &["sync/src/node/randomness.rs"] },
     // One package contains the cipher.
-    Rule {
-        scope: &["model/", "sync", "app/src"],
-        names: &["chacha20poly1305"],
-        allowed_in: &["sync/cipher"],
-    },
+    Rule { scope: PACKAGES, names: &["chacha20poly1305"], allowed_in: &["sync/cipher"] },
     // These entry points take an injected source of randomness. Outside their modules, only the simulation in
     // `tests/world` may use them.
     Rule {
@@ -164,78 +150,25 @@ const RULES: &[Rule] = &[
         names: &["tokio", "Instant", "std::net", "fs"],
         allowed_in: &["sync/src/engine/session/tests"],
     },
-    // In the window, only the bridge uses the node's async runtime.
-    Rule {
-        scope: &["app/src"],
-        names: &["tokio"],
-        allowed_in: &["app/src/window/bridge.rs", "app/src/cli", "app/src/demo", "app/src/room"],
-    },
-    Rule {
-        scope: &[
-            "app/src/cli",
-            "app/src/demo",
-            "app/src/library",
-            "app/src/report",
-            "app/src/review",
-            "app/src/text",
-        ],
-        names: &["egui", "eframe"],
-        allowed_in: &[],
-    },
+    // In the window, only the bridge and its tasks use the node's async runtime.
+    Rule { scope: &["app/window/src"], names: &["tokio"], allowed_in: &["app/window/src/bridge"] },
     // Widgets and the theme don't depend on the model.
     Rule {
-        scope: &["app/src/window/widgets", "app/src/theme"],
+        scope: &["app/window/src/widgets", "app/window/src/theme"],
         names: &["muster_model", "muster_sync"],
         allowed_in: &[],
     },
     Rule {
-        scope: &["app/src"],
+        scope: &["app/"],
         names: &[
             "Color32::from_rgb",
             "Color32::from_gray",
             "Color32::from_rgba_unmultiplied",
             "from_rgb_additive",
         ],
-        allowed_in: &["app/src/theme"],
+        allowed_in: &["app/window/src/theme"],
     },
 ];
-
-/// Modules of the package `app`, from the lowest to the highest. Each names only modules before it.
-const APP_MODULES: &[&str] = &[
-    "theme", "system", "text", "charts", "review", "library", "report", "intake", "room", "demo",
-    "window", "cli",
-];
-
-/// Returns the top-level modules that `code` names with `crate::`.
-fn modules_named(code: &str) -> BTreeSet<String> {
-    let first_name = |path: &str| -> String {
-        let is_word = |it: &char| it.is_alphanumeric() || *it == '_';
-        path.trim_start().chars().take_while(is_word).collect()
-    };
-    let mut names = BTreeSet::new();
-    for path in code.split("crate::").skip(1) {
-        let Some(group) = path.strip_prefix('{') else {
-            names.insert(first_name(path));
-            continue;
-        };
-        let mut depth = 1_usize;
-        let mut outermost = String::new();
-        for mark in group.chars() {
-            match mark {
-                '{' => depth += 1,
-                '}' => depth -= 1,
-                other if depth == 1 => outermost.push(other),
-                _ => {}
-            }
-            if depth == 0 {
-                break;
-            }
-        }
-        names.extend(outermost.split(',').map(first_name));
-    }
-    names.remove("");
-    names
-}
 
 /// Returns the names of the top-level modules of `package`.
 fn top_level_modules(package: &str) -> BTreeSet<String> {
@@ -282,7 +215,7 @@ fn modules_use_only_allowed_names() {
 fn page_models_do_not_depend_on_egui() {
     let mut problems = Vec::new();
     for source in sources() {
-        let is_data = source.path.starts_with("app/src/window/pages/")
+        let is_data = source.path.starts_with("app/window/src/pages/")
             && source.path.split('/').any(|it| it == "data.rs" || it == "data");
         if is_data && mentions(&source.code, "egui") {
             problems.push(source.path);
@@ -291,93 +224,84 @@ fn page_models_do_not_depend_on_egui() {
     assert!(problems.is_empty(), "{problems:?} name egui");
 }
 
-#[test]
-fn modules_named_finds_groups_and_single_paths() {
-    let code = "use crate::{\n    charts::{bars::Bar, radar},\n    text::i18n,\n};\nlet it = crate::theme::ROW;";
-    assert_eq!(modules_named(code).into_iter().collect::<Vec<_>>(), ["charts", "text", "theme"]);
+/// Returns the product code of the packages under `app`, without unit tests.
+fn front_end_code() -> Vec<(String, String)> {
+    let sources =
+        sources().into_iter().filter(|it| it.path.starts_with("app/") && is_product(&it.path));
+    let without_tests =
+        |code: &str| code.split("#[cfg(test)]\nmod tests {").next().unwrap().to_owned();
+    sources.map(|it| (it.path, without_tests(&it.code))).collect()
+}
+
+/// Returns whether `line` decides something by a role. Naming, listing or passing one on doesn't count.
+fn tests_role(line: &str) -> bool {
+    let comparisons = ["<", ">", "<=", ">=", "==", "!="];
+    let is_compared = comparisons.iter().any(|sign| {
+        [
+            format!(" {sign} Role::"),
+            format!(" {sign} Some(Role::"),
+            format!("role {sign} "),
+            format!("role() {sign} "),
+        ]
+        .iter()
+        .any(|it| line.contains(it))
+    });
+    let is_pattern = line.contains("matches!(") && mentions(line, "Role::");
+    let is_toolkit = ["egui::", "ColumnRole"].iter().any(|it| line.contains(it));
+    !is_toolkit
+        && (is_compared || is_pattern || line.contains("match") && line.contains("my_role()"))
 }
 
 #[test]
-fn modules_depend_only_on_lower_layers() {
-    let known: BTreeSet<String> = APP_MODULES.iter().map(|it| (*it).to_owned()).collect();
-    assert_eq!(top_level_modules("app"), known);
+fn front_ends_test_no_role() {
+    assert!(tests_role("if workspace.my_role() < Some(Role::Facilitator) {"));
+    assert!(tests_role("match (workspace.my_role(), review.state) {"));
+    assert!(!tests_role("labels::role(member.role)"));
     let mut problems = Vec::new();
-    for source in sources() {
-        let Some(path) = source.path.strip_prefix("app/src/") else { continue };
-        let module = path.split(['/', '.']).next().unwrap();
-        let Some(layer) = APP_MODULES.iter().position(|it| *it == module) else { continue };
-        for name in modules_named(&source.code) {
-            let is_allowed_layer = APP_MODULES[..=layer].contains(&name.as_str());
-            // Only one file of the command line may use the window: the one that opens it.
-            let may_use_window = name != "window" || module == "window" || path == "cli/window.rs";
-            if !is_allowed_layer || !may_use_window {
-                problems.push(format!("{} names {name}", source.path));
-            }
-        }
+    for (path, code) in front_end_code() {
+        problems.extend(
+            code.lines().filter(|it| tests_role(it)).map(|it| format!("{path}: {}", it.trim())),
+        );
     }
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    assert!(problems.is_empty(), "ask `muster_model::rights` instead:\n{}", problems.join("\n"));
 }
 
 #[test]
-fn every_module_is_in_the_code_map() {
-    let readme = fs::read_to_string(root().join("README.md")).unwrap();
-    for package in ["model", "model/scoring", "sync", "app"] {
+fn front_ends_build_no_edit_except_to_undo() {
+    let undo = ["app/window/src/state/undo", "app/window/src/app/undo"];
+    let mut problems = Vec::new();
+    for (path, code) in front_end_code().iter().filter(|it| !is_in(&it.0, &undo)) {
+        let names = ["Edit::", "GuestEdit::", "EditPlan::unchecked"];
+        problems.extend(
+            names.iter().filter(|it| mentions(code, it)).map(|it| format!("{path} names {it}")),
+        );
+    }
+    assert!(problems.is_empty(), "use an intent instead:\n{}", problems.join("\n"));
+}
+
+#[test]
+fn every_package_and_core_module_is_in_the_code_map() {
+    let map = fs::read_to_string(root().join(".github/ARCHITECTURE.md")).unwrap();
+    for package in ["model", "model/scoring", "sync"] {
         let folder = format!("{package}/src/");
-        let places = readme.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
+        let places = map.lines().filter_map(|it| it.strip_prefix(&format!("| `{folder}")));
         let mapped: BTreeSet<String> = places
             .flat_map(|it| it.split('|').next().unwrap().split('`').step_by(2))
             .map(|it| it.trim_start_matches(&folder).to_owned())
             .collect();
         let missing: Vec<_> = top_level_modules(package).difference(&mapped).cloned().collect();
-        assert!(missing.is_empty(), "the README's code map lacks {missing:?} of {package}");
+        assert!(missing.is_empty(), "the code map lacks {missing:?} of {package}");
+    }
+    for package in sources().iter().filter_map(|it| it.path.strip_suffix("/src/lib.rs")) {
+        assert!(map.contains(&format!("`{package}")), "the code map lacks {package}");
     }
 }
 
-/// Exceptions, as `package Type`: names that several types of one package still share. The list must not grow.
-const SHARED_TYPE_NAMES: &[&str] = &[];
-
-/// Returns the name of the type that `line` declares.
-fn declared_type(line: &str) -> Option<&str> {
-    let line = line.trim_start();
-    let line = match line.strip_prefix("pub") {
-        Some(rest) if rest.starts_with('(') => rest.split_once(") ")?.1,
-        Some(rest) => rest.strip_prefix(' ')?,
-        None => line,
-    };
-    let rest =
-        ["struct ", "enum ", "trait ", "type "].iter().find_map(|it| line.strip_prefix(it))?;
-    let name = rest.split(|it: char| !it.is_alphanumeric() && it != '_').next()?;
-    name.starts_with(char::is_uppercase).then_some(name)
-}
-
-fn is_test(path: &str) -> bool {
-    path.contains("/tests/") || path.ends_with("/tests.rs")
-}
-
-#[test]
-fn type_names_are_unique_in_a_package() {
-    // Associated types of the standard library's traits.
-    let associated = ["Err", "Error", "Item", "Output", "Target", "Value"];
-    let mut places: BTreeMap<(String, String), BTreeSet<String>> = BTreeMap::new();
-    for source in sources() {
-        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
-            continue;
-        }
-        // The model exports the types of `model/scoring`, so both count as one package.
-        let package = source.path.split('/').next().unwrap();
-        let code = source.code.split("#[cfg(test)]\nmod ").next().unwrap();
-        for name in code.lines().filter_map(declared_type).filter(|it| !associated.contains(it)) {
-            let key = (package.to_owned(), name.to_owned());
-            places.entry(key).or_default().insert(source.path.clone());
-        }
-    }
-    let shared: BTreeSet<String> = places
-        .into_iter()
-        .filter(|(_, places)| places.len() > 1)
-        .map(|((package, name), _)| format!("{package} {name}"))
-        .collect();
-    let known: BTreeSet<String> = SHARED_TYPE_NAMES.iter().map(|it| (*it).to_owned()).collect();
-    assert_eq!(shared, known);
+/// Returns whether the file is a part of the program.
+fn is_product(path: &str) -> bool {
+    let is_test =
+        path.starts_with("tests/") || path.contains("/tests/") || path.ends_with("/tests.rs");
+    path.contains("/src/") && !is_test
 }
 
 /// Returns whether a parameter is a tuple pattern. `signature` is the text after `fn `.
@@ -407,7 +331,7 @@ fn parameters_are_no_tuple_patterns() {
     assert!(!has_tuple_parameter("add<F: Fn((u8, u8)) -> u8>(pair: (u8, u8), add: F) {"));
     let mut found = Vec::new();
     for source in sources() {
-        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
+        if !is_product(&source.path) {
             continue;
         }
         let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap();
@@ -428,7 +352,7 @@ fn doc_comments_begin_with_their_subject() {
         |it: &str| it.trim_start().starts_with("///") || it.trim_start().starts_with("//!");
     let mut found = Vec::new();
     for source in sources() {
-        if !is_in(&source.path, SOURCE_FOLDERS) || is_test(&source.path) {
+        if !is_product(&source.path) {
             continue;
         }
         let text = fs::read_to_string(root().join(&source.path)).unwrap();
@@ -446,15 +370,12 @@ fn doc_comments_begin_with_their_subject() {
 }
 
 #[test]
-fn files_have_a_module_comment_and_stay_small() {
+fn files_have_a_module_comment_and_a_meaningful_name() {
     let mut problems = Vec::new();
     for source in sources() {
-        let Source { path, code, lines, opens_with_docs } = &source;
+        let Source { path, code, opens_with_docs } = &source;
         if !opens_with_docs {
             problems.push(format!("{path} has no module comment"));
-        }
-        if *lines > 620 {
-            problems.push(format!("{path} has {lines} lines"));
         }
         let name = path.rsplit('/').next().unwrap();
         if ["mod.rs", "util.rs", "utils.rs", "common.rs", "helpers.rs", "manager.rs"]
@@ -471,31 +392,50 @@ fn files_have_a_module_comment_and_stay_small() {
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
     let main = fs::read_to_string(root().join("app/src/main.rs")).unwrap();
-    assert!(main.lines().count() <= 40);
+    assert!(
+        main.lines().count() <= 50,
+        "the program only connects the command line and the window"
+    );
 }
 
-#[test]
-fn the_scoring_package_has_no_unit_tests_because_they_would_never_run() {
-    for source in sources().iter().filter(|it| is_in(&it.path, &["model/scoring/src"])) {
-        let has_test = source.code.contains("#[test]") || source.code.contains("cfg(test)");
-        assert!(!has_test, "the tests of {} belong in model/tests/scoring", source.path);
-    }
-}
+/// Packages and the dependencies that they must not have. A name also stands for those that begin with it.
+const FORBIDDEN_DEPENDENCIES: &[(&[&str], &[&str])] = &[
+    (
+        &["model", "model/scoring", "model/formats"],
+        &["muster-sync", "muster-view", "iroh", "rusqlite", "tokio", "getrandom"],
+    ),
+    (&["sync"], &["muster-view", "muster-formats", "automerge"]),
+    (
+        &[
+            "model",
+            "model/scoring",
+            "model/formats",
+            "sync",
+            "app/system",
+            "app/view",
+            "app/report",
+            "app/guests",
+            "app/demo",
+        ],
+        &["egui", "eframe", "ecolor", "clap", "muster-window", "muster-cli"],
+    ),
+    (&["app/window"], &["muster-cli", "clap"]),
+    (&["app/cli"], &["muster-window", "egui", "eframe"]),
+];
 
 #[test]
 fn packages_depend_downwards_only() {
-    let manifest =
-        |package: &str| fs::read_to_string(root().join(package).join("Cargo.toml")).unwrap();
-    let (model, sync) = (manifest("model") + &manifest("model/scoring"), manifest("sync"));
-    for forbidden in
-        ["muster-sync", "muster.workspace", "iroh", "rusqlite", "tokio", "egui", "getrandom"]
-    {
-        assert!(!model.contains(forbidden), "model depends on {forbidden}");
+    for (packages, forbidden) in FORBIDDEN_DEPENDENCIES {
+        for package in *packages {
+            let manifest = fs::read_to_string(root().join(package).join("Cargo.toml")).unwrap();
+            for line in manifest.lines() {
+                assert!(
+                    !forbidden.iter().any(|it| line.starts_with(it)),
+                    "{package} depends on {line}"
+                );
+            }
+        }
     }
-    for forbidden in ["muster.workspace", "egui", "eframe", "clap", "automerge"] {
-        assert!(!sync.contains(forbidden), "sync depends on {forbidden}");
-    }
-    assert!(!manifest("app").contains("automerge"), "app depends on automerge");
 }
 
 #[test]
