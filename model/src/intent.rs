@@ -17,8 +17,28 @@ mod set_due;
 // Answers and agreed answers.
 
 // Members, devices and invitations.
+mod add_guest;
+mod change_device;
+mod change_member;
+mod invite;
+pub use self::{
+    add_guest::AddGuest,
+    change_device::{ApproveDevice, RevokeDevice},
+    change_member::{RemoveMember, SetRole, SetTeam},
+    invite::{
+        CreateTicket, DecideRequest, Invitee, PlannedInvitation, RenewInvitation, RevokeInvitation,
+    },
+};
 
 // Targets, actions and exercises.
+mod change_actions;
+mod change_settings;
+mod run_exercise;
+pub use self::{
+    change_actions::{ChangeActions, CommentOnAction},
+    change_settings::ChangeSettings,
+    run_exercise::{EndExercise, MarkTested, NoteDecision, StartExercise},
+};
 
 #[cfg(test)]
 mod tests;

@@ -2,6 +2,11 @@
 
 use unicode_normalization::UnicodeNormalization as _;
 
+use crate::refusal::{LONGEST_NAME, NamedItem, Refusal};
+
+/// Reserved names: in commands they refer to the user, so no member can have them.
+const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
+
 /// Cyrillic, Greek and other letters, and below each the Latin letter that it looks like.
 const LOOKALIKES: [(&str, &str); 4] = [
     ("АВЕЅІЈКМНОРСТУХԚԜҮӀ", "ABESIJKMHOPCTYXQWYI"),
@@ -9,6 +14,19 @@ const LOOKALIKES: [(&str, &str); 4] = [
     ("ΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορυγϳ", "ABEZHIKMNOPTYXaikvopuyj"),
     ("ıɑɡօսոհ’‘ʼ‐‑–", "iagounh'''---"),
 ];
+
+/// Returns `name` without spaces around it, or refuses it.
+pub fn checked_name(name: &str, what: NamedItem) -> Result<String, Refusal> {
+    let name = name.trim();
+    if name.is_empty() || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control)
+    {
+        return Err(Refusal::BadName { what, most: LONGEST_NAME });
+    }
+    if what == NamedItem::Member && RESERVED_NAMES.contains(&name) {
+        return Err(Refusal::OwnName { name: name.to_owned() });
+    }
+    Ok(name.to_owned())
+}
 
 /// Returns whether two names are the same to a reader: case, invisible characters and the number of spaces make no
 /// difference.

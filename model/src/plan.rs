@@ -48,6 +48,14 @@ pub struct LinkedFinding {
 }
 
 impl ActionOrigin {
+    /// Returns the question or dimension that an action with this origin is about by default.
+    pub fn node(&self) -> Option<&NodeId> {
+        match self {
+            Self::Gap(node) | Self::Disagreement(node) => Some(node),
+            Self::Finding(_) | Self::Exercise(_) | Self::ExerciseFinding(_) => None,
+        }
+    }
+
     /// Returns the text of a finding; `None` for other origins.
     pub fn finding_text(&self) -> Option<&str> {
         match self {
@@ -453,11 +461,16 @@ impl Action {
         action: Option<&Self>,
         mut entries: Vec<ActionEntry>,
     ) -> Vec<ActionEntry> {
-        entries.retain(|it| match action {
-            Some(action) => *it != action.current_entry(it.field()),
-            None => Self::cleared_entry(it.field()).as_ref() != Some(it),
-        });
+        entries.retain(|it| Self::is_change(action, it));
         entries
+    }
+
+    /// Returns whether `entry` differs from the current value of `action`, or from the initial value if it is new.
+    pub(crate) fn is_change(action: Option<&Self>, entry: &ActionEntry) -> bool {
+        match action {
+            Some(action) => *entry != action.current_entry(entry.field()),
+            None => Self::cleared_entry(entry.field()).as_ref() != Some(entry),
+        }
     }
 
     /// Returns whether `member` is responsible for it, and so may report its status without the right to plan.

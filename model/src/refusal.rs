@@ -41,7 +41,6 @@ pub enum Refusal {
     OnlyFacilitatorsAgree,
     /// An agreed answer would give away the answers of a secret review.
     AgreedBeforeReveal,
-    OnlyFacilitatorsPlan,
     ActionOwnerUnknown,
     AssignedStranger,
     AssignedUnknown {
@@ -75,7 +74,6 @@ pub enum Refusal {
     FileUnnamed,
     NoAnswerToProve,
     HereAlready,
-    OnlyFacilitatorsSet,
     SealedToSign,
     NoUsableKey,
     /// The device was admitted, but the connection ended before it had received everything.
@@ -113,8 +111,38 @@ pub enum Refusal {
     // Answers and agreed answers.
 
     // Members, devices and invitations.
+    /// Dimensions are assigned to a new member, but no review is open.
+    NoOpenReview,
+    /// The number of uses of a ticket is outside [`CreateTicket::USES`](crate::intent::CreateTicket::USES).
+    BadUses,
+    /// A request to join names an invitation that hasn't reached this device yet.
+    InvitationNotHere,
+    /// The invitation isn't revoked, or it is used up or has expired.
+    NotRenewable,
+    /// The member was removed, or has left.
+    FormerMember {
+        /// Name of the member.
+        name: String,
+    },
+    /// The recovery code would give the user nothing.
+    OwnerAlready,
 
     // Targets, actions and exercises.
+    /// An exercise hasn't ended yet.
+    ExerciseRunning {
+        /// Title of its action.
+        title: String,
+    },
+    /// The exercise has ended, or none was started.
+    NoRunningExercise,
+    /// An exercise is started without its participants.
+    NoParticipants,
+    /// A decision in an exercise has no text.
+    EmptyDecision,
+    /// The exercise has no decisions, so it has tested no answer.
+    NothingTested,
+    /// Answers can't be marked as tested after the reveal or the closing.
+    TestedTooLate,
 
     // Refusals from elsewhere.
     /// Message of another device or component, in English.

@@ -8,12 +8,15 @@
 //! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
 //!   reports, exports, site cards, agreed answers, and answers that are carried into the next review.
 
+mod members;
+mod planning;
+
 use crate::{
     control::{
         fold::ReviewRecord,
         op::{Role, Secrecy},
     },
-    ids::{MemberId, ReviewId},
+    ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     refusal::Refusal,
     workspace::{Review, ReviewState, Workspace, warning::DeviceExit},
 };
@@ -28,8 +31,50 @@ pub enum Permission {
     // Answers and agreed answers.
 
     // Members, devices and invitations.
+    /// Adding a guest, or bringing a removed one back.
+    AddGuest,
+    /// Inviting a new member with this role.
+    Invite(Role),
+    /// Inviting a further device of this member, who may be the user.
+    InviteDevice(MemberId),
+    /// Revoking an invitation.
+    RevokeInvitation(InviteId),
+    /// Making a revoked invitation valid again.
+    RenewInvitation,
+    /// Accepting or refusing the request of a device to join.
+    DecideRequest(DeviceId),
+    /// Approving a marked device, or one that presented a replaced recovery code.
+    ApproveDevice(DeviceId),
+    /// Revoking a device. The last device of the last owner can't be revoked.
+    RevokeDevice(DeviceId),
+    /// Giving a member another role.
+    SetRole(MemberId),
+    /// Putting members into teams.
+    SetTeam,
+    /// Removing a member, or leaving. The last owner can't leave.
+    RemoveMember(MemberId),
+    /// Removing another member, unless that has happened, and taking their answers out.
+    ExcludeAnswers(MemberId),
+    /// Entering the recovery code, to become an owner or to open changes that are sealed for it.
+    UseRecoveryCode,
+    /// Replacing the recovery code by a new one.
+    ReplaceRecoveryCode,
 
     // Targets, actions and exercises.
+    /// Setting targets from this review on; `None` before the first review.
+    SetTargets(Option<ReviewId>),
+    /// Setting baselines and facts from this review on; `None` before the first review.
+    SetBaselines(Option<ReviewId>),
+    /// Adding, changing, dropping and removing actions.
+    ChangePlan,
+    /// Setting the status of an action to anything but dropped.
+    ReportStatus(AssessmentId, ActionId),
+    /// Noting the findings of an exercise, and ending it.
+    LeadExercise,
+    /// Starting an exercise in a review. None may be running.
+    StartExercise(ReviewId),
+    /// Marking answers as tested by an exercise: those of a guest, or the user's own.
+    MarkTested(ReviewId, Option<MemberId>),
 }
 
 impl Workspace {
@@ -49,11 +94,37 @@ impl Workspace {
                 self.unclosed_review(review).map(drop)
             } // Assessments and reviews.
 
-              // Answers and agreed answers.
+            // Answers and agreed answers.
 
-              // Members, devices and invitations.
+            // Members, devices and invitations.
+            Permission::AddGuest | Permission::SetTeam => at_least(Role::Facilitator),
+            Permission::Invite(role) => self.may_invite(role),
+            Permission::InviteDevice(member) => self.may_invite_device(member),
+            Permission::RevokeInvitation(invite) => self.may_revoke_invitation(invite),
+            Permission::RenewInvitation | Permission::ReplaceRecoveryCode => at_least(Role::Owner),
+            Permission::DecideRequest(device) => self.may_decide_request(device),
+            Permission::ApproveDevice(device) => self.may_approve_device(device),
+            Permission::RevokeDevice(device) => self.may_revoke_device(device),
+            Permission::SetRole(member) => {
+                at_least(Role::Owner).and(self.present_member(member).map(drop))
+            }
+            Permission::RemoveMember(member) => self.may_remove_member(member),
+            Permission::ExcludeAnswers(member) => self.may_exclude_answers(member),
+            Permission::UseRecoveryCode => self.may_use_recovery_code(),
 
-              // Targets, actions and exercises.
+            // Targets, actions and exercises.
+            Permission::SetTargets(review) => {
+                at_least(Role::Facilitator).and(self.check_targets_open(review))
+            }
+            Permission::SetBaselines(review) => {
+                at_least(Role::Facilitator).and(self.check_baselines_open(review))
+            }
+            Permission::ChangePlan | Permission::LeadExercise => at_least(Role::Facilitator),
+            Permission::ReportStatus(assessment, action) => {
+                self.may_report_status(assessment, action)
+            }
+            Permission::StartExercise(review) => self.may_start_exercise(review),
+            Permission::MarkTested(review, guest) => self.may_mark_tested(review, guest),
         }
     }
 

@@ -183,23 +183,6 @@ impl Workspace {
         self.own_member().map(|it| it.role)
     }
 
-    /// Returns whether an owner would still have a device if the devices that `is_removed` selects were gone. If not,
-    /// only the recovery code could make a new owner.
-    pub fn keeps_owner_without(&self, is_removed: impl Fn(&Member, &DeviceCard) -> bool) -> bool {
-        let owners = self.members.values().filter(|it| it.role == Role::Owner);
-        let mut devices = owners.flat_map(|it| it.devices.iter().map(move |card| (it, card)));
-        devices.any(|(member, card)| !is_removed(member, card))
-    }
-
-    /// Returns whether removing the workspace from this device would leave the other members without an owner.
-    pub fn is_last_owner_here(&self) -> bool {
-        let is_other = |it: &Member| Some(it.id) != self.me && it.removed.is_none() && !it.guest;
-        let is_owner = self.device_exit.is_none() && self.my_role() == Some(Role::Owner);
-        is_owner
-            && self.members.values().any(is_other)
-            && !self.keeps_owner_without(|_, card| card.device == self.device)
-    }
-
     /// Returns the review opened last that is not closed, else the last one.
     pub fn current_review(&self) -> Option<&Arc<Review>> {
         self.reviews.values().max_by_key(|it| (it.state != ReviewState::Closed, it.ordinal, it.id))

@@ -120,7 +120,7 @@ fn a_removal_can_take_answers_along_at_once_or_later() {
     let (_folder, ana) = start_review(FRAMEWORK);
     ana.ok(&["answer", "S2", "1"]);
     for name in ["Max", "Nina"] {
-        ana.ok(&["members", "add", name]);
+        ana.ok(&["members", "add", name, "--dimensions", "none"]);
         ana.ok(&["answer", "S2", "5", "--for", name, "--note", "invented"]);
     }
     let remove =
@@ -141,7 +141,7 @@ fn a_removal_can_take_answers_along_at_once_or_later() {
     );
 
     // A guest who comes back counts again, and stays in a closed review.
-    ana.ok(&["members", "add", "Max"]);
+    ana.ok(&["members", "add", "Max", "--dimensions", "none"]);
     assert_eq!(people_counted(&ana), json!(2));
     ana.ok(&["review", "close", "--yes"]);
     assert_eq!(remove("Max", &["--with-answers", "--yes"]).code, 1);

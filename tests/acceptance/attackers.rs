@@ -7,12 +7,12 @@ mod mallory;
 
 use std::time::Duration;
 
-use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
     ids::{EnvelopeId, ReviewId, WorkspaceId},
+    intent::{EditPlan, PlannedInvitation},
     workspace::{Workspace, warning::Warning},
 };
 use muster_sync::{
@@ -22,10 +22,9 @@ use muster_sync::{
     identity::Identity,
     net::{IncomingConnection, NetworkEndpoint},
     node::{
-        self, NodeHandle,
+        self, NodeHandle, clock,
         command::{
-            BundleImportMode, DeviceAddress, ExportedFile, ImportedBundle, NetworkMode,
-            NodeOptions, TicketOptions,
+            BundleImportMode, DeviceAddress, ExportedFile, ImportedBundle, NetworkMode, NodeOptions,
         },
         state::NodeEvent,
     },
@@ -84,12 +83,13 @@ impl TestNode {
     }
 
     pub(crate) async fn ticket(&self, uses: u32, valid_ms: u64) -> Ticket {
-        let ticket = TicketOptions {
+        let ticket = PlannedInvitation {
             role: Role::Respondent,
-            own_device: false,
+            member: None,
             dimensions: Vec::new(),
             uses,
-            valid_ms,
+            expires: clock::now().plus_millis(valid_ms),
+            auto_admit: uses == 1,
             note: String::new(),
         };
         let workspace = self.snapshot().id;

@@ -99,7 +99,7 @@ fn invalid_input_is_refused_with_an_explanation() {
     let cases: [(&[&str], &str); 6] = [
         (&["answer", "S10", "120"], "“120” is not a number from 0 to 100"),
         (&["answer", "S10", "abc"], "“abc” is not a number from 0 to 100"),
-        (&["invite", "--uses", "0"], "works once or more often"),
+        (&["invite", "--uses", "0"], "can be used from 1 to 1000 times"),
         (&["review", "due", "3/4/2027"], "write a day like 2027-01-15"),
         (&["--bind", "127.0.0.1", "sync"], "No other device is in this workspace yet"),
         (&["verify", pdf.to_str().unwrap()], "Only JSON reports can be checked"),

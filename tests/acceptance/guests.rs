@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::devices::Team;
+use crate::devices::{FRAMEWORK, Team, start_review};
 
 /// Question S2.
 const QUESTION: &str = "staffing.capacity";
@@ -92,10 +92,21 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         Nothing was changed.
         muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
-        muster: The guest Jana Novak would be removed from “Harbour”.
-        What Jana Novak answered stays and counts. The network is switched off for this workspace. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first. To go on, use --yes.
+        The network is switched off for this workspace. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first.
+        muster: Jana Novak no longer takes part in “Harbour” after this. Answers from Jana Novak stay and count.
+        To go on, use --yes.
     "#]].assert_eq(&output.concat());
     ana.ok(&["members", "remove", "Jana Novak", "--yes"]);
+}
+
+#[test]
+fn a_new_guest_answers_all_dimensions_unless_told_otherwise() {
+    let (_folder, ana) = start_review(FRAMEWORK);
+    ana.ok(&["members", "add", "Ida"]);
+    ana.ok(&["members", "add", "Jon", "--dimensions", "none"]);
+    let assigned = |name| ana.json(&["assign", "--list", name])["assignments"][0]["nodes"].clone();
+    assert_eq!(assigned("Ida").as_array().map(Vec::len), Some(5));
+    assert_eq!(assigned("Jon"), json!([]));
 }
 
 #[test]

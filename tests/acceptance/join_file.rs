@@ -107,7 +107,7 @@ fn a_person_whose_invitation_was_revoked_meanwhile_is_named_with_a_remedy() {
         host.ok(&["members", "accept", &request, "--force"]);
         device.ok(&["bundle", "import", &devices.file(&format!("{name}.bundle"))])
     };
-    join(ana, ben, &devices.ticket(&[]), "Ben");
+    join(ana, ben, &devices.ticket(&["--dimensions", "none"]), "Ben");
     let dans_ticket = devices.ticket(&["--note", "Dan", "--dimensions", "all"]);
     send_bundle(ana, ben);
     let invites = ana.json(&["invite", "--list"])["invites"].clone();
@@ -149,9 +149,9 @@ fn joining_after_the_review_was_closed_is_reported_to_both_sides() {
 fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_elsewhere() {
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben: fay, .. } = &devices;
-    let fays_ticket = devices.ticket(&["--role", "facilitator"]);
+    let fays_ticket = devices.ticket(&["--role", "facilitator", "--dimensions", "none"]);
     let revoked = devices.ticket(&["--note", "Eva", "--dimensions", "all"]);
-    let shared = devices.ticket(&[]);
+    let shared = devices.ticket(&["--dimensions", "none"]);
     let join = |host: &Device, device: &Device, ticket: &str, name: &str| {
         let request = devices.request(device, ticket, name);
         host.ok(&["members", "accept", &request, "--yes"]);
@@ -211,7 +211,7 @@ fn members_admitted_by_a_facilitator_stay_if_their_ticket_was_revoked_or_used_el
 fn a_facilitator_is_admitted_only_after_the_verification_words_were_shown() {
     let devices = OfflineDevices::new();
     let OfflineDevices { ana, ben, .. } = &devices;
-    let ticket = devices.ticket(&["--role", "facilitator"]);
+    let ticket = devices.ticket(&["--role", "facilitator", "--dimensions", "none"]);
     let request = devices.request(ben, &ticket, "Ben");
     let answer = devices.file("ben.bundle");
     let accept = ["members", "accept", &request, "--out", &answer];
@@ -232,7 +232,10 @@ fn late_repeated_and_misplaced_files_are_explained_and_lose_nothing() {
     let OfflineDevices { ana, ben, .. } = &devices;
     let [cleo, zoe] = ["cleo", "zoe"].map(|it| devices.device(it));
     zoe.ok(&["workspace", "create", "Quay", "--me", "Zoe"]);
-    let (ticket, withdrawn) = (devices.ticket(&[]), devices.ticket(&["--note", "Cleo"]));
+    let (ticket, withdrawn) = (
+        devices.ticket(&["--dimensions", "none"]),
+        devices.ticket(&["--note", "Cleo", "--dimensions", "none"]),
+    );
     let request = devices.request(ben, &ticket, "Ben");
     let late = devices.request(&cleo, &withdrawn, "Cleo");
     let invites = ana.json(&["invite", "--list"])["invites"].clone();
@@ -290,7 +293,7 @@ fn a_further_device_joins_by_file_without_a_name() {
 #[test]
 fn an_expired_ticket_is_refused_before_anything_is_written() {
     let devices = OfflineDevices::new();
-    let ticket: Ticket = devices.ticket(&[]).parse().unwrap();
+    let ticket: Ticket = devices.ticket(&["--dimensions", "none"]).parse().unwrap();
     let late = Ticket { expires: Some(Timestamp(1_767_225_600_000)), ..ticket }.to_string();
     let request = devices.file("late.request");
     let output = devices.ben.run(&["join", &late, "--me", "Ben", "--out", &request]);

@@ -193,7 +193,9 @@ fn the_recovery_code_restores_an_owner() {
     assert_eq!(done.code, 0, "{done:?}");
     new_laptop.sync_with(&ben);
     assert_eq!(members(&new_laptop), [member("Ana", "owner", 1), member("Ben", "owner", 1)]);
-    new_laptop.ok(&["members", "role", "Ben", "observer"]);
+    // Taking the role from an owner replaces the recovery code.
+    assert_eq!(new_laptop.run(&["members", "role", "Ben", "observer"]).code, 3);
+    new_laptop.ok(&["members", "role", "Ben", "observer", "--yes"]);
     assert_eq!(members(&new_laptop), [member("Ana", "owner", 1), member("Ben", "observer", 1)]);
     let refused = new_laptop.run(&["members", "remove", "me", "--yes"]);
     assert_eq!(refused.code, 1, "{refused:?}");

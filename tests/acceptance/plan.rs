@@ -131,7 +131,7 @@ fn the_owner_of_an_action_reports_its_progress_and_may_update_the_answer() {
     let comments = ana.json(&["action", "show", id])["comments"].clone();
     assert_eq!(comments[0]["text"], json!("two people more from March"));
     assert!(ana.ok(&["action", "show", id]).contains("Ben: two people more from March"));
-    assert_eq!(ben.run(&["action", "comment", id, " "]).code, 2);
+    assert_eq!(ben.run(&["action", "comment", id, " "]).code, 1);
     check_planning_is_refused(ben, id);
     assert_eq!(actions(ben), actions(ana), "nothing changed");
 

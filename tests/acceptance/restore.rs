@@ -128,7 +128,7 @@ fn a_restore_describes_the_copy_and_sends_nobody_to_colleagues_who_do_not_exist(
 fn revoking_the_only_other_device_looks_like_no_loss() {
     let (_folder, ana, code) = lone_consultant();
     record_guest(&ana, "Dora", 2);
-    ana.ok(&["members", "add", "Emil"]);
+    ana.ok(&["members", "add", "Emil", "--dimensions", "none"]);
     let laptop = ana.restore_beside("new", &code, &[&ana.export_bundle("backup.bundle")]);
     let lost = laptop.laptop_id("Ana");
     let asked = laptop.run(&["--offline", "members", "revoke-device", &lost]);

@@ -62,7 +62,7 @@ fn a_sheet_changes_only_the_answers_it_contains_and_keeps_attached_files() {
 #[test]
 fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
-    ana.ok(&["members", "add", "Emil"]);
+    ana.ok(&["members", "add", "Emil", "--dimensions", "none"]);
     for respondent in [&[][..], &["--for", "Emil"]] {
         let answer = |args: &[&str]| ana.ok(&[&["answer"], args, respondent].concat());
         let levels = || ["S1", "S2", "S3", "S4"].map(|it| answer(&[it]));
@@ -118,7 +118,7 @@ fn an_older_sheet_replaces_newer_answers_only_if_confirmed() {
 #[test]
 fn an_anonymous_report_is_refused_and_unknown_columns_are_reported() {
     let (temp_dir, ana) = start_review(FRAMEWORK);
-    ana.ok(&["members", "add", "Emil"]);
+    ana.ok(&["members", "add", "Emil", "--dimensions", "none"]);
     ana.ok(&["answer", "S1", "2"]);
     ana.ok(&["answer", "S1", "4", "--for", "Emil"]);
     let file = |name: &str| temp_dir.path().join(name).display().to_string();
@@ -184,7 +184,7 @@ fn levels_of_an_imported_list_keep_their_numbers_also_in_sheets_of_guests() {
     let other = import("other.csv", "Question\nIs there a policy?\nAre there backups?\n");
     assert!(!other.contains("migrate"), "it has nothing in common: {other}");
 
-    ana.ok(&["members", "add", "Horst Maier"]);
+    ana.ok(&["members", "add", "Horst Maier", "--dimensions", "none"]);
     ana.ok(&["answer", "Q1", "0", "--for", "Horst"]);
     for sheet in ["horst.csv", "horst.xlsx"] {
         let sheet = file(sheet);

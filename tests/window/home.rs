@@ -108,7 +108,7 @@ fn removing_a_workspace_first_shows_what_would_be_lost() {
 fn the_only_owner_cannot_remove_a_workspace_that_others_are_in() {
     let (mut window, _) = open(fake_node::several_workspaces());
     press(&mut window, "Remove Harbour Logistics from this device");
-    let reason = "Make another member an owner first: without an owner, only the recovery code can restore control";
+    let reason = "No owner would be left, and only the recovery code would help: make another member an owner first";
     assert!(shows(&window, reason));
     assert!(window.get_by_label("Remove").accesskit_node().is_disabled());
 }

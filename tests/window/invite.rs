@@ -97,7 +97,10 @@ fn the_summary_of_a_ticket_follows_the_chosen_options() {
     let (mut window, fake_node) = open_invite_page(online(workspace));
     let default = window.query_by_label_contains("can join as a respondent");
     assert!(default.is_some(), "a respondent is the usual choice");
-    press(&mut window, &title);
+    assert!(shows_text(&window, &format!("to answer {title}, ")), "all dimensions are suggested");
+    for other in &framework.dimensions()[1..] {
+        press(&mut window, framework.localized(&other.text));
+    }
     assert!(shows(
         &window,
         &format!(
@@ -111,8 +114,9 @@ fn the_summary_of_a_ticket_follows_the_chosen_options() {
     let requested = fake_node.requested();
     let id = &framework.dimensions()[0].id;
     let expected = format!(
-        "ticket: TicketOptions {{ role: Respondent, own_device: false, dimensions: [{id:?}], \
-         uses: 1, valid_ms: {THIRTY_DAYS_MS}, note: \"Tom\" }} }}"
+        "PlannedInvitation {{ role: Respondent, member: None, dimensions: [{id:?}], \
+         uses: 1, expires: {:?}, auto_admit: true, note: \"Tom\" }} }}",
+        NOW.plus_millis(THIRTY_DAYS_MS)
     );
     assert!(requested[0].ends_with(&expected), "{requested:?}\n{expected}");
 }
@@ -177,7 +181,7 @@ fn an_invalid_number_of_uses_is_reported_beside_its_field() {
     let (mut window, fake_node) = open_invite_page(online(workspace()));
     press(&mut window, RESPONDENT);
     type_into(&mut window, "Uses", "x");
-    assert!(shows(&window, "Enter a number from 1 to 1000"));
+    assert!(shows(&window, "A ticket can be used from 1 to 1000 times"));
     assert!(window.get_by_label("Make ticket").accesskit_node().is_disabled());
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
@@ -188,7 +192,7 @@ fn a_ticket_for_an_own_device_says_that_it_acts_for_the_user() {
     press(&mut window, "My other device: Acts as you, with your role");
     assert!(shows_text(&window, "and act as Mara Okafor"));
     press(&mut window, "Make ticket");
-    assert!(fake_node.requested()[0].contains("own_device: true"));
+    assert!(fake_node.requested()[0].contains(&format!("member: {:?}", workspace().me)));
 }
 
 #[test]
@@ -248,7 +252,8 @@ fn a_ticket_is_made_by_keyboard_alone() {
     }
     let requested = fake_node.requested();
     assert!(
-        requested.len() == 1 && requested[0].contains(&format!("valid_ms: {THIRTY_DAYS_MS}")),
+        requested.len() == 1
+            && requested[0].contains(&format!("expires: {:?}", NOW.plus_millis(THIRTY_DAYS_MS))),
         "{requested:?}"
     );
 }

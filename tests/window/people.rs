@@ -36,7 +36,7 @@ use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, open, open_sized, open_workspace_on, press, press_anywhere, press_key, reply, shows,
     shows_text,
-    test_review::{JONAS, MARA, PEOPLE, person},
+    test_review::{JONAS, LI_NA, MARA, PEOPLE, person},
     type_into,
 };
 
@@ -330,8 +330,8 @@ fn removing_a_member_is_confirmed_after_its_consequences_are_shown() {
     press_anywhere(&mut window, "Remove: Jonas Weber");
     for seen in [
         "Remove Jonas Weber?",
-        "They can't read future changes, which are protected by a new key.",
-        "Answers from Jonas Weber stay and count. Jonas Weber is marked as removed.",
+        "Jonas Weber keeps what is on their devices, which can’t be recalled. A new key protects future changes.",
+        "Answers from Jonas Weber stay and count",
         "This can't be undone.",
     ] {
         assert!(shows(&window, seen), "{seen}");
@@ -365,6 +365,7 @@ fn no_new_role_is_preselected() {
     let (mut window, fake_node) = open_member(workspace(), "Jonas Weber");
     press_anywhere(&mut window, "Change role: Jonas Weber");
     assert!(window.get_by_label("Assign this role").accesskit_node().is_disabled());
+    press_anywhere(&mut window, "Owner: ");
     assert!(shows(&window, "An owner can remove any member, including you."));
     let current_role = window.get_by_label_contains("Respondent: ");
     assert!(current_role.accesskit_node().is_disabled(), "the current role can't be chosen");
@@ -380,7 +381,7 @@ fn the_only_owner_can_neither_leave_nor_step_down() {
     assert!(window.get_by_label("Leave: Mara Okafor").accesskit_node().is_disabled());
     assert!(shows(
         &window,
-        "Make another member an owner first: without an owner, only the recovery code can restore control"
+        "No owner would be left, and only the recovery code would help: make another member an owner first"
     ));
     press_anywhere(&mut window, "Change role: Mara Okafor");
     for lower_role in ["Observer: ", "Respondent: ", "Facilitator: "] {
@@ -435,7 +436,7 @@ fn members_who_are_not_owners_can_only_leave_and_revoke_their_own_devices() {
         press_anywhere(&mut window, "Leave: Mara Okafor");
         press(&mut window, "Leave now");
         press_anywhere(&mut window, "Revoke Laptop of Mara Okafor");
-        assert!(shows(&window, "This is the device you are using."));
+        assert!(shows(&window, "This is the device you are using"));
         press(&mut window, "Revoke now");
         let requested = fake_node.requested();
         assert!(
@@ -451,7 +452,9 @@ fn a_member_without_devices_is_invited_back_with_the_same_identity() {
     press_anywhere(&mut window, "Invite again: Li Na");
     assert!(shows_text(&window, "returns with the same identity"));
     press(&mut window, "Create the ticket");
-    assert!(fake_node.requested()[0].starts_with("InviteBack"), "{:?}", fake_node.requested());
+    let (requested, li_na) = (fake_node.requested(), Some(person(&workspace(), LI_NA)));
+    let is_hers = requested[0].contains(&format!("member: {li_na:?}"));
+    assert!(requested[0].starts_with("MakeTicket") && is_hers, "{requested:?}");
     assert_eq!(window.state().state().screen, Screen::Invite);
 }
 

@@ -95,7 +95,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             "Only facilitators and owners can set targets, baselines and counted numbers"
         }
         (Screen::Plan, Member(Respondent | Observer)) => {
-            "Only facilitators and owners can edit the plan. You can set the status of your own actions"
+            "Only facilitators and owners can edit the plan; the owner of an action can set its status"
         }
         (Screen::Overview, Removed) => "This device is no longer in the workspace",
         (

@@ -3,19 +3,19 @@
 use std::path::{Path, PathBuf};
 
 use egui_kittest::Harness;
-use muster_model::intent::EditPlan;
 use muster_model::{
     answer::{Answer, AnswerValue},
     control::op::{Role, Secrecy},
     edit::Edit,
     framework,
     ids::{NodeId, WorkspaceId},
+    intent::{EditPlan, PlannedInvitation},
     workspace::Workspace,
 };
 use muster_sync::{
     node::{
-        self, NodeHandle,
-        command::{NetworkMode, NewRecoveryCode, NodeOptions, TicketOptions},
+        self, NodeHandle, clock,
+        command::{NetworkMode, NewRecoveryCode, NodeOptions},
     },
     ticket::Ticket,
 };
@@ -170,12 +170,14 @@ pub(super) async fn make_ticket(
     workspace: WorkspaceId,
     joining: JoiningPerson,
 ) -> Ticket {
-    let ticket = TicketOptions {
+    let me = host.watch_state().borrow().workspaces[&workspace].workspace.me;
+    let ticket = PlannedInvitation {
         role: Role::Respondent,
-        own_device: joining == JoiningPerson::Inviter,
+        member: me.filter(|_| joining == JoiningPerson::Inviter),
         dimensions: Vec::new(),
         uses: 1,
-        valid_ms: 3_600_000,
+        expires: clock::now().plus_millis(3_600_000),
+        auto_admit: true,
         note: String::new(),
     };
     host.make_ticket(workspace, ticket).await.unwrap()

@@ -8,25 +8,23 @@ use std::path::PathBuf;
 
 use clap::{ArgGroup, Args, Subcommand, ValueEnum};
 use muster_model::{
-    edit::Edit,
-    framework::Node,
-    ids::{ActionId, NodeId},
+    exercise::Exercise,
+    ids::{ActionId, EnvelopeId, NodeId},
+    intent::{ChangeActions, CommentOnAction},
     plan::{
-        self, Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionPlan,
-        ActionState, Grade,
+        Action, ActionAssignee, ActionEntry, ActionField, ActionOrigin, ActionPlan, ActionState,
+        Grade,
     },
+    rights::Permission,
     time::{Date, Timestamp},
 };
 use muster_sync::node::{clock, randomness::new_action_id};
 use muster_system::local_time;
-use muster_view::{
-    review::exercise::{self, Exercise},
-    text::{advice::headlines::plan_headline, i18n::tr, labels},
-};
+use muster_view::{review::action_title::suggest_title, text::labels};
 use serde_json::json;
 
 use super::{
-    arguments,
+    UserConsent, arguments,
     failure::Failure,
     files, find, notes,
     out::CliOutput,
@@ -296,30 +294,26 @@ impl PlanSession<'_> {
     }
 
     async fn add(&self, args: AddAction, out: &mut CliOutput) -> Result<(), Failure> {
-        let framework = &self.planning.framework;
+        self.planning.workspace().may(Permission::ChangePlan)?;
+        let (framework, review) = (&self.planning.framework, self.planning.review.as_deref());
         // At most one of these options is given.
-        let (origin, node, default_title) = match (&args.gap, &args.question, &args.finding) {
-            (Some(it), _, _) => {
-                let node = find::node(framework, it)?;
-                let title = print::default_title(framework, tr!("plan-close-gap"), node);
-                (Some(ActionOrigin::Gap(node.id.clone())), Some(node), title)
-            }
+        let origin = match (&args.gap, &args.question, &args.finding) {
+            (Some(it), _, _) => Some(ActionOrigin::Gap(find::node(framework, it)?.id.clone())),
             (None, Some(it), _) => {
-                let node = find::question(framework, it)?;
-                let title = print::default_title(framework, tr!("plan-settle"), node);
-                (Some(ActionOrigin::Disagreement(node.id.clone())), Some(node), title)
+                Some(ActionOrigin::Disagreement(find::question(framework, it)?.id.clone()))
             }
-            (None, None, Some(it)) => (Some(self.finding_origin(it)), None, String::new()),
-            (None, None, None) => (None, None, String::new()),
+            (None, None, Some(it)) => Some(self.finding_origin(it)),
+            (None, None, None) => None,
         };
-        let title = args.title.unwrap_or(default_title);
+        let suggested = || origin.as_ref().map(|it| suggest_title(framework, review, it));
+        let title = args.title.or_else(suggested).unwrap_or_default();
         let id = new_action_id()?;
-        let mut entries =
-            vec![ActionEntry::Title(title), ActionEntry::Review(self.planning.review_id())];
-        entries.extend(origin.map(|it| ActionEntry::Origin(Some(it))));
+        let node = origin.as_ref().and_then(ActionOrigin::node).cloned();
+        let mut entries = vec![ActionEntry::Title(title), ActionEntry::Origin(origin)];
         // `--about` overrides the node of the gap or the disagreement.
-        let node = node.filter(|_| args.fields.about.is_none());
-        entries.extend(node.map(|it: &Node| ActionEntry::Node(Some(it.id.clone()))));
+        if args.fields.about.is_none() {
+            entries.push(ActionEntry::Node(node));
+        }
         entries.extend(self.option_entries(&args.fields)?);
         self.save(id, entries, "added", out).await?;
         self.print_notes(&args.fields, out)
@@ -327,9 +321,8 @@ impl PlanSession<'_> {
 
     /// Returns the origin for a finding, which is linked to the exercise in progress if there is one.
     fn finding_origin(&self, text: &str) -> ActionOrigin {
-        let running = Exercise::all(self.plan()).into_iter().find(|it| it.is_running());
-        match running {
-            Some(it) => exercise::finding_origin(it, text),
+        match Exercise::running(self.plan()) {
+            Some(it) => it.finding_origin(text),
             None => ActionOrigin::Finding(text.to_owned()),
         }
     }
@@ -366,10 +359,11 @@ impl PlanSession<'_> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let action = self.find(action)?;
-        plan::check_comment(&text).map_err(|err| Failure::usage(plan_headline(&err), ""))?;
-        let assessment = self.planning.assessment;
-        let edit = Edit::CommentAction { assessment, action: action.id, text };
-        let saved = self.session.edit(self.planning.workspace().id, edit).await?;
+        let intent =
+            CommentOnAction { assessment: self.planning.assessment, action: action.id, text };
+        let committed =
+            self.session.commit(self.planning.workspace(), &intent, UserConsent::Missing);
+        let saved = committed.await?.envelopes;
         out.line(format!("{} “{}”: comment saved here", action.id.short(), action.title))?;
         out.json(json!({ "id": action.id, "saved": saved }))
     }
@@ -418,6 +412,7 @@ impl PlanSession<'_> {
     }
 
     async fn remove(&self, wanted: &str, out: &mut CliOutput) -> Result<(), Failure> {
+        self.planning.workspace().may(Permission::ChangePlan)?;
         let action = self.find(wanted)?;
         let id = action.id;
         find::check_full_name("action", wanted, &action.title, &id.short())?;
@@ -461,6 +456,18 @@ impl PlanSession<'_> {
         )
     }
 
+    /// Sets fields of actions. Returns the envelopes that were written.
+    async fn commit(
+        &self,
+        entries: Vec<(ActionId, ActionEntry)>,
+    ) -> Result<Vec<EnvelopeId>, Failure> {
+        let (assessment, review) = (self.planning.assessment, self.planning.review_id());
+        let intent = ChangeActions { assessment, review, entries };
+        let committed =
+            self.session.commit(self.planning.workspace(), &intent, UserConsent::Missing);
+        Ok(committed.await?.envelopes)
+    }
+
     /// Saves the entries of an action, and prints what happened to it: `verb`, such as “added”.
     async fn save(
         &self,
@@ -471,10 +478,7 @@ impl PlanSession<'_> {
     ) -> Result<(), Failure> {
         let assessment = self.planning.assessment;
         let old_title = self.plan().and_then(|it| it.actions.get(&id)).map(|it| it.title.clone());
-        let entries: Vec<(ActionId, ActionEntry)> =
-            entries.into_iter().map(|it| (id, it)).collect();
-        let workspace = self.planning.workspace().id;
-        let saved = self.session.edit(workspace, Edit::Plan { assessment, entries }).await?;
+        let saved = self.commit(entries.into_iter().map(|it| (id, it)).collect()).await?;
         let synced = self.session.synced_workspace()?;
         // `None` if the action was removed.
         let action = synced.workspace.plans.get(&assessment).and_then(|it| it.actions.get(&id));

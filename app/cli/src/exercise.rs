@@ -9,30 +9,30 @@ use std::{collections::BTreeSet, path::PathBuf};
 use clap::Subcommand;
 use muster_model::{
     answer::AnswerRoute,
-    edit::Edit,
-    exercise::{Scenario, ScenarioStep, shipped_scenarios},
-    plan::{ActionEntry, ActionPlan, ActionState},
-    workspace::ReviewState,
+    exercise::{Exercise, Scenario, ScenarioStep, shipped_scenarios},
+    ids::EnvelopeId,
+    intent::{EndExercise, Intent, NoteDecision, StartExercise},
+    plan::ActionPlan,
+    refusal::Refusal,
+    rights::Permission,
 };
 use muster_report::exercise::{RecordFormat, attached_record, compose_record, write_record};
-use muster_sync::node::clock;
+use muster_sync::node::{clock, randomness::new_action_id};
 use muster_system::local_time;
 use muster_view::{
-    review::exercise::{self, Exercise, TriedAnswer, scenario_text},
-    text::{
-        i18n::{self, tr},
-        labels,
-    },
+    review::exercise::{self, TriedAnswer, day_of, scenario_text},
+    text::{i18n, labels, refusal},
 };
 use serde_json::{Value, json};
 
 use super::{
+    UserConsent,
     failure::Failure,
     files, find,
     guest::ForGuest,
     language::LanguageOption,
     out::CliOutput,
-    session::{CliSession, ReviewContext},
+    session::{self, CliSession, ReviewContext},
 };
 
 #[derive(Debug, Subcommand)]
@@ -181,10 +181,12 @@ impl ExerciseSession<'_> {
     }
 
     fn running(&self) -> Result<Exercise<'_>, Failure> {
-        self.latest().ok().filter(|it| it.is_running()).ok_or_else(|| {
-            let remedy = "Start one with `muster exercise start`";
-            Failure::failed("No exercise is in progress", remedy)
-        })
+        Ok(Exercise::running(self.plan()).ok_or(Refusal::NoRunningExercise)?)
+    }
+
+    async fn commit(&self, intent: &impl Intent) -> Result<Vec<EnvelopeId>, Failure> {
+        let committed = self.session.commit(self.context.workspace(), intent, UserConsent::Missing);
+        Ok(committed.await?.envelopes)
     }
 
     fn list(&self, out: &mut CliOutput) -> Result<(), Failure> {
@@ -202,7 +204,7 @@ impl ExerciseSession<'_> {
         let exercise_json = |it: &Exercise<'_>| {
             json!({
                 "id": it.action.id, "title": it.action.title, "scenario": it.scenario.id,
-                "day": it.day(), "running": it.is_running(),
+                "day": day_of(*it), "running": it.is_running(),
             })
         };
         out.json(json!({
@@ -217,22 +219,11 @@ impl ExerciseSession<'_> {
         participants: &str,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        if participants.trim().is_empty() {
-            return Err(Failure::usage(
-                "The participants are missing",
-                "Name them after --participants",
-            ));
-        }
-        if let Ok(running) = self.running() {
-            let headline = format!("“{}” is still in progress", running.action.title);
-            return Err(Failure::failed(headline, "End it with `muster exercise end`"));
-        }
-        let (workspace, review) = (self.context.workspace(), &self.context.review);
-        let entries =
-            exercise::begin_exercise(workspace, review, scenario, participants, clock::now())?;
-        let id = entries.first().map(|it| it.0);
-        let edit = Edit::Plan { assessment: review.assessment, entries };
-        let saved = self.session.edit(workspace.id, edit).await?;
+        let (review, id) = (self.context.review.id, new_action_id()?);
+        let title = exercise::suggest_title(scenario, local_time::today());
+        let saved = self
+            .commit(&StartExercise { review, action: id, scenario, title, participants })
+            .await?;
         out.line(format!("“{}” has begun", scenario_text(&scenario.title)))?;
         if let Some(step) = scenario.steps.first() {
             show_step(step, 1, out)?;
@@ -249,13 +240,10 @@ impl ExerciseSession<'_> {
             let headline = format!("This exercise has no step {step}");
             return Err(Failure::usage(headline, format!("Name one from 1 to {steps}")));
         };
-        if text.trim().is_empty() {
-            return Err(Failure::usage("The decision is empty", "Write it after the step"));
-        }
-        let (assessment, action) = (self.context.review.assessment, exercise.action.id);
-        let text = exercise::decision_comment(index, text);
-        let edit = Edit::CommentAction { assessment, action, text };
-        let saved = self.session.edit(self.context.workspace().id, edit).await?;
+        let (review, text) = (self.context.review.id, text.to_owned());
+        let saved = self
+            .commit(&NoteDecision { review, exercise: exercise.action.id, step: index, text })
+            .await?;
         out.line(format!("Noted in step {step}, {}", local_time::format_minute(clock::now())))?;
         if let Some(next) = exercise.scenario.steps.get(step) {
             show_step(next, step.saturating_add(1), out)?;
@@ -265,16 +253,16 @@ impl ExerciseSession<'_> {
 
     async fn end(&self, out: &mut CliOutput) -> Result<(), Failure> {
         let exercise = self.running()?;
-        let done = ActionEntry::Status(ActionState::Done(local_time::today()));
-        let entries = vec![(exercise.action.id, done)];
-        let edit = Edit::Plan { assessment: self.context.review.assessment, entries };
-        let saved = self.session.edit(self.context.workspace().id, edit).await?;
+        let review = self.context.review.id;
+        let saved = self.commit(&EndExercise(exercise::mark_tested(review, exercise, &[]))).await?;
         out.line(format!("“{}” has ended", exercise.action.title))?;
         let mut tried = self.tried_answers(exercise);
         tried.retain(|it| it.level.is_some());
         if !exercise.has_decisions() {
-            out.note(format!("{}.", tr!("exercise-confirm-undecided")))?;
-        } else if !tried.is_empty() && self.context.review.state == ReviewState::Open {
+            out.note(format!("{}.", refusal::headline(&Refusal::NothingTested)))?;
+        } else if !tried.is_empty()
+            && self.context.workspace().may(Permission::MarkTested(review, None)).is_ok()
+        {
             out.line("It tried these answers:")?;
             for it in &tried {
                 out.line(format!("  {}", it.describe()))?;
@@ -299,35 +287,18 @@ impl ExerciseSession<'_> {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let review = &self.context.review;
-        if review.state != ReviewState::Open {
-            let headline = format!("Answers in “{}” no longer change", review.title);
-            return Err(Failure::failed(headline, "Confirm them in the next review"));
-        }
+        let guest = self.context.guest.as_ref().map(|it| it.id);
+        self.context.workspace().may(Permission::MarkTested(review.id, guest))?;
         let exercise = self.latest()?;
-        if exercise.is_running() {
-            let headline = format!("“{}” is still in progress", exercise.action.title);
-            let remedy = "A facilitator or owner ends it with `muster exercise end`";
-            return Err(Failure::failed(headline, remedy));
-        }
-        if !exercise.has_decisions() {
-            let remedy =
-                "Start another with `muster exercise start`, and note what the group decides";
-            return Err(Failure::failed("No decision was noted in this exercise", remedy));
-        }
-        if let Some(guest) = &self.context.guest
-            && !self.context.workspace().may_record_for(guest.id)
-        {
-            let headline = "Only facilitators and owners record the answers of guests";
-            return Err(Failure::failed(headline, "Ask one of them to confirm it"));
-        }
         let tried = self.tried_answers(exercise);
         let found = questions.iter().map(|it| self.find_tried(&tried, it));
         let confirmed: Vec<&TriedAnswer> = found.collect::<Result<_, _>>()?;
+        let intent = exercise::mark_tested(review.id, exercise, &confirmed);
+        let plan = session::plan(self.context.workspace(), &intent)?;
+        // The record is written first: if that fails, nothing has changed.
         let bytes = self.write_record(exercise, RecordFormat::for_attachments(), language)?;
-        let (workspace, day) = (self.context.workspace().id, exercise.day());
-        for edit in exercise::confirm_answers(review.id, exercise, &confirmed) {
-            self.session.edit(workspace, edit).await?;
-        }
+        let (workspace, day) = (self.context.workspace().id, intent.day);
+        self.session.commit_confirmed(workspace, plan).await?;
         for it in &confirmed {
             let attached = attached_record(review.id, exercise, it, bytes.clone());
             self.session.node().attach(workspace, attached).await?;

@@ -12,14 +12,16 @@ use std::{
 use clap::ValueEnum;
 use muster_model::{
     control::op::Role,
-    edit::Edit,
-    framework::Framework,
     ids::{NodeId, WorkspaceId},
+    intent::{CreateTicket, IntentContext, Invitee, PlannedInvitation, RevokeInvitation},
     refusal::Refusal,
-    workspace::{ReviewState, Workspace},
+    workspace::Workspace,
 };
 use muster_sync::{
-    node::command::{CommandError, InvitePreview, JoinProgress, NetworkMode, TicketOptions},
+    node::{
+        clock,
+        command::{CommandError, InvitePreview, JoinProgress, NetworkMode},
+    },
     ticket::{self, Ticket},
 };
 use muster_system::local_time;
@@ -35,7 +37,7 @@ use qrcode::{
 use serde_json::json;
 
 use super::{
-    arguments, failure::Failure, files, find, out::CliOutput, session::CliSession,
+    UserConsent, arguments, failure::Failure, files, find, out::CliOutput, session::CliSession,
     workspace::device_name,
 };
 
@@ -72,23 +74,23 @@ impl From<RoleArgument> for Role {
 /// The ticket is a secret. Each person who has it can join with its role until it is used up or expires.
 #[derive(Debug, clap::Args)]
 pub(super) struct InviteCommand {
-    /// Role of the person who joins with it
-    #[arg(long, value_enum, default_value = "respondent")]
-    role: RoleArgument,
-    /// Dimensions that they answer in the reviews that are open, by id or title; `all` for every dimension
+    /// Role of the person who joins with it [default: respondent]
+    #[arg(long, value_enum)]
+    role: Option<RoleArgument>,
+    /// Dimensions that they answer in the reviews that are open, by id or title; or `all` or `none` [default: all]
     #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
     dimensions: Vec<String>,
-    /// Number of times that it can be used; with more than one, an owner approves each person
-    #[arg(long, default_value_t = 1, value_parser = parse_uses)]
-    uses: u32,
-    /// Validity period, such as 12h or 7d
-    #[arg(long, default_value = "7d", value_parser = parse_validity)]
-    expires: u64,
+    /// Number of times that it can be used; with more than one, an owner approves each person [default: 1]
+    #[arg(long)]
+    uses: Option<u32>,
+    /// Validity period, such as 12h or 30d [default: 7d]
+    #[arg(long, value_parser = parse_validity)]
+    expires: Option<u64>,
     /// Note for yourself and other owners, such as the person's name
     #[arg(long, default_value = "")]
     note: String,
     /// Create the ticket for another of your own devices
-    #[arg(long, conflicts_with_all = ["role", "dimensions"])]
+    #[arg(long, conflicts_with_all = ["role", "dimensions", "uses"])]
     own_device: bool,
     /// Print it as a QR code too
     #[arg(long)]
@@ -116,12 +118,6 @@ fn parse_validity(text: &str) -> Result<u64, String> {
     ms.ok_or_else(|| "use hours or days, like 12h or 7d".to_owned())
 }
 
-/// Parses the number of times that a ticket can be used.
-fn parse_uses(text: &str) -> Result<u32, String> {
-    let uses = text.parse().ok().filter(|it| (1..=1000).contains(it));
-    uses.ok_or_else(|| "a ticket works once or more often, up to 1000 times".to_owned())
-}
-
 impl InviteCommand {
     pub(super) async fn run(
         self,
@@ -136,7 +132,7 @@ impl InviteCommand {
             return revoke_invitation(session, &synced.workspace, wanted, out).await;
         }
         let workspace = synced.workspace.id;
-        let ticket = self.ticket_options(&synced.workspace)?;
+        let invitation = self.plan_invitation(&synced.workspace)?;
         // The output files are checked first. Otherwise a valid invitation could be created whose ticket is lost.
         for path in self.out.iter().chain(&self.qr_svg) {
             files::check_can_write(path, self.force.into())?;
@@ -149,7 +145,7 @@ impl InviteCommand {
             session.node().go_online(workspace, mode).await?;
         }
         super::network::wait_for_relay(session, workspace).await;
-        let ticket = session.node().make_ticket(workspace, ticket).await?;
+        let ticket = session.node().make_ticket(workspace, invitation.clone()).await?;
         if turns_network_on {
             session.node().set_mode(workspace, NetworkMode::Lan).await?;
             out.note(
@@ -160,21 +156,34 @@ impl InviteCommand {
         if !self.own_device {
             note_former_members(&synced.workspace, out)?;
         }
-        self.print_ticket(&ticket, out)
+        self.print_ticket(&ticket, &invitation, out)
     }
 
-    fn ticket_options(&self, workspace: &Workspace) -> Result<TicketOptions, Failure> {
-        Ok(TicketOptions {
-            role: self.role.into(),
-            own_device: self.own_device,
-            dimensions: find_dimensions(workspace, &self.dimensions)?,
-            uses: self.uses,
-            valid_ms: self.expires,
+    fn plan_invitation(&self, workspace: &Workspace) -> Result<PlannedInvitation, Failure> {
+        let invitee = match (workspace.me, self.role) {
+            (Some(me), _) if self.own_device => Invitee::DeviceOf(me),
+            (_, Some(role)) => Invitee::NewMember(role.into()),
+            (_, None) => Invitee::DEFAULT,
+        };
+        workspace.may(invitee.permission())?;
+        let suggested = CreateTicket::suggested(workspace, invitee);
+        let ticket = CreateTicket {
+            invitee,
+            dimensions: find_dimensions(workspace, &self.dimensions)?
+                .unwrap_or(suggested.dimensions),
+            uses: self.uses.unwrap_or(suggested.uses),
+            valid_ms: self.expires.unwrap_or(suggested.valid_ms),
             note: self.note.clone(),
-        })
+        };
+        plan_ticket(workspace, &ticket)
     }
 
-    fn print_ticket(&self, ticket: &Ticket, out: &mut CliOutput) -> Result<(), Failure> {
+    fn print_ticket(
+        &self,
+        ticket: &Ticket,
+        invitation: &PlannedInvitation,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
         let text = ticket.to_string();
         let too_long = |err: qrcode::types::QrError| {
             Failure::failed(format!("The ticket does not fit a QR code: {err}"), "Use its text")
@@ -192,8 +201,7 @@ impl InviteCommand {
         if self.qr && !out.is_json() {
             out.line(code().map_err(too_long)?.render::<Dense1x2>().build())?;
         }
-        let role = Role::from(self.role);
-        let needs_approval = !self.own_device && (role > Role::Respondent || self.uses > 1);
+        let (role, needs_approval) = (invitation.role, !invitation.auto_admit);
         let permission = match (self.own_device, needs_approval) {
             (true, _) => "join as a further device of yours".to_owned(),
             (false, true) => format!("ask to join as {}", labels::role_within(role)),
@@ -202,7 +210,7 @@ impl InviteCommand {
         if self.out.is_none() {
             out.line(&text)?;
         }
-        let advice = match self.uses {
+        let advice = match invitation.uses {
             1 if needs_approval => "Give it to one person only. An owner compares the words with them and lets them in: \
                                 `muster members list` shows both."
                 .to_owned(),
@@ -217,16 +225,29 @@ impl InviteCommand {
     }
 }
 
-/// Finds the dimensions that a new member is to answer in the open reviews, by id or title; `all` means every one. A
-/// dimension has to be in the framework of one of these reviews.
+/// Plans the invitation behind a ticket.
+pub(super) fn plan_ticket(
+    workspace: &Workspace,
+    ticket: &CreateTicket,
+) -> Result<PlannedInvitation, Failure> {
+    Ok(ticket.plan(&IntentContext { workspace, now: clock::now(), today: local_time::today() })?)
+}
+
+/// Finds the dimensions that a new member is to answer in the open reviews, by id or title; `all` means every one, and
+/// `none` assigns nothing. A dimension has to be in the framework of one of these reviews. Returns `None` if none is named.
 pub(super) fn find_dimensions(
     workspace: &Workspace,
     wanted: &[String],
-) -> Result<Vec<NodeId>, Failure> {
-    if wanted.is_empty() {
-        return Ok(Vec::new());
+) -> Result<Option<Vec<NodeId>>, Failure> {
+    match wanted {
+        [] => return Ok(None),
+        [only] if only.trim().eq_ignore_ascii_case("none") => return Ok(Some(Vec::new())),
+        [_, ..] => {}
     }
-    let frameworks = open_frameworks(workspace)?;
+    let frameworks = workspace.open_frameworks();
+    if frameworks.is_empty() {
+        return Err(Refusal::NoOpenReview.into());
+    }
     let mut found: Vec<NodeId> = Vec::new();
     for wanted in wanted {
         let found_before = found.len();
@@ -241,22 +262,7 @@ pub(super) fn find_dimensions(
             return Err(failure);
         }
     }
-    found.sort();
-    found.dedup();
-    Ok(found)
-}
-
-/// Returns the frameworks of the reviews that are open. New members can be assigned only there.
-fn open_frameworks(workspace: &Workspace) -> Result<Vec<&Framework>, Failure> {
-    let open = workspace.reviews.values().filter(|it| it.state == ReviewState::Open);
-    let frameworks = open.map(|it| Ok(find::framework_of(workspace, it)?.as_ref()));
-    let frameworks: Vec<&Framework> = frameworks.collect::<Result<_, Failure>>()?;
-    if frameworks.is_empty() {
-        let remedy = "Open one first with `muster review open TITLE`. Or leave --dimensions out, and say later who \
-                      answers what: `muster assign NAME DIM`";
-        return Err(Failure::failed("No review is open, so nobody can be assigned yet", remedy));
-    }
-    Ok(frameworks)
+    Ok(Some(found))
 }
 
 fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
@@ -294,7 +300,7 @@ async fn revoke_invitation(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let invite = find::invite(workspace, wanted)?.id;
-    session.edit(workspace.id, Edit::RevokeInvite(invite)).await?;
+    session.commit(workspace, &RevokeInvitation(invite), UserConsent::Missing).await?;
     out.line("The invitation is revoked")?;
     out.json(json!({ "revoked": invite }))
 }
@@ -497,7 +503,7 @@ fn print_joined(
     let joined = session.node_state().workspaces.get(&id).map(Arc::clone);
     let workspace = joined.as_ref().map(|it| &it.workspace);
     let name = workspace.map_or_else(String::new, |it| it.name.clone());
-    let role = workspace.and_then(|it| it.my_role());
+    let role = workspace.and_then(|it| it.own_member()).map(|it| it.role);
     if let Some(workspace) = workspace {
         out.line(describe_joined(workspace))?;
     }
@@ -521,7 +527,7 @@ fn print_joined(
 /// Names the joined workspace and the role in it. Adds a note if the review that the invitation was for no longer takes
 /// answers.
 pub(super) fn describe_joined(workspace: &Workspace) -> String {
-    let role = workspace.my_role().map(labels::role_within);
+    let role = workspace.own_member().map(|it| labels::role_within(it.role));
     let as_role = role.map_or_else(String::new, |it| format!(" as {it}"));
     let missed = news::describe_missed_assignment(workspace, workspace.device);
     let missed = missed.map_or_else(String::new, |it| format!("\n{it}"));

@@ -5,9 +5,11 @@ mod access;
 
 use clap::Subcommand;
 use muster_model::{
-    edit::{Edit, GuestEdit},
+    edit::Edit,
     ids::NodeId,
+    intent::{AddGuest, DecideRequest, RemoveMember, SetTeam},
     names::is_same_name,
+    rights::Permission,
     time::Timestamp,
     workspace::{JoinRequest, Member, Workspace},
 };
@@ -17,7 +19,7 @@ use muster_view::text::{explain, i18n::tr, labels, marked_devices, recording, re
 use serde_json::{Value, json};
 
 use super::{
-    correct,
+    UserConsent, correct,
     failure::Failure,
     find,
     invitation::{self, RoleArgument},
@@ -38,7 +40,7 @@ pub(super) enum MembersCommand {
     Add {
         /// Name of the guest
         name: String,
-        /// Dimensions they answer in every open review, by id or title; `all` for every dimension
+        /// Dimensions they answer in every open review, by id or title; or `all` or `none` [default: all]
         #[arg(long, value_name = "DIM,…", value_delimiter = ',')]
         dimensions: Vec<String>,
     },
@@ -55,7 +57,7 @@ pub(super) enum MembersCommand {
         /// New role
         #[arg(value_enum)]
         role: RoleArgument,
-        /// Confirm that the member becomes an owner
+        /// Confirm that the member becomes an owner, or stops being one
         #[arg(long)]
         yes: bool,
     },
@@ -185,7 +187,8 @@ impl MembersCommand {
                 let request = find::request(&synced.workspace, &who)?;
                 let (device, name) =
                     (request.card.device, synced.workspace.requester_name(request));
-                session.edit(synced.workspace.id, Edit::Refuse(device)).await?;
+                let intent = DecideRequest::Refuse(device);
+                session.commit(&synced.workspace, &intent, UserConsent::Missing).await?;
                 out.line(format!("{name} is turned down"))?;
                 out.json(json!({ "refused": device, "name": name }))
             }
@@ -199,11 +202,13 @@ impl MembersCommand {
             Self::Team { who, team, .. } => {
                 set_team(session, &who, team.unwrap_or_default(), out).await
             }
-            Self::Remove { who, with_answers: true, yes } => {
-                access::remove_with_answers(session, &who, yes.into(), out).await
-            }
-            Self::Remove { who, with_answers: false, yes } => {
-                access::remove_member(session, &who, yes.into(), out).await
+            Self::Remove { who, with_answers, yes } => {
+                let intent = if with_answers {
+                    RemoveMember::WithAnswers
+                } else {
+                    RemoveMember::KeepAnswers
+                };
+                access::remove_member(session, &who, intent, yes.into(), out).await
             }
             Self::RevokeDevice { device, yes } => {
                 access::revoke_device(session, &device, yes.into(), out).await
@@ -227,9 +232,12 @@ async fn add_guest(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let before = session.synced_workspace()?;
-    let dimensions = invitation::find_dimensions(&before.workspace, dimensions)?;
-    let edit = GuestEdit::Add { name: name.to_owned(), dimensions };
-    session.edit(before.workspace.id, Edit::Guest(edit)).await?;
+    before.workspace.may(Permission::AddGuest)?;
+    let mut intent = AddGuest::suggested(&before.workspace, name);
+    if let Some(dimensions) = invitation::find_dimensions(&before.workspace, dimensions)? {
+        intent.dimensions = dimensions;
+    }
+    session.commit(&before.workspace, &intent, UserConsent::Missing).await?;
     let synced = session.synced_workspace()?;
     let entry_before = |it: &&Member| before.workspace.members.get(&it.id);
     let is_added = |it: &&Member| {
@@ -259,9 +267,11 @@ async fn set_team(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
+    synced.workspace.may(Permission::SetTeam)?;
     let member = find::member(&synced.workspace, who)?;
-    let (id, team) = (member.id, team.trim().to_owned());
-    session.edit(synced.workspace.id, Edit::SetTeam { member: id, team: team.clone() }).await?;
+    let intent = SetTeam { member: member.id, team };
+    session.commit(&synced.workspace, &intent, UserConsent::Missing).await?;
+    let (id, team) = (member.id, intent.team.trim());
     out.line(if team.is_empty() {
         format!("{} is in no team any more", member.name)
     } else {

@@ -1,22 +1,40 @@
 //! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
 
-use muster_model::{intent::Caution, refusal::Refusal};
+use muster_model::{
+    framework::settings::SettingError, intent::Caution, refusal::Refusal, rights::Permission,
+};
 
 /// Returns the command that helps with `refusal`, if there is one.
 #[expect(clippy::wildcard_enum_match_arm, reason = "most refusals need no command")]
 pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",
-        Refusal::OnlyFacilitatorsPlan => {
-            "To propose something, comment on the action: `muster action comment ACTION \"WORDS\"`"
-        }
         // Assessments and reviews.
 
         // Answers and agreed answers.
 
         // Members, devices and invitations.
+        Refusal::NoOpenReview => {
+            "Open one first with `muster review open TITLE`. Or leave --dimensions out, and use `muster assign NAME DIM` later"
+        }
+        Refusal::FormerMember { .. } => {
+            "`muster members reinvite NAME` brings a member back, and `muster members add NAME` a guest"
+        }
+        Refusal::NothingToExclude => "Without --with-answers, only the member is removed",
 
         // Targets, actions and exercises.
+        Refusal::RoleTooLow(Permission::ChangePlan) => {
+            "To propose something, comment on the action: `muster action comment ACTION \"WORDS\"`"
+        }
+        Refusal::ClosedToSettings | Refusal::Setting(SettingError::NoReview(_)) => {
+            "`muster review open TITLE` opens a review, which begins with what was set last"
+        }
+        Refusal::ExerciseRunning { .. } => {
+            "A facilitator or owner ends it with `muster exercise end`"
+        }
+        Refusal::NoRunningExercise | Refusal::NothingTested => {
+            "Start one with `muster exercise start`"
+        }
         _ => return None,
     })
 }
@@ -31,6 +49,10 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
         // Answers and agreed answers.
 
         // Members, devices and invitations.
+        Caution::AnswersStay { can_exclude: true, .. } => {
+            "--with-answers takes the answers out too."
+        }
+        Caution::LastDevice(_) => "`muster members reinvite NAME` creates the ticket.",
 
         // Targets, actions and exercises.
         _ => return None,

@@ -10,9 +10,10 @@ use muster_formats::sheet::{self, SheetColumns, SheetForm};
 use muster_guests::intake::{describe, preview::AnswerChange};
 use muster_model::{
     answer::{Answer, AnswerValue},
-    edit::Edit,
     framework::Node,
-    ids::{NodeId, ReviewId},
+    ids::{EnvelopeId, NodeId, ReviewId},
+    intent::ChangeSettings,
+    rights::Permission,
     setting::{EffectiveSetting, Setting, TargetLevel},
     workspace::Review,
 };
@@ -117,6 +118,7 @@ async fn set_target(
     level: Option<&str>,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    planning.workspace().may(Permission::SetTargets(planning.review_id()))?;
     let framework = &planning.framework;
     let nodes: Vec<&Node> = if find::is_all(place) {
         framework.dimensions().iter().collect()
@@ -129,8 +131,7 @@ async fn set_target(
         settings.push(Setting::Target { node: node.id.clone(), target_level });
     }
     let json: Vec<Value> = settings.iter().filter_map(target_json).collect();
-    let saved =
-        session.edit(planning.workspace().id, target_edit(planning, settings.clone())).await?;
+    let saved = commit_targets(session, planning, settings.clone()).await?;
     for (node, setting) in nodes.iter().zip(&settings) {
         let Setting::Target { target_level, .. } = setting else { continue };
         let name = labels::node_name(framework, node);
@@ -150,9 +151,14 @@ async fn set_target(
     out.json(json!({ "review": planning.review_id(), "targets": json, "saved": saved }))
 }
 
-fn target_edit(planning: &PlanningContext, settings: Vec<Setting>) -> Edit {
-    let (assessment, review) = (planning.assessment, planning.review_id());
-    Edit::Set { assessment, review, settings }
+async fn commit_targets(
+    session: &CliSession,
+    planning: &PlanningContext,
+    settings: Vec<Setting>,
+) -> Result<Vec<EnvelopeId>, Failure> {
+    let intent =
+        ChangeSettings { assessment: planning.assessment, review: planning.review_id(), settings };
+    Ok(session.commit(planning.workspace(), &intent, UserConsent::Missing).await?.envelopes)
 }
 
 fn target_json(setting: &Setting) -> Option<Value> {
@@ -228,6 +234,7 @@ async fn import_targets(
     consent: UserConsent,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    planning.workspace().may(Permission::SetTargets(planning.review_id()))?;
     let sheet = match sheet::read_answers(&read_sheet_file(file)?, &planning.framework) {
         Ok(sheet) => sheet,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
@@ -279,10 +286,7 @@ async fn save_targets(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let n = settings.len();
-    let saved = match n {
-        0 => Vec::new(),
-        _ => session.edit(planning.workspace().id, target_edit(planning, settings)).await?,
-    };
+    let saved = commit_targets(session, planning, settings).await?;
     out.line(format!("{} set here, {same} the same", labels::count(n, "target", "targets")))?;
     if let Some(sentence) = planning.describe_start() {
         out.line(sentence)?;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::Subcommand;
 use muster_model::{
     ids::{AssessmentId, ReviewId, WorkspaceId},
-    refusal::Refusal,
+    rights::Permission,
 };
 use muster_sync::{
     bundle::Passphrase,
@@ -121,6 +121,7 @@ impl WorkspaceCommand {
             }
             Self::NewRecoveryCode { name, recovery_out } => {
                 let synced = session.find_workspace(name.as_deref())?;
+                synced.workspace.may(Permission::ReplaceRecoveryCode)?;
                 let request = session.node().replace_recovery_code(synced.workspace.id);
                 let (workspace, code) =
                     request_code(session, request, recovery_out.as_deref()).await?;
@@ -356,9 +357,7 @@ async fn remove_workspace(
     let synced = session.find_workspace(Some(name))?;
     let workspace = synced.workspace.id;
     find::check_full_name("workspace", name, &synced.workspace.name, &workspace.short())?;
-    if synced.workspace.is_last_owner_here() && !muster_demo::is_example(&synced.workspace.name) {
-        return Err(Failure::Command(CommandError::Refused(Refusal::LastOwner)));
-    }
+    muster_demo::may_delete(&synced.workspace)?;
     let destruction_progress = notes::destruction_progress(&synced);
     if consent == UserConsent::Missing {
         let lost = match synced.sync.only_here {

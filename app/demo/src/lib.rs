@@ -9,15 +9,15 @@ mod play;
 
 use std::path::{Path, PathBuf};
 
-use muster_model::ids::WorkspaceId;
+use muster_model::{ids::WorkspaceId, refusal::Refusal, workspace::Workspace};
 use muster_sync::node::command::{CommandError, NetworkMode};
-
-use self::device::{DemoDevice, DemoNetwork};
-pub use self::play::{DemoResult, DeviceExchange, DeviceResult};
 use muster_view::text::{
     advice::{self, Advice},
     i18n::tr,
 };
+
+use self::device::{DemoDevice, DemoNetwork};
+pub use self::play::{DemoResult, DeviceExchange, DeviceResult};
 
 /// Error that ended the example early.
 #[derive(Debug, thiserror::Error)]
@@ -65,6 +65,11 @@ impl DemoError {
 /// Returns whether a workspace with this name is the one that [`create_example_workspace`] creates.
 pub fn is_example(name: &str) -> bool {
     name == content::EXAMPLE_WORKSPACE
+}
+
+/// Checks that `workspace` may be deleted from this device. The example always may, because its members are invented.
+pub fn may_delete(workspace: &Workspace) -> Result<(), Refusal> {
+    if is_example(&workspace.name) { Ok(()) } else { workspace.may_delete_copy() }
 }
 
 /// Returns whether the window can open on a display.

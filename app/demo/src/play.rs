@@ -5,17 +5,18 @@ use std::{collections::BTreeMap, path::Path, sync::Arc};
 use muster_formats::sheet;
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     edit::Edit,
     framework::{self, Framework},
     ids::{MemberId, NodeId, WorkspaceId},
+    intent::{CreateTicket, IntentContext, Invitee},
     time::Timestamp,
     workspace::Workspace,
 };
 use muster_sync::{
     node::{
-        clock,
-        command::{JoinProgress, NetworkMode, TicketOptions},
+        NodeHandle, clock,
+        command::{CommandError, JoinProgress, NetworkMode},
     },
     ticket::Ticket,
 };
@@ -192,15 +193,14 @@ async fn invite_member(
     workspace: WorkspaceId,
     person: &DemoPerson,
 ) -> Result<Ticket, DemoError> {
-    let ticket = TicketOptions {
-        role: Role::Respondent,
-        own_device: false,
-        dimensions: find_nodes(person)?,
-        uses: 1,
-        valid_ms: DAY_MS,
-        note: person.name.to_owned(),
+    let (snapshot, now) = (facilitator.workspace(workspace)?, clock::now());
+    let suggested = CreateTicket::suggested(&snapshot, Invitee::DEFAULT);
+    let ticket = CreateTicket { note: person.name.to_owned(), ..suggested };
+    let planned = ticket.plan(&IntentContext { workspace: &snapshot, now, today: now.date() });
+    let make = async |node: &NodeHandle| {
+        node.make_ticket(workspace, planned.map_err(CommandError::Refused)?).await
     };
-    facilitator.run(async |node| node.make_ticket(workspace, ticket).await).await
+    facilitator.run(make).await
 }
 
 async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoError> {

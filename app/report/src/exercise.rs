@@ -1,11 +1,14 @@
 //! Record of a tabletop exercise: date, participants, scenario, decisions with their times, and findings.
 
-use muster_model::{exercise::ScenarioStep, ids::ReviewId, plan::ActionPlan, workspace::Workspace};
+use muster_model::{
+    exercise::{Exercise, ExerciseDecision, ExerciseFinding, RECORD_KIND, ScenarioStep},
+    ids::ReviewId,
+    plan::ActionPlan,
+    workspace::Workspace,
+};
 use muster_sync::node::command::AttachedFile;
 use muster_view::{
-    review::exercise::{
-        self, Exercise, ExerciseDecision, ExerciseFinding, RECORD_KIND, TriedAnswer, scenario_text,
-    },
+    review::exercise::{self, TriedAnswer, day_of, scenario_text},
     text::{i18n::tr, labels},
 };
 
@@ -64,7 +67,7 @@ pub fn attached_record(
         name: record_file_name(exercise),
         bytes,
         kind: RECORD_KIND.to_owned(),
-        date: Some(exercise.day()),
+        date: Some(day_of(exercise)),
     }
 }
 
@@ -79,7 +82,7 @@ pub fn compose_record(
     plan: &ActionPlan,
     exercise: Exercise<'_>,
 ) -> Document {
-    let day = labels::format_day(exercise.day());
+    let day = labels::format_day(day_of(exercise));
     let mut blocks = vec![Block::Facts(record_facts(workspace, exercise))];
     blocks.push(Block::Text(scenario_text(&exercise.scenario.summary).to_owned()));
     for (index, step) in exercise.scenario.steps.iter().enumerate() {
@@ -91,7 +94,7 @@ pub fn compose_record(
         title: exercise.action.title.clone(),
         subtitle: tr!("exercise-record-subtitle").to_owned(),
         workspace: workspace.name.clone(),
-        date: exercise.day().to_string(),
+        date: day_of(exercise).to_string(),
         day,
         draft: None,
         facts: Vec::new(),

@@ -6,9 +6,6 @@ exercise-subtitle =
     Stunde. Eine geprüfte Antwort ist mehr wert als eine behauptete.
 exercise-no-review = Es gibt noch keinen Durchgang, zu dem eine Übung gehören könnte.
 exercise-no-begin = Hier lässt sich keine Übung beginnen
-exercise-not-mine =
-    Moderation und Leitung führen Übungen durch. Alle können Entscheidungen eintragen und eigene Antworten als geprüft
-    kennzeichnen
 exercise-played = Bisherige Übungen
 exercise-scenarios = Szenarien
 exercise-running = { $title }: läuft
@@ -18,7 +15,6 @@ exercise-choose = „{ $scenario }“ durchspielen
 exercise-name = Übung: { $scenario } ({ $day })
 exercise-participants = Teilnehmende
 exercise-participants-hint = Namen und Funktionen aller, die mitmachen
-exercise-lacks-participants = Zuerst die Teilnehmenden nennen
 exercise-begin = Übung beginnen
 exercise-cancel = Abbrechen
 exercise-all = Alle Übungen
@@ -30,7 +26,6 @@ exercise-decision-by = { $at }, { $name }: { $text }
 exercise-decide = Was entscheidet die Gruppe?
 exercise-decide-hint = Jede Entscheidung erhält die Uhrzeit ihres Eintrags
 exercise-decide-add = Entscheidung eintragen
-exercise-decide-empty = Zuerst die Entscheidung eingeben
 exercise-findings = Feststellungen
 exercise-finding = Feststellung
 exercise-finding-add = Feststellung eintragen
@@ -48,14 +43,9 @@ exercise-tried-answer = { $question } ({ $level })
 exercise-tried-unanswered = { $question } (noch nicht beantwortet)
 exercise-tried-recorded = { $question } ({ $level }, geprüft)
 exercise-tried-change = Antwort auf { $question } ändern
-exercise-tried-late =
-    In diesem Durchgang ändern sich Antworten nicht mehr. Im nächsten lassen sie sich als durch diese Übung geprüft
-    kennzeichnen.
 exercise-finish = Übung beenden
 exercise-confirm = Als geprüft kennzeichnen
 exercise-confirm-none = Zuerst eine Antwort ankreuzen
-exercise-confirm-unfinished = Die Übung läuft noch; Moderation oder Leitung beendet sie
-exercise-confirm-undecided = Keine Entscheidung ist notiert, also wurde keine Antwort erprobt
 exercise-finished = Die Übung ist beendet
 exercise-finished-about = Ihre Entscheidungen und Feststellungen bleiben im Plan.
 exercise-finished-tier = Die Stufe ist jetzt { $tier }. Entscheidungen und Feststellungen bleiben im Plan.

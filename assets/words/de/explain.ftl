@@ -293,8 +293,6 @@ explain-refusal-member-removed = Sie wurden aus diesem Arbeitsbereich entfernt: 
 explain-refusal-device-revoked = dieses Gerät wurde aus dem Arbeitsbereich genommen: Was hier ist, bleibt lesbar, und nichts kommt hinzu
 explain-refusal-only-facilitators-agree = nur wer moderiert oder wem der Arbeitsbereich gehört, hält Vereinbarungen fest
 explain-refusal-agreed-before-reveal = zuerst aufdecken: was jetzt vereinbart wird, verriete den anderen, was gesagt wurde
-explain-refusal-only-facilitators-plan =
-    nur wer moderiert oder wem der Arbeitsbereich gehört, plant Maßnahmen; wer für eine zuständig ist, setzt ihren Stand
 explain-refusal-action-owner-unknown = wer für eine Maßnahme zuständig ist, gehört nicht zu diesem Arbeitsbereich
 explain-refusal-assigned-stranger = eine Zuweisung nennt jemanden, der nicht dazugehört
 explain-refusal-assigned-unknown = das Rahmenwerk hat kein „{ $node }“ zum Zuweisen
@@ -315,7 +313,6 @@ explain-refusal-not-waiting = dieses Gerät wartet nicht
 explain-refusal-file-unnamed = keine hier lesbare Antwort nennt diese Datei
 explain-refusal-no-answer-to-prove = ein Nachweis gehört zu einer Antwort: beantworten Sie zuerst die Frage
 explain-refusal-here-already = dieser Arbeitsbereich ist schon auf diesem Gerät
-explain-refusal-only-facilitators-set = nur wer moderiert oder wem der Arbeitsbereich gehört, setzt Ziele, Auswahlen und gezählte Zahlen
 explain-refusal-sealed-to-sign = Antworten, die zählen, sind auf diesem Gerät nicht lesbar: es kann nicht wissen, was es unterzeichnet
 explain-refusal-no-usable-key = das anfragende Gerät hat keinen brauchbaren Schlüssel, um Schlüssel zu empfangen
 explain-refusal-join-incomplete = Sie wurden aufgenommen, doch das andere Gerät ging, bevor alles angekommen war; der Rest kommt mit dem nächsten Abgleich

@@ -16,8 +16,6 @@ invite-answers = Was zu beantworten ist
 invite-change-later = Das lässt sich später unter Zuteilen ändern.
 invite-uses = Wie oft
 invite-good-for = Gültig
-invite-uses-about = Jede Verwendung lässt eine Person oder ein Gerät ein.
-invite-note-hint = Für wen es ist, für sich und die übrige Leitung
 invite-note-hint-member = Für welche Person oder welches Gerät es ist
 invite-note = Notiz (freiwillig)
 invite-being-made = Das Ticket wird erstellt
@@ -36,9 +34,6 @@ invite-revoke = Zurücknehmen
 
 invite-my-device = Eigenes weiteres Gerät
 invite-my-device-means = Antwortet und entscheidet unter demselben Namen, in derselben Rolle
-invite-owners-invite = Moderation und Leitung lädt die Leitung ein
-invite-facilitators-invite = Moderation und Leitung laden ein
-invite-uses-wrong = Eine Zahl von 1 bis 1000 eingeben
 invite-whom-first = Zuerst wählen, für wen es ist
 invite-can-my-device =
     Wer dies hat, kann bis { $day } als weiteres Gerät von { $name } beitreten und für { $name } sprechen. Nur auf
@@ -61,7 +56,6 @@ invite-uses-left =
        *[other] noch { $n }-mal, bis { $day }
     }
 invite-invited = { $whom }, von { $by }
-invite-not-mine = Zurücknehmen kann, wer eingeladen hat, oder die Leitung
 invite-anybody = Wer dies hat, kann beitreten.
 invite-ticket-revoked = Dieses Ticket wurde zurückgenommen; niemand kann damit beitreten.
 invite-ticket-used-up = Dieses Ticket ist aufgebraucht.

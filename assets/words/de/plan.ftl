@@ -53,7 +53,6 @@ plan-not-saved = Der Maßnahmenplan wurde nicht gespeichert
 plan-which-unclosed = Zu tun
 plan-which-closed = Abgeschlossen
 plan-which-all = Alle
-plan-not-mine = Moderation und Leitung schreiben den Maßnahmenplan. Den Stand setzt auch, wer für eine Maßnahme zuständig ist
 plan-overdue-since = Überfällig seit { $day }
 plan-due-on = Fällig am { $day }
 plan-leads-to = Führt zu { $places }
@@ -80,7 +79,6 @@ plan-show-more = { $more } weitere zeigen
 plan-nobody-yet = Noch niemand
 plan-several-values = mehrere Werte
 
-plan-lacks-title = Zuerst sagen, was zu tun ist
 plan-lacks-day = Das Fälligkeitsdatum ist kein Tag
 
 plan-action = Maßnahme
@@ -145,6 +143,5 @@ plan-comments = Kommentare
 plan-no-comments = Dazu hat noch niemand etwas gesagt.
 plan-comment = Kommentar
 plan-comment-hint = Was andere dazu wissen sollten
-plan-comment-empty = Erst etwas schreiben
 plan-comment-add = Kommentar anfügen
 plan-added = In den Maßnahmenplan aufgenommen

@@ -12,4 +12,29 @@ rights-set-due = die Frist ändern können nur Moderation und Leitung
 
 ## Members, devices and invitations
 
+rights-add-guest = Gäste fügen nur Moderation und Leitung hinzu
+rights-invite = nur Moderation und Leitung laden ein
+rights-invite-leads = zur Moderation und zur Leitung lädt nur die Leitung ein
+rights-revoke-invitation = zurücknehmen kann nur, wer eingeladen hat, oder die Leitung
+rights-decide-request = darüber entscheidet die Leitung
+rights-set-team = nur Moderation und Leitung legen Teams fest
+rights-manage-members = das kann nur die Leitung
+rights-no-open-review = kein Durchgang ist offen, daher lässt sich noch keine Dimension zuweisen
+rights-bad-uses = ein Ticket lässt sich 1- bis { $most }-mal verwenden
+rights-invitation-not-here = die Einladung ist noch nicht auf diesem Gerät angekommen
+rights-not-renewable = nur eine zurückgenommene Einladung, die weder aufgebraucht noch abgelaufen ist, kann wieder gelten
+rights-former-member = { $name } ist bereits entfernt
+rights-owner-already = die Rolle ist schon Leitung
+
 ## Targets, actions and exercises
+
+rights-set-targets = nur Moderation und Leitung setzen Ziele, Teilmengen und gezählte Zahlen
+rights-change-plan = nur Moderation und Leitung ändern den Plan; wer für eine Maßnahme zuständig ist, setzt ihren Stand
+rights-lead-exercise = nur Moderation und Leitung führen Übungen durch; alle können Entscheidungen eintragen und eigene Antworten als geprüft kennzeichnen
+rights-mark-tested = nur Moderation und Leitung kennzeichnen Antworten von Gästen als geprüft
+rights-exercise-running = „{ $title }“ läuft noch
+rights-no-running-exercise = es läuft keine Übung
+rights-no-participants = zuerst die Teilnehmenden nennen
+rights-empty-decision = zuerst die Entscheidung eingeben
+rights-nothing-tested = keine Entscheidung ist notiert, also wurde keine Antwort erprobt
+rights-tested-too-late = in diesem Durchgang ändern sich Antworten nicht mehr: im nächsten lassen sie sich als geprüft kennzeichnen

@@ -37,7 +37,6 @@ targets-go-to-question = Zu dieser Frage
 targets-and-more = und { $more } weitere
 targets-now-aims-gap = Jetzt { $now }, Ziel { $target } · Lücke { $gap }
 
-targets-closed = Dieser Durchgang ist abgeschlossen: was eingrenzt oder zählt, gehört zum nächsten
 targets-later =
     { $n ->
         [one] { $n } weitere Frage, die für die nächste Stufe nicht nötig ist.
@@ -50,7 +49,6 @@ targets-reached =
     }
 targets-no-value = kein Wert
 targets-chart-words = { $now }, Ziel { $aim }
-targets-not-mine = Moderation und Leitung setzen Ziele, Teilmengen und gezählte Zahlen
 targets-n-questions =
     { $n ->
         [one] { $n } Frage

@@ -10,4 +10,33 @@ caution-past-due = { $day } is in the past
 
 ## Members, devices and invitations
 
+caution-new-owner = { $name } becomes an owner
+caution-new-owner-means = An owner can remove any member, including you.
+caution-step-down = You can’t make yourself an owner again
+caution-step-down-means = Another owner has to do that.
+caution-new-code = An owner may know the recovery code, so it is replaced
+caution-new-code-means = The new code is shown once; make a new backup afterwards.
+caution-senior = { $name } joined before you, and can undo this by removing you on a device that hasn’t received it
+caution-senior-means = If you distrust { $name }, start a new workspace.
+caution-leave = You lose access to “{ $workspace }” on all your devices
+caution-leave-means = Data on them stays readable but is no longer updated. Only an owner can bring you back.
+caution-removal = { $name } no longer takes part in “{ $workspace }” after this
+caution-removal-means = { $name } keeps what is on their devices, which can’t be recalled. A new key protects future changes.
+caution-own-answers-stay = Your answers stay and count if other members have received them
+caution-answers-stay = Answers from { $name } stay and count
+caution-answers-stay-means = Changes by { $name } count only if an owner or facilitator has received them.
+caution-excluded = The answers of { $name } will no longer count in { $reviews }
+caution-excluded-means = Reports will say so.
+caution-key-holder = Only devices of { $name } can open their answers in “{ $review }”
+caution-key-holder-means = Reveal the review and sync with them first, or these answers will never count.
+caution-revocation = “{ $device }” of { $name } loses access for good
+caution-revocation-means =
+    Data already on the device stays readable there. It can’t read future changes. What it wrote and you can already see
+    here stays and counts. The same computer can join again as a new device.
+caution-this-device = This is the device you are using
+caution-last-device-own = This is your only device
+caution-last-device = This is the only device of { $name }
+caution-last-device-means = A member who is invited again returns with the same identity.
+caution-unverified-device = { $about }. Its words: { $words }
+
 ## Targets, actions and exercises

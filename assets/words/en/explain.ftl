@@ -293,8 +293,6 @@ explain-refusal-device-revoked =
     this device was removed from the workspace: existing data stays readable, but nothing can be added
 explain-refusal-only-facilitators-agree = only a facilitator or an owner can record agreed answers
 explain-refusal-agreed-before-reveal = reveal the review first: an agreed answer would give away what people answered
-explain-refusal-only-facilitators-plan =
-    only facilitators and owners of the workspace can change the plan; the owner of an action can set its status
 explain-refusal-action-owner-unknown = the owner of an action is not a member of this workspace
 explain-refusal-assigned-stranger = an assignment names a person who is not a member
 explain-refusal-assigned-unknown = the framework has no “{ $node }” to assign
@@ -315,7 +313,6 @@ explain-refusal-not-waiting = that device is not waiting
 explain-refusal-file-unnamed = no answer readable on this device refers to this file
 explain-refusal-no-answer-to-prove = evidence belongs to an answer: answer the question first
 explain-refusal-here-already = this workspace is already on this device
-explain-refusal-only-facilitators-set = only a facilitator or an owner can set targets, baselines and counted numbers
 explain-refusal-sealed-to-sign = answers that count can’t be read on this device, so it can’t verify the result to sign
 explain-refusal-no-usable-key = the requesting device has no usable key for receiving keys
 explain-refusal-join-incomplete =

@@ -16,8 +16,6 @@ invite-answers = What they answer
 invite-change-later = You can change this later under Assign.
 invite-uses = Uses
 invite-good-for = Valid for
-invite-uses-about = Each use admits one person or device.
-invite-note-hint = Who it is for; shown to you and other owners
 invite-note-hint-member = The person or device that it is for
 invite-note = Note (optional)
 invite-being-made = Creating the ticket
@@ -36,9 +34,6 @@ invite-revoke = Revoke
 
 invite-my-device = My other device
 invite-my-device-means = Acts as you, with your role
-invite-owners-invite = Only owners can invite facilitators and owners
-invite-facilitators-invite = Only facilitators and owners can invite people
-invite-uses-wrong = Enter a number from 1 to 1000
 invite-whom-first = First choose who it is for
 invite-can-my-device =
     Anyone with this ticket can add a device for { $name } and act as { $name } until { $day }. Only open it on your own
@@ -61,7 +56,6 @@ invite-uses-left =
        *[other] { $n } uses left, until { $day }
     }
 invite-invited = { $whom }, by { $by }
-invite-not-mine = The inviter or an owner can revoke it
 invite-anybody = Anyone with this ticket can join.
 invite-ticket-revoked = This ticket was revoked; nobody can join with it.
 invite-ticket-used-up = This ticket is used up.

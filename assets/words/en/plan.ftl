@@ -52,7 +52,6 @@ plan-not-saved = The plan was not saved
 plan-which-unclosed = To do
 plan-which-closed = Closed
 plan-which-all = All
-plan-not-mine = Only facilitators and owners can edit the plan. You can set the status of your own actions
 plan-overdue-since = Overdue { $day }
 plan-due-on = Due { $day }
 plan-leads-to = Leads to { $places }
@@ -79,7 +78,6 @@ plan-show-more = Show { $more } more
 plan-nobody-yet = Unassigned
 plan-several-values = several values
 
-plan-lacks-title = Enter what to do first
 plan-lacks-day = The due date is invalid
 
 plan-action = Action
@@ -144,6 +142,5 @@ plan-comments = Comments
 plan-no-comments = There are no comments yet.
 plan-comment = Comment
 plan-comment-hint = What others should know about it
-plan-comment-empty = Write something first
 plan-comment-add = Add comment
 plan-added = Added to the plan of action

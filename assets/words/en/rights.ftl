@@ -12,4 +12,29 @@ rights-set-due = only facilitators and owners can change the due date
 
 ## Members, devices and invitations
 
+rights-add-guest = only facilitators and owners can add guests
+rights-invite = only facilitators and owners can invite people
+rights-invite-leads = only owners can invite facilitators and owners
+rights-revoke-invitation = only the inviter or an owner can revoke this invitation
+rights-decide-request = only an owner can decide this
+rights-set-team = only facilitators and owners can assign teams
+rights-manage-members = only an owner can do this
+rights-no-open-review = no review is open, so no dimension can be assigned yet
+rights-bad-uses = a ticket can be used from 1 to { $most } times
+rights-invitation-not-here = the invitation hasn’t synced to this device yet
+rights-not-renewable = only a revoked invitation can be reactivated, unless it is used up or has expired
+rights-former-member = { $name } is removed already
+rights-owner-already = you are already an owner
+
 ## Targets, actions and exercises
+
+rights-set-targets = only facilitators and owners can set targets, baselines and counted numbers
+rights-change-plan = only facilitators and owners can edit the plan; the owner of an action can set its status
+rights-lead-exercise = only facilitators and owners lead exercises; you can add decisions, and mark your own answers as tested
+rights-mark-tested = only facilitators and owners can mark the answers of guests as tested
+rights-exercise-running = “{ $title }” is still in progress
+rights-no-running-exercise = no exercise is in progress
+rights-no-participants = enter the participants first
+rights-empty-decision = type the decision first
+rights-nothing-tested = no decision was recorded, so no answer was tested
+rights-tested-too-late = answers in this review can no longer be changed: mark them as tested in the next one

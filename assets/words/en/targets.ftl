@@ -37,7 +37,6 @@ targets-go-to-question = Go to this question
 targets-and-more = and { $more } more
 targets-now-aims-gap = { $now } now, target { $target } · gap { $gap }
 
-targets-closed = This review is closed: set baselines and counted numbers in the next one
 targets-later =
     { $n ->
         [one] { $n } more question that the next tier doesn't need.
@@ -50,7 +49,6 @@ targets-reached =
     }
 targets-no-value = no value
 targets-chart-words = { $now }, target { $aim }
-targets-not-mine = Only facilitators and owners can set targets, baselines and counted numbers
 targets-n-questions =
     { $n ->
         [one] { $n } question

@@ -8,13 +8,12 @@ use std::{fmt, net::SocketAddr, path::PathBuf, str::FromStr, time::Duration};
 use muster_model::{
     control::op::Role,
     ids::{DeviceId, EnvelopeId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
+    refusal::Refusal,
     time::Date,
     workspace::warning::Warning,
 };
 
 pub use crate::relay::{Relay, RelayError, RelayToken, RelayUrl};
-use muster_model::refusal::Refusal;
-
 use crate::{
     bundle::{BundleError, Passphrase},
     identity::RecoverySecret,
@@ -194,20 +193,6 @@ impl fmt::Debug for AttachedFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Attached({:?}, {} bytes)", self.name, self.bytes.len())
     }
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TicketOptions {
-    pub role: Role,
-    /// Whether it is for another device of the user.
-    pub own_device: bool,
-    /// Dimensions assigned on joining.
-    pub dimensions: Vec<NodeId>,
-    /// Number of times it may be used.
-    pub uses: u32,
-    /// Time until it expires, in milliseconds.
-    pub valid_ms: u64,
-    pub note: String,
 }
 
 /// A new recovery code, which can restore ownership. It isn't stored, so it can be shown only once.

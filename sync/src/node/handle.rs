@@ -8,7 +8,7 @@ use std::{future, pin::Pin, sync::Arc, time::Duration};
 
 use muster_model::{
     ids::{FileId, MemberId, NodeId, ReviewId, StreamId, WorkspaceId},
-    intent::EditPlan,
+    intent::{EditPlan, PlannedInvitation},
     time::Timestamp,
     workspace::{GuestHistory, QuestionHistory, Workspace, decisions::PastAgreement},
 };
@@ -20,8 +20,7 @@ use super::{
     command::{
         Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
         ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile, JoinProgress,
-        NetworkMode, NewRecoveryCode, OpenedFile, Relay, RestoreRequest, SyncSummary,
-        TicketOptions, VerifyReport,
+        NetworkMode, NewRecoveryCode, OpenedFile, Relay, RestoreRequest, SyncSummary, VerifyReport,
     },
     open_workspace::OpenWorkspace,
     pending_replies::{ReplySender, send_reply},
@@ -285,20 +284,9 @@ impl NodeHandle {
     pub async fn make_ticket(
         &self,
         workspace: WorkspaceId,
-        options: TicketOptions,
+        invitation: PlannedInvitation,
     ) -> Result<Ticket, CommandError> {
-        self.run(move |actor| actor.invite(workspace, options)).await
-    }
-
-    /// Makes a ticket for a replacement device of another member, who lost theirs. Only owners can make one, and the
-    /// device isn't admitted automatically: an owner has to approve it.
-    pub async fn invite_back(
-        &self,
-        workspace: WorkspaceId,
-        member: MemberId,
-        valid_ms: u64,
-    ) -> Result<Ticket, CommandError> {
-        self.run(move |actor| actor.invite_back(workspace, member, valid_ms)).await
+        self.run(move |actor| actor.make_ticket(workspace, invitation)).await
     }
 
     /// Asks the hosts of a ticket about its workspace, without joining.

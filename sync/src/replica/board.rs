@@ -10,6 +10,7 @@ use muster_model::{
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
     plan::{self, ActionAssignee, ActionEntry, ActionState, PlanError},
     refusal::{LimitedText, Refusal},
+    rights::Permission,
     setting::Setting,
     time::Timestamp,
     workspace::ReviewState,
@@ -84,7 +85,7 @@ impl Replica {
     ) -> WriteResult {
         let control = self.control();
         if self.my_role() < Some(Role::Facilitator) {
-            return refuse_edit(Refusal::OnlyFacilitatorsSet);
+            return refuse_edit(Refusal::RoleTooLow(Permission::SetTargets(review)));
         }
         let belongs =
             |it: &ReviewId| control.review(*it).is_some_and(|it| it.assessment == assessment);
@@ -122,7 +123,7 @@ impl Replica {
             let edits = self.as_status_updates(assessment, entries);
             return match edits {
                 Some(edits) => self.write_board(assessment, &edits, now),
-                None => refuse_edit(Refusal::OnlyFacilitatorsPlan),
+                None => refuse_edit(Refusal::RoleTooLow(Permission::ChangePlan)),
             };
         }
         let board = self.state.views.board(assessment);

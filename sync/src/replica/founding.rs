@@ -6,6 +6,7 @@
 use muster_model::{
     control::op::{ControlBody, ControlOp},
     ids::{StreamId, WorkspaceId},
+    names::checked_name,
     refusal::NamedItem,
     time::Timestamp,
 };
@@ -14,7 +15,6 @@ use super::{
     WriteError,
     device_logs::{LogHead, LogWriter},
     key_distribution::wrap_key_with_id,
-    names::checked_name,
 };
 use crate::{
     crypto_provider::{CryptoProvider, SystemCrypto},

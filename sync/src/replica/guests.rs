@@ -12,7 +12,7 @@ use muster_model::{
     },
     edit::GuestEdit,
     ids::{DeviceId, EnvelopeId, MemberId, NodeId, ReviewId},
-    names::is_same_name,
+    names::{checked_name, is_same_name},
     refusal::{NamedItem, Refusal},
     time::Timestamp,
     workspace::ReviewState,
@@ -20,7 +20,6 @@ use muster_model::{
 
 use super::{
     JoinRequest, Replica, WriteError,
-    names::checked_name,
     write::{WriteResult, refuse_edit},
 };
 use crate::{identity::Identity, ticket::Ticket};

@@ -7,6 +7,7 @@ use muster_model::{
         op::{ControlOp, DeviceCard},
     },
     ids::{DeviceId, EnvelopeId, InviteId, MemberId, WorkspaceId},
+    names::checked_name,
     refusal::{NamedItem, Refusal},
     time::Timestamp,
     workspace::Invite,
@@ -15,7 +16,6 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Replica, RestorePreview, WriteError,
-    names::checked_name,
     write::{WriteResult, refuse_edit},
 };
 use crate::{
@@ -125,7 +125,8 @@ impl JoinRequest {
     /// Refuses a name that a new member can't have.
     pub(crate) fn check_name(&self) -> Result<(), WriteError> {
         let given_name = if self.name == NO_NAME { "" } else { &self.name };
-        checked_name(given_name, NamedItem::Member).map(drop)
+        checked_name(given_name, NamedItem::Member)?;
+        Ok(())
     }
 
     /// Encodes the request with postcard. The bytes aren't encrypted.

@@ -4,7 +4,8 @@
 use muster_model::{
     control::op::{ControlOp, RenameTarget},
     ids::{AssessmentId, ReviewId},
-    refusal::{LONGEST_NAME, NamedItem, Refusal},
+    names::checked_name,
+    refusal::{NamedItem, Refusal},
     time::Timestamp,
 };
 
@@ -12,22 +13,6 @@ use super::{
     Replica, WriteError,
     write::{WriteResult, refuse_edit},
 };
-
-/// Reserved names: in commands they refer to the user, so no member can have them.
-const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
-
-/// Returns `name` without spaces around it, or refuses it.
-pub(super) fn checked_name(name: &str, what: NamedItem) -> Result<String, WriteError> {
-    let name = name.trim();
-    if name.is_empty() || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control)
-    {
-        return refuse_edit(Refusal::BadName { what, most: LONGEST_NAME });
-    }
-    if what == NamedItem::Member && RESERVED_NAMES.contains(&name) {
-        return refuse_edit(Refusal::OwnName { name: name.to_owned() });
-    }
-    Ok(name.to_owned())
-}
 
 impl Replica {
     /// Renames the item `of`. A migration to a newer framework leaves several versions of one assessment, which share

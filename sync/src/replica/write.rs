@@ -18,6 +18,7 @@ use muster_model::{
         AssessmentId, DeviceId, EnvelopeId, FrameworkHash, KeyId, MemberId, NodeId, ReviewId,
         StreamId,
     },
+    names::checked_name,
     plan,
     refusal::{LONGEST_NAME, LimitedText, NamedItem, Refusal},
     time::{Date, Timestamp},
@@ -26,7 +27,7 @@ use muster_model::{
 
 use super::{
     Replica, device_logs::LogWriter, framework_packs, guests::with_recording,
-    key_distribution::wrap_key_for_devices, names::checked_name,
+    key_distribution::wrap_key_for_devices,
 };
 use crate::{
     envelope::{EnvelopeKind, VerifiedEnvelope},

@@ -8,13 +8,17 @@ use muster_model::{
     },
     edit::Edit,
     ids::{MemberId, ReviewId},
+    intent::PlannedInvitation,
     time::Timestamp,
     workspace::{LaneAccess, LaneView, Workspace, warning::Warning},
 };
 use muster_sync::{
     bundle::{self, BundleLock},
     engine::index::DevicePrefix,
-    node::command::{BundleImportMode, ExportedFile, ImportedBundle, TicketOptions},
+    node::{
+        clock,
+        command::{BundleImportMode, ExportedFile, ImportedBundle},
+    },
     wire::{ReplicaState, SyncMessage},
 };
 use muster_world::{insider::Insider, rng::SeededRng};
@@ -125,12 +129,13 @@ async fn a_removed_member_is_refused_and_cannot_read_later_records() {
 async fn the_thief_of_a_device_cannot_backdate_records_to_before_its_revocation() {
     let scene = AttackScene::new(Secrecy::Open).await;
     let AttackScene { ana, ben, review, .. } = &scene;
-    let ticket = TicketOptions {
+    let ticket = PlannedInvitation {
         role: Role::Respondent,
-        own_device: true,
+        member: ben.snapshot().me,
         dimensions: Vec::new(),
         uses: 1,
-        valid_ms: DAY,
+        expires: clock::now().plus_millis(DAY),
+        auto_admit: true,
         note: String::new(),
     };
     let workspace = ben.snapshot().id;

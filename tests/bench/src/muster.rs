@@ -1,25 +1,12 @@
 //! Measures Muster: the same node that the window and the command line use.
 
-use std::{
-    path::Path,
-    sync::Arc,
-    time::{Duration, Instant},
-};
+use std::{path::Path, sync::Arc, time::{Duration, Instant}};
 
-use muster_model::intent::EditPlan;
-use muster_model::{
-    control::op::Role,
-    edit::Edit,
-    ids::{ReviewId, WorkspaceId},
-    workspace::{Review, Workspace},
-};
-use muster_sync::node::{self, NodeHandle, command::{NetworkMode, NodeOptions, TicketOptions}, state::NodeState};
+use muster_model::{intent::{EditPlan, PlannedInvitation}, control::op::Role, edit::Edit, ids::{ReviewId, WorkspaceId}, workspace::{Review, Workspace}};
+use muster_sync::node::{self, NodeHandle, command::{NetworkMode, NodeOptions}, state::NodeState, clock};
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    answers::{EDITS_PER_ANSWER, Survey},
-    sample::{Sample, milliseconds},
-};
+use crate::{answers::{EDITS_PER_ANSWER, Survey}, sample::{Sample, milliseconds}};
 
 /// Number of answers that are timed.
 const TIMED_ANSWERS: usize = 1_000;
@@ -194,14 +181,10 @@ impl Pair {
     /// Lets the member join and waits until both devices show the same result.
     async fn join(&self) -> Duration {
         let Self { founder, member, workspace, review } = self;
-        let ticket = TicketOptions {
-            role: Role::Respondent,
-            own_device: false,
-            dimensions: Vec::new(),
-            uses: 1,
-            valid_ms: 1_000_000,
-            note: String::new(),
-        };
+    let ticket = PlannedInvitation {
+        role: Role::Respondent, member: None, dimensions: Vec::new(), uses: 1,
+        expires: clock::now().plus_millis(1_000_000), auto_admit: true, note: String::new(),
+    };
         let ticket = founder.make_ticket(*workspace, ticket).await.unwrap();
         let started_at = Instant::now();
         let (name, device) = ("New".to_owned(), "laptop".to_owned());

@@ -4,7 +4,6 @@ use std::{collections::BTreeSet, path::Path};
 
 use muster_formats::actions::{self, ActionRow};
 use muster_model::{
-    edit::Edit,
     ids::ActionId,
     plan::{Action, ActionAssignee, ActionEntry, ActionOrigin},
 };
@@ -120,10 +119,7 @@ impl PlanSession<'_> {
     ) -> Result<Vec<ActionEntry>, Failure> {
         let action = row.id.and_then(|it| self.plan()?.actions.get(&it));
         let mut entries = row.changes(action);
-        let Some(action) = action else {
-            entries.push(ActionEntry::Review(self.planning.review_id()));
-            return Ok(entries);
-        };
+        let Some(action) = action else { return Ok(entries) };
         entries.retain(|it| !self.is_same_owner(action, it));
         let describe = |it: &ActionEntry| {
             labels::describe_entry(self.planning.workspace(), &self.planning.framework, it)
@@ -198,12 +194,10 @@ impl PlanSession<'_> {
         let PlanChanges { entries, new, changed } = self.collect_changes(&rows, consent, out)?;
         let non_members = unknown_owners(&entries);
         let same = rows.len().saturating_sub(new).saturating_sub(changed);
-        let mut saved = Vec::new();
-        if mode == SheetImportMode::Apply && !entries.is_empty() {
-            let assessment = self.planning.assessment;
-            let workspace = self.planning.workspace().id;
-            saved = self.session.edit(workspace, Edit::Plan { assessment, entries }).await?;
-        }
+        let saved = match mode {
+            SheetImportMode::Apply => self.commit(entries).await?,
+            SheetImportMode::Preview => Vec::new(),
+        };
         let prefix = if mode == SheetImportMode::Preview { "It would bring " } else { "" };
         let already_there = match duplicates.len() {
             0 => String::new(),

@@ -1,7 +1,6 @@
 //! Output of actions: a list, or one action with all details.
 
 use muster_model::{
-    framework::{Framework, Node},
     gaps::NextRung,
     plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry, Grade},
     scoring::{self, Lift},
@@ -40,18 +39,6 @@ impl ActionOutlook {
         names.dedup();
         names
     }
-}
-
-/// Returns a title for an action about `node`: the verb and the label of the node, shortened to one line.
-pub(super) fn default_title(framework: &Framework, verb: &str, node: &Node) -> String {
-    let (name, title) = (labels::node_name(framework, node), framework.localized(&node.text));
-    let label = if name == title { name } else { format!("{name} {title}") };
-    let text = format!("{verb}: {}", label.split_whitespace().collect::<Vec<_>>().join(" "));
-    if text.chars().count() <= plan::MAX_TITLE {
-        return text;
-    }
-    let beginning: String = text.chars().take(plan::MAX_TITLE.saturating_sub(1)).collect();
-    format!("{}…", beginning.trim_end())
 }
 
 /// Returns the value of a field on one line.

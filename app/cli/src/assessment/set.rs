@@ -4,17 +4,18 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    edit::Edit,
     framework::Framework,
     ids::Name,
+    intent::ChangeSettings,
+    rights::Permission,
     scoring::Exact,
     setting::{EffectiveSetting, ReviewSettings, Setting},
     workspace::{Assessment, Review, ReviewState, Workspace},
 };
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::labels;
 use serde_json::{Value, json};
 
-use crate::{failure::Failure, find, out::CliOutput, session::CliSession};
+use crate::{UserConsent, failure::Failure, find, out::CliOutput, session::CliSession};
 
 /// Limit the assessment to a baseline, or record numbers that were counted outside the questions
 ///
@@ -97,17 +98,12 @@ impl SetAssessment {
         let synced = session.synced_workspace()?;
         let context =
             AssessmentContext::new(&synced.workspace, session, self.assessment.as_deref())?;
-        if context.review.is_some_and(|it| it.state == ReviewState::Closed) {
-            let remedy = "Open the next review; it begins with what was set last";
-            let headline =
-                format!("{} is closed: nothing in it changes any more", context.review_title());
-            return Err(Failure::failed(headline, remedy));
-        }
-        let settings = self.parse_settings(&context)?;
-        let review = context.review.map(|it| it.id);
-        let assessment = context.assessment.id;
-        let edit = Edit::Set { assessment, review, settings };
-        let saved = session.edit(synced.workspace.id, edit).await?;
+        let (assessment, review) = (context.assessment.id, context.review.map(|it| it.id));
+        synced.workspace.may(Permission::SetBaselines(review))?;
+        let intent =
+            ChangeSettings { assessment, review, settings: self.parse_settings(&context)? };
+        let saved =
+            session.commit(&synced.workspace, &intent, UserConsent::Missing).await?.envelopes;
         let synced = session.synced_workspace()?;
         let context =
             AssessmentContext::new(&synced.workspace, session, self.assessment.as_deref())?;
@@ -140,10 +136,6 @@ impl SetAssessment {
 
 fn parse_fact(context: &AssessmentContext<'_>, id: &str, number: &str) -> Result<Setting, Failure> {
     let id = find::fact(context.framework, id)?;
-    if context.review.is_none() {
-        let headline = tr!("explain-setting-no-review", name = id.to_string());
-        return Err(Failure::failed(headline, "Open one first: `muster review open TITLE`"));
-    }
     if number.is_empty() {
         return Ok(Setting::Fact { id, number: None });
     }

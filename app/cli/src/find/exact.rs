@@ -75,13 +75,7 @@ pub(crate) fn member_to_remove<'a>(
     if matches!(wanted, "me" | "myself") {
         return Ok(member);
     }
-    let name = &member.name;
-    check_full_name("member", wanted, name, &member.id.short())?;
-    if member.removed.is_some() {
-        let command = if member.guest { "add" } else { "reinvite" };
-        let remedy = format!("`muster members {command} \"{name}\"` brings them back");
-        return Err(Failure::failed(format!("{name} is removed already"), remedy));
-    }
+    check_full_name("member", wanted, &member.name, &member.id.short())?;
     Ok(member)
 }
 

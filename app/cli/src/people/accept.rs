@@ -6,8 +6,8 @@
 use std::path::{Path, PathBuf};
 
 use muster_model::{
-    edit::Edit,
     ids::{DeviceId, WorkspaceId},
+    intent::DecideRequest,
     names::is_same_name,
     workspace::{Member, Workspace},
 };
@@ -78,7 +78,7 @@ impl AcceptCommand {
         let (workspace, request) =
             (&synced.workspace, find::request(&synced.workspace, &self.who)?);
         let (device, name) = (request.card.device, workspace.requester_name(request));
-        session.edit(workspace.id, Edit::Accept(device)).await?;
+        session.commit(workspace, &DecideRequest::Accept(device), self.yes.into()).await?;
         out.line(format!("{name} is in"))?;
         out.note(
             "They join again with the same ticket. If they sent a request file, `muster members accept FILE` writes the \

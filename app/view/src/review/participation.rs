@@ -5,13 +5,11 @@ use std::collections::BTreeMap;
 
 use muster_model::{
     answer::AnswerState,
-    control::op::{Role, Secrecy},
+    control::op::Role,
     framework::Node,
     ids::{MemberId, NodeId},
     workspace::{LaneAccess, LaneView, Member, OwnAnswersAccess, Review, ReviewAlarm, Workspace},
 };
-
-use crate::text::i18n::tr;
 
 /// Answers of one member in a review.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,26 +66,6 @@ pub fn members_with_unavailable_answers(workspace: &Workspace, review: &Review) 
 pub fn members_with_lost_answers(review: &Review) -> Vec<MemberId> {
     let lost = review.lanes.values().filter(|it| it.alarm == Some(ReviewAlarm::Unreadable));
     lost.map(|it| it.member).collect()
-}
-
-/// Returns a warning if removing `member` would lose answers that they submitted in a strict review, because only their
-/// own devices have the key.
-pub fn sealed_answers_warning(workspace: &Workspace, member: &Member) -> Option<String> {
-    let is_sealed = |review: &Review| {
-        let lane = review.lanes.get(&member.id).filter(|it| it.submitted.is_some());
-        review.secrecy == Secrecy::Strict
-            && lane.is_some_and(|it| review.is_secret() || it.access == LaneAccess::Sealed)
-    };
-    let review = workspace.reviews.values().find(|it| is_sealed(it))?;
-    Some(tr!("people-remove-sealed", name = &member.name, review = &review.title))
-}
-
-/// Returns a warning if `member` is an owner who joined before the user. Of two owners who remove or demote each other
-/// concurrently, that one prevails.
-pub fn senior_owner_warning(workspace: &Workspace, member: &Member) -> Option<String> {
-    let is_senior = workspace.own_member().is_some_and(|me| member.seniority < me.seniority);
-    (is_senior && member.role == Role::Owner)
-        .then(|| tr!("people-remove-senior", name = &member.name))
 }
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device

@@ -2,8 +2,9 @@
 //! result changed, admissions that have no effect, and members who joined too late to answer.
 
 use muster_model::{
-    control::{fold::RejectReason, history_event::EventKind, op::Role},
+    control::{fold::RejectReason, history_event::EventKind},
     ids::DeviceId,
+    intent::Invitee,
     signing::Signature,
     workspace::{HistoryLine, Review, ReviewState, Workspace},
 };
@@ -70,7 +71,7 @@ pub fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<Str
     let warnings =
         current.warnings.iter().filter(|it| it.concerns_access() && !before.warnings.contains(it));
     sentences.extend(warnings.map(explain::describe_warning));
-    if current.my_role() >= Some(Role::Facilitator) {
+    if current.may(Invitee::DEFAULT.permission()).is_ok() {
         let joined_devices = |workspace: &Workspace| -> Vec<DeviceId> {
             let invites = workspace.invites.values();
             invites.flat_map(|it| it.joined.iter().map(|(device, _)| *device)).collect()
@@ -126,7 +127,7 @@ pub fn lost_admissions<'a>(before: &Workspace, current: &'a Workspace) -> Vec<&'
     let is_lost = |it: &&HistoryLine| {
         matches!(it.reject_reason, Some(RejectReason::InviteRevoked | RejectReason::TicketUsed))
             && matches!(&it.what.kind, EventKind::Joined(name) if !is_current_member(current, name))
-            && (it.by == current.me || current.my_role() >= Some(Role::Facilitator))
+            && (it.by == current.me || current.may(Invitee::DEFAULT.permission()).is_ok())
     };
     current.events.iter().filter(is_lost).filter(|it| !is_known(it)).collect()
 }

@@ -1,14 +1,16 @@
 //! Sentences about refused edits.
 
-use muster_model::rights::Permission;
 use muster_model::{
+    control::op::Role,
     document::InvalidEdit,
     framework::{
         answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
         settings::{MAX_DIGITS, SettingError},
     },
     ids::Name,
+    intent::CreateTicket,
     refusal::{LimitedText, NamedItem, Refusal},
+    rights::Permission,
 };
 
 use super::explain::{describe_flaw, describe_reject_reason};
@@ -34,7 +36,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::DeviceRevoked => tr!("explain-refusal-device-revoked"),
         Refusal::OnlyFacilitatorsAgree => tr!("explain-refusal-only-facilitators-agree"),
         Refusal::AgreedBeforeReveal => tr!("explain-refusal-agreed-before-reveal"),
-        Refusal::OnlyFacilitatorsPlan => tr!("explain-refusal-only-facilitators-plan"),
         Refusal::ActionOwnerUnknown => tr!("explain-refusal-action-owner-unknown"),
         Refusal::AssignedStranger => tr!("explain-refusal-assigned-stranger"),
         Refusal::AssignedUnknown { node } => {
@@ -59,7 +60,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::FileUnnamed => tr!("explain-refusal-file-unnamed"),
         Refusal::NoAnswerToProve => tr!("explain-refusal-no-answer-to-prove"),
         Refusal::HereAlready => tr!("explain-refusal-here-already"),
-        Refusal::OnlyFacilitatorsSet => tr!("explain-refusal-only-facilitators-set"),
         Refusal::SealedToSign => tr!("explain-refusal-sealed-to-sign"),
         Refusal::NoUsableKey => tr!("explain-refusal-no-usable-key"),
         Refusal::JoinIncomplete => tr!("explain-refusal-join-incomplete"),
@@ -80,8 +80,22 @@ pub fn describe_refusal(it: &Refusal) -> String {
         // Answers and agreed answers.
 
         // Members, devices and invitations.
+        Refusal::NoOpenReview => tr!("rights-no-open-review"),
+        Refusal::BadUses => {
+            return tr!("rights-bad-uses", most = CreateTicket::USES.end().to_string());
+        }
+        Refusal::InvitationNotHere => tr!("rights-invitation-not-here"),
+        Refusal::NotRenewable => tr!("rights-not-renewable"),
+        Refusal::FormerMember { name } => return tr!("rights-former-member", name = name),
+        Refusal::OwnerAlready => tr!("rights-owner-already"),
 
         // Targets, actions and exercises.
+        Refusal::ExerciseRunning { title } => return tr!("rights-exercise-running", title = title),
+        Refusal::NoRunningExercise => tr!("rights-no-running-exercise"),
+        Refusal::NoParticipants => tr!("rights-no-participants"),
+        Refusal::EmptyDecision => tr!("rights-empty-decision"),
+        Refusal::NothingTested => tr!("rights-nothing-tested"),
+        Refusal::TestedTooLate => tr!("rights-tested-too-late"),
 
         // Refusals from elsewhere.
         Refusal::Words(text) => text,
@@ -103,8 +117,27 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         // Answers and agreed answers.
 
         // Members, devices and invitations.
+        Permission::AddGuest => tr!("rights-add-guest"),
+        Permission::Invite(Role::Observer | Role::Respondent) => tr!("rights-invite"),
+        Permission::Invite(Role::Facilitator | Role::Owner) => tr!("rights-invite-leads"),
+        Permission::RevokeInvitation(_) => tr!("rights-revoke-invitation"),
+        Permission::DecideRequest(_) => tr!("rights-decide-request"),
+        Permission::SetTeam => tr!("rights-set-team"),
+        Permission::InviteDevice(_)
+        | Permission::RenewInvitation
+        | Permission::ApproveDevice(_)
+        | Permission::RevokeDevice(_)
+        | Permission::SetRole(_)
+        | Permission::RemoveMember(_)
+        | Permission::ExcludeAnswers(_)
+        | Permission::UseRecoveryCode
+        | Permission::ReplaceRecoveryCode => tr!("rights-manage-members"),
 
         // Targets, actions and exercises.
+        Permission::SetTargets(_) | Permission::SetBaselines(_) => tr!("rights-set-targets"),
+        Permission::ChangePlan | Permission::ReportStatus(..) => tr!("rights-change-plan"),
+        Permission::LeadExercise | Permission::StartExercise(_) => tr!("rights-lead-exercise"),
+        Permission::MarkTested(..) => tr!("rights-mark-tested"),
     }
 }
 

@@ -104,15 +104,6 @@ pub fn describe_lookalike(earlier: &Member, later: &Member) -> String {
     tr!("explain-lookalikes", earlier = &earlier.name, later = &later.name)
 }
 
-/// Says that the answers of `member` will stop counting, and in which reviews. It has a full stop.
-pub fn describe_exclusion(workspace: &Workspace, member: &Member) -> Option<String> {
-    let reviews = workspace.reviews_to_exclude_from(member.id);
-    let titles: Vec<String> =
-        reviews.iter().map(|it| tr!("words-quoted", text = &it.title)).collect();
-    (!titles.is_empty())
-        .then(|| tr!("people-exclude-answers", name = &member.name, reviews = titles.join(", ")))
-}
-
 /// Describes a clock that is far from the records.
 pub fn describe_clock(doubt: ClockDoubt) -> String {
     let (today, recorded) = (labels::format_day(doubt.today), labels::format_day(doubt.recorded));

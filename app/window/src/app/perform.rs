@@ -1,7 +1,6 @@
 //! Performs the effects of the pages and the commands of the window.
 
-use muster_model::edit::Edit;
-use muster_model::intent::EditPlan;
+use muster_model::{edit::Edit, intent::EditPlan};
 use muster_sync::node::command::{Committed, NetworkMode};
 use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
@@ -9,7 +8,7 @@ use super::{App, replies::ChangeOrigin};
 use crate::{
     bridge::requests::{SetMode, SetRelay, SyncUntilIdle, Verify},
     command::{Effect, WindowCommand},
-    pages::{files, targets::data::describe_new_baselines},
+    pages::files,
     state::{Overlay, toasts::ToastKind, undo::UndoDirection},
     task::Responder,
     theme::{Appearance, Contrast},
@@ -59,6 +58,9 @@ impl App {
             Effect::ShowMessage(kind, headline, remedy) => {
                 self.state.toasts.show(kind, &headline, &remedy, now);
             }
+            Effect::ShowUndoable(headline, sentence) => {
+                self.state.toasts.show_undoable(headline, &sentence, now);
+            }
             Effect::ShowSavedFile(path, headline, remedy) => {
                 self.state.toasts.show_saved_file(path, &headline, &remedy, now);
             }
@@ -100,13 +102,8 @@ impl App {
         self.state.toasts.close_replaceable();
         let Some(workspace) = self.state.workspace(&self.node_state) else { return };
         let undo = self.state.undo.inverse(workspace, plan.edits());
-        let baseline_change =
-            plan.edits().iter().find_map(|it| describe_new_baselines(workspace, it));
         let id = workspace.id;
         self.send_plan(id, plan, ChangeOrigin::Page(undo, responder));
-        if let Some(sentence) = baseline_change {
-            self.state.toasts.show_undoable(tr!("shell-asked-changed"), &sentence, now);
-        }
     }
 
     /// Sets the network mode, or opens the dialog that has to come first.

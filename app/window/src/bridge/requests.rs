@@ -8,7 +8,7 @@ use std::{
 use muster_model::{
     framework::Framework,
     ids::{AssessmentId, FileId, MemberId, NodeId, ReviewId, WorkspaceId},
-    intent::EditPlan,
+    intent::{EditPlan, PlannedInvitation},
     time::Timestamp,
     workspace::{GuestHistory, QuestionHistory, Review, Workspace},
 };
@@ -26,7 +26,7 @@ use muster_sync::{
             Attached, AttachedFile, BundleImportMode, CommandError, Committed, DeviceAddress,
             ExportedFile, ImportedBundle, InvitePreview, JoinDecision, JoinFile, JoinProgress,
             NetworkMode, NewRecoveryCode, OpenedFile, Relay, RestoreRequest, SyncSummary,
-            TicketOptions, VerifyReport,
+            VerifyReport,
         },
     },
     request_book::{AskedMember, RequestBook},
@@ -84,8 +84,7 @@ requests! {
     Sign { workspace: WorkspaceId, bytes: Vec<u8> } = sign -> SignedStatement;
     ReadAnswerOpener { workspace: WorkspaceId } = answer_opener -> AnswerOpener;
 
-    MakeTicket { workspace: WorkspaceId, ticket: TicketOptions } = make_ticket -> Ticket;
-    InviteBack { workspace: WorkspaceId, member: MemberId, valid_ms: u64 } = invite_back -> Ticket;
+    MakeTicket { workspace: WorkspaceId, invitation: PlannedInvitation } = make_ticket -> Ticket;
     PreviewTicket { ticket: Ticket, mode: NetworkMode } = preview_ticket -> InvitePreview;
     Join { ticket: Ticket, name: String, device: String, mode: NetworkMode } = join -> JoinProgress;
     WriteRequestFile { ticket: Ticket, name: String, device: String } = write_request_file -> JoinFile;

@@ -14,6 +14,7 @@ use muster_model::{
     framework::Framework,
     ids::{NodeId, ReviewId},
     plan::ActionOrigin,
+    rights::Permission,
     workspace::Review,
 };
 use muster_view::text::{i18n::tr, labels, screen::Screen};
@@ -37,13 +38,14 @@ use crate::{
         text,
     },
 };
-pub(super) use answer::draw_answer;
-pub(super) use blind_phase::{draw_blind_phase_notice, draw_blind_phase_page};
 use data::{
     CompareCard, CompareColumn, CompareFilter, ComparePage, CompareRow, CompareSelection,
     NameDisplay,
     groups::{self, GroupComparison, RespondentGroup},
 };
+
+pub(super) use answer::draw_answer;
+pub(super) use blind_phase::{draw_blind_phase_notice, draw_blind_phase_page};
 
 /// Choices on Compare, and cached models.
 #[derive(Debug, Default)]
@@ -572,7 +574,7 @@ fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_>, question: &NodeId) {
 
 /// Draws the button that creates an action from the disagreement about `question`.
 pub(super) fn draw_action_button(ui: &mut Ui, cx: &mut PageContext<'_>, question: &NodeId) {
-    let why_not = plan::why_not_add(cx);
+    let why_not = cx.why_not(Permission::ChangePlan);
     let button = Button::ghost(tr!("compare-act")).icon(icon::ROUTE);
     if button.why_not(why_not.as_deref()).ui(ui).clicked() {
         plan::begin_action(cx, ActionOrigin::Disagreement(question.clone()));

@@ -9,15 +9,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{Key, Ui};
 use muster_model::{
-    edit::Edit,
-    exercise::{Scenario, shipped_scenarios},
+    exercise::{Exercise, Scenario, shipped_scenarios},
     framework::Framework,
     ids::{ActionId, MemberId, NodeId},
+    intent::StartExercise,
     plan::ActionPlan,
+    rights::Permission,
     workspace::{Review, Workspace},
 };
+use muster_sync::node::randomness::new_action_id;
+use muster_system::local_time;
 use muster_view::{
-    review::exercise::{self, Exercise, scenario_text},
+    review::exercise::{self, scenario_text},
     text::{i18n::tr, screen::Screen},
 };
 
@@ -68,6 +71,8 @@ impl ExerciseDraft {
 #[derive(Debug)]
 struct BeginForm {
     scenario: &'static Scenario,
+    /// Id for the action that will record the exercise.
+    action: ActionId,
     /// Names, as typed.
     participants: String,
 }
@@ -106,12 +111,6 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
 }
 
-/// Returns the reason why the user can't begin or finish an exercise, if there is one.
-fn why_not_lead<'a>(cx: &PageContext<'a>, context: ExerciseContext<'a>) -> Option<&'a str> {
-    let why_not = || rights::why_not_facilitator(context.workspace, tr!("exercise-not-mine"));
-    cx.read_only().or_else(why_not)
-}
-
 fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
     let is_full_screen = cx.state.is_full_screen();
     match keys::pressed_key(ui.ctx(), cx.state, &[Key::F, Key::R, Key::Escape]) {
@@ -127,7 +126,8 @@ fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>) {
 /// Draws the exercises of the plan, and the scenarios for a new one.
 fn draw_scenarios(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseContext<'_>) {
     let head = PageHead { title: tr!("exercise-title"), subtitle: tr!("exercise-subtitle") };
-    let why_not = why_not_lead(cx, context);
+    let reason = cx.why_not(Permission::StartExercise(context.review.id));
+    let why_not = reason.as_deref();
     layout::page(
         ui,
         theme::PAGE,
@@ -153,8 +153,7 @@ fn draw_scenarios(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseContex
                     let name = tr!("exercise-choose", scenario = title);
                     let button = Button::secondary(tr!("exercise-play")).name(&name);
                     if button.why_not(why_not).ui(ui).clicked() {
-                        let participants = String::new();
-                        cx.drafts.exercise.begin = Some(BeginForm { scenario, participants });
+                        open_begin_dialog(cx, scenario);
                     }
                 });
                 ui.add_space(theme::S);
@@ -189,6 +188,16 @@ fn open_exercise(cx: &mut PageContext<'_>, exercise: Exercise<'_>) {
     draft.confirmed.clear();
 }
 
+fn open_begin_dialog(cx: &mut PageContext<'_>, scenario: &'static Scenario) {
+    match new_action_id() {
+        Ok(action) => {
+            cx.drafts.exercise.begin =
+                Some(BeginForm { scenario, action, participants: String::new() });
+        }
+        Err(err) => cx.show_error(&err.into()),
+    }
+}
+
 /// Draws the dialog that asks for the participants and begins an exercise.
 fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseContext<'_>) {
     let Some(mut form) = cx.drafts.exercise.begin.take() else { return };
@@ -197,38 +206,31 @@ fn draw_begin_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, context: ExerciseCon
         dialog::head(ui, title, scenario_text(&form.scenario.summary));
         let hint = tr!("exercise-participants-hint");
         field::pasted(ui, tr!("exercise-participants"), hint, 2, &mut form.participants);
-        let is_empty = form.participants.trim().is_empty();
-        let why_not = is_empty.then_some(tr!("exercise-lacks-participants"));
+        let plan = cx.plan(&StartExercise {
+            review: context.review.id,
+            action: form.action,
+            scenario: form.scenario,
+            title: exercise::suggest_title(form.scenario, local_time::local_day(cx.now)),
+            participants: &form.participants,
+        });
         dialog::buttons(ui, |ui| {
-            let begin = Button::primary(tr!("exercise-begin")).icon(icon::PLAY).why_not(why_not);
-            if begin.ui(ui).clicked() {
-                return Some(true);
+            let begin = Button::primary(tr!("exercise-begin")).icon(icon::PLAY);
+            if begin.why_not(plan.as_ref().err().map(String::as_str)).ui(ui).clicked() {
+                return Some(plan.ok());
             }
-            Button::secondary(tr!("exercise-cancel")).ui(ui).clicked().then_some(false)
+            Button::secondary(tr!("exercise-cancel")).ui(ui).clicked().then_some(None)
         })
     });
     match result {
         DialogResult::Open => cx.drafts.exercise.begin = Some(form),
-        DialogResult::Dismissed | DialogResult::With(false) => {}
-        DialogResult::With(true) => {
-            let ExerciseContext { workspace, review, .. } = context;
-            let participants = &form.participants;
-            let entries = match exercise::begin_exercise(
-                workspace,
-                review,
-                form.scenario,
-                participants,
-                cx.now,
-            ) {
-                Ok(entries) => entries,
-                Err(err) => return cx.show_error(&err.into()),
-            };
+        DialogResult::Dismissed | DialogResult::With(None) => {}
+        DialogResult::With(Some(plan)) => {
             cx.drafts.exercise = ExerciseDraft {
-                open: entries.first().map(|(action, _)| *action),
+                open: Some(form.action),
                 records: std::mem::take(&mut cx.drafts.exercise.records),
                 ..ExerciseDraft::default()
             };
-            cx.edit(Edit::Plan { assessment: review.assessment, entries });
+            cx.commit_confirmed(plan);
         }
     }
 }

@@ -151,10 +151,10 @@ fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, home: &HomePage) {
         return;
     };
     let result = dialog::show(ui, tr!("home-remove-dialog"), 460.0, |ui| {
-        let sentence = card.why_not_remove.unwrap_or(&card.loss);
+        let sentence = card.why_not_remove.as_ref().unwrap_or(&card.loss);
         dialog::head(ui, &tr!("home-remove-title", name = &card.name), sentence);
         let remove = Button::danger(tr!("home-remove")).icon(icon::TRASH_2);
-        let remove = remove.why_not(card.why_not_remove);
+        let remove = remove.why_not(card.why_not_remove.as_deref());
         dialog::choice(ui, Button::secondary(tr!("home-keep")), remove)
     });
     if result == DialogResult::With(true) {

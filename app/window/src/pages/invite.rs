@@ -3,7 +3,7 @@
 pub mod data;
 
 use egui::{Align, Layout, Ui};
-use muster_model::{control::op::Role, edit::Edit};
+use muster_model::intent::RevokeInvitation;
 use muster_sync::{node::command::NetworkMode, ticket::Ticket};
 use muster_view::text::i18n::tr;
 
@@ -19,9 +19,8 @@ use crate::{
         picker, qr, text,
     },
 };
-use data::{DAYS, InvitationRow, InvitePage, NewTicket};
-
 pub use data::InviteDraft;
+use data::{DAYS, InvitationRow, InvitePage, NewTicket};
 
 /// Width of the QR code of a ticket.
 const QR_WIDTH: f32 = 220.0;
@@ -99,8 +98,6 @@ fn draw_unreachable(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage, mo
 
 fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
     draw_audience_choice(ui, cx, page);
-    let is_owner = cx.workspace().is_some_and(|it| it.my_role() == Some(Role::Owner));
-    let note_hint = if is_owner { tr!("invite-note-hint") } else { tr!("invite-note-hint-member") };
     let draft = &mut cx.drafts.invite;
     if draft.audience.is_none() {
         text::muted(ui, tr!("invite-choose-whom"));
@@ -109,7 +106,7 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
     }
     draw_dimensions(ui, draft, page);
     draw_limits(ui, draft, page);
-    field::field(ui, tr!("invite-note"), note_hint, &mut draft.note);
+    field::field(ui, tr!("invite-note"), tr!("invite-note-hint-member"), &mut draft.note);
     ui.add_space(theme::M);
     if !page.sentence.is_empty() {
         layout::callout(ui, theme::colors(ui).selected, icon::TICKET, |ui| {
@@ -137,7 +134,7 @@ fn draw_audience_choice(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage
                         text::strong(ui, choice.label);
                         text::small_line(ui, choice.explanation);
                     });
-                    if let Some(reason) = choice.why_not {
+                    if let Some(reason) = &choice.why_not {
                         response = response.on_disabled_hover_text(reason);
                     }
                     if response.clicked() {
@@ -168,11 +165,9 @@ fn draw_dimensions(ui: &mut Ui, draft: &mut InviteDraft, page: &InvitePage) {
                 for (id, title, is_chosen) in &page.dimensions {
                     let icon = if *is_chosen { icon::CHECK } else { icon::PLUS };
                     if picker::chip(ui, Some(icon), title, "", *is_chosen).clicked() {
-                        if *is_chosen {
-                            draft.dimensions.remove(id);
-                        } else {
-                            draft.dimensions.insert(id.clone());
-                        }
+                        // The other dimensions stay as they are, and this one is switched.
+                        let chosen = page.dimensions.iter().filter(|it| it.2 != (it.0 == *id));
+                        draft.dimensions = Some(chosen.map(|it| it.0.clone()).collect());
                     }
                 }
             });
@@ -202,8 +197,8 @@ fn draw_limits(ui: &mut Ui, draft: &mut InviteDraft, page: &InvitePage) {
             }
         });
     });
-    if let Some(problem) = page.uses_problem {
-        feedback::warning_card(ui, problem, tr!("invite-uses-about"));
+    if let Err(problem) = &page.invitation {
+        feedback::warning_card(ui, problem, "");
     }
     ui.add_space(theme::XS);
 }
@@ -214,8 +209,11 @@ fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) 
         ui.add_space(theme::XS);
     }
     let is_waiting = cx.drafts.invite.ticket.is_running();
-    let why_not =
-        cx.read_only().or(is_waiting.then_some(tr!("invite-being-made"))).or(page.missing);
+    let why_not = cx.read_only().or(is_waiting.then_some(tr!("invite-being-made"))).or(page
+        .invitation
+        .as_ref()
+        .err()
+        .map(String::as_str));
     let button = Button::primary(tr!("invite-make")).icon(icon::TICKET).why_not(why_not);
     let pressed = ui.horizontal(|ui| {
         let pressed = button.ui(ui).clicked();
@@ -225,10 +223,9 @@ fn draw_create_button(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) 
         pressed
     });
     if pressed.inner
-        && let (Some(ticket), Some(workspace)) =
-            (cx.drafts.invite.ticket_options(), cx.state.workspace)
+        && let (Ok(invitation), Some(workspace)) = (page.invitation.clone(), cx.state.workspace)
     {
-        cx.drafts.invite.ticket = cx.call(MakeTicket { workspace, ticket });
+        cx.drafts.invite.ticket = cx.call(MakeTicket { workspace, invitation });
     }
 }
 
@@ -308,7 +305,7 @@ fn draw_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, page: &InvitePage) {
                         layout::rule(ui);
                     }
                     if draw_invitation(ui, row, read_only) {
-                        cx.edit(Edit::RevokeInvite(row.id));
+                        cx.commit(&RevokeInvitation(row.id));
                     }
                 }
             });
@@ -327,7 +324,7 @@ fn draw_invitation(ui: &mut Ui, invitation: &InvitationRow, read_only: Option<&s
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             let name = tr!("invite-revoke-of", whom = &invitation.audience);
             let button = Button::ghost(tr!("invite-revoke")).name(&name);
-            let button = button.why_not(read_only.or(invitation.why_not));
+            let button = button.why_not(read_only.or(invitation.why_not.as_deref()));
             let pressed = invitation.is_valid && button.ui(ui).clicked();
             text::small(ui, &invitation.state);
             ui.with_layout(Layout::left_to_right(Align::Center), |ui| {

@@ -172,7 +172,7 @@ fn draw_finished(
         if let Some(sentence) = &finished.problem {
             feedback::error_card(ui, sentence, tr!("bundles-another-place"), None);
         }
-        dialog::buttons(ui, |ui| draw_buttons(ui, &finished, why_not))
+        dialog::buttons(ui, |ui| draw_buttons(ui, &finished, why_not.as_deref()))
     });
     match result {
         DialogResult::Open => JoinFileStage::Finished(finished),
@@ -215,7 +215,7 @@ fn draw_file(
     cx: &PageContext<'_>,
     side: &JoinSide,
     file: &JoinFile,
-) -> Option<&'static str> {
+) -> Option<String> {
     let synced = cx.node_state.workspaces.get(&file.workspace);
     let requests = synced.map(|it| join_requests(&it.workspace)).unwrap_or_default();
     let waiting = requests.into_iter().find(|it| it.device == file.device);
@@ -243,7 +243,7 @@ fn draw_file(
 fn draw_buttons(
     ui: &mut Ui,
     finished: &FinishedFile,
-    why_not: Option<&'static str>,
+    why_not: Option<&str>,
 ) -> Option<JoinFileAction> {
     let mut pressed = None;
     match (&finished.side, &finished.result) {

@@ -11,7 +11,10 @@ mod person;
 pub mod teams;
 
 use egui::{Align, Layout, ScrollArea, Ui};
-use muster_model::edit::Edit;
+use muster_model::{
+    intent::{ApproveDevice, DecideRequest},
+    rights::Permission,
+};
 use muster_sync::node::command::NetworkMode;
 use muster_view::text::{
     i18n::tr,
@@ -35,9 +38,8 @@ use crate::{
         text,
     },
 };
-use data::{JoinRequestRow, PeoplePage, PersonRow};
-
 pub use data::PeopleDraft;
+use data::{JoinRequestRow, PeoplePage, PersonRow};
 
 /// Number of people above which the list has a filter.
 const MAX_WITHOUT_FILTER: usize = 6;
@@ -109,7 +111,9 @@ pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_>, requests: &[JoinRequ
         |ui| {
             text::small(ui, tr!("people-requests-about"));
             for request in requests {
-                card(ui, |ui| draw_request(ui, cx, request, read_only.or(request.why_not)));
+                card(ui, |ui| {
+                    draw_request(ui, cx, request, read_only.or(request.why_not.as_deref()))
+                });
                 ui.add_space(theme::XS);
             }
         },
@@ -132,12 +136,12 @@ fn draw_request(
         let accept = tr!("people-accept-whom", name = &request.name);
         let button = Button::secondary(tr!("people-accept")).icon(icon::CHECK).name(&accept);
         if button.why_not(why_not).ui(ui).clicked() {
-            cx.edit(Edit::Accept(request.device));
+            cx.commit(&DecideRequest::Accept(request.device));
         }
         let refuse = tr!("people-refuse-whom", name = &request.name);
         let button = Button::danger(tr!("people-refuse")).icon(icon::X).name(&refuse);
         if button.why_not(why_not).ui(ui).clicked() {
-            cx.edit(Edit::Refuse(request.device));
+            cx.commit(&DecideRequest::Refuse(request.device));
         }
         if let Some(reason) = why_not {
             text::small(ui, reason);
@@ -150,15 +154,18 @@ fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToAppr
     if devices.is_empty() {
         return;
     }
-    let read_only = cx.read_only();
     let mut draw_device = |ui: &mut Ui, device: &DeviceToApprove| {
         text::strong(ui, &device.description);
         text::code(ui, &device.words);
         text::small(ui, &device.advice);
         let name = tr!("people-approve-name", device = &device.name);
         let button = Button::secondary(tr!("people-approve")).icon(icon::CHECK).name(&name);
-        if button.why_not(read_only).ui(ui).clicked() {
-            cx.edit(Edit::ApproveDevice(device.id));
+        // The card shows what the caution of this plan says.
+        let plan = cx.plan(&ApproveDevice(device.id));
+        if button.why_not(plan.as_ref().err().map(String::as_str)).ui(ui).clicked()
+            && let Ok(plan) = plan
+        {
+            cx.commit_confirmed(plan);
         }
     };
     section(
@@ -176,15 +183,16 @@ fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToAppr
 
 fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
     let read_only = cx.read_only();
-    let why_not_guest = read_only.or_else(|| cx.workspace().and_then(guest::why_not));
+    let why_not_guest = cx.why_not(Permission::AddGuest);
     let why_not_ask = read_only.or_else(|| {
         let review = cx.review().map(AsRef::as_ref);
         cx.workspace().and_then(|it| ask::data::why_not(it, review))
     });
     let (mut action, mut adds_guest, mut asks) = (None, false, false);
     let actions = |ui: &mut Ui| {
-        let button =
-            Button::ghost(tr!("people-guest")).icon(icon::USER_PLUS).why_not(why_not_guest);
+        let button = Button::ghost(tr!("people-guest"))
+            .icon(icon::USER_PLUS)
+            .why_not(why_not_guest.as_deref());
         adds_guest = button.hint(tr!("people-guest-hint")).ui(ui).clicked();
         let button = Button::ghost(tr!("ask-title")).icon(icon::MAIL).why_not(why_not_ask);
         asks = button.hint(tr!("ask-hint")).ui(ui).clicked();
@@ -248,7 +256,7 @@ fn draw_invalid_invitations(ui: &mut Ui, cx: &mut PageContext<'_>, page: &People
                         });
                     });
                 });
-                if let Some(reason) = invitation.renew.why_not {
+                if let Some(reason) = &invitation.renew.why_not {
                     text::small(ui, reason);
                 }
             }

@@ -17,15 +17,17 @@ use std::collections::BTreeMap;
 
 use egui::{Key, Ui};
 use muster_model::{
-    edit::Edit,
     framework::Framework,
     ids::{ActionId, NodeId, WorkspaceId},
+    intent::CommentOnAction,
     plan::{Action, ActionEntry, ActionOrigin},
+    rights::Permission,
     workspace::Review,
 };
 use muster_system::local_time;
 use muster_view::{
     charts::matrix,
+    review::action_title::suggest_title,
     text::{i18n::tr, screen::Screen},
 };
 
@@ -83,15 +85,7 @@ impl PlanDraft {
         framework: &Framework,
         review: &Review,
     ) {
-        let title = match &origin {
-            ActionOrigin::Gap(node) => data::title_for_gap(framework, review, node),
-            ActionOrigin::Disagreement(node) => {
-                data::suggest_title(tr!("plan-settle"), framework, node)
-            }
-            ActionOrigin::Finding(_)
-            | ActionOrigin::Exercise(_)
-            | ActionOrigin::ExerciseFinding(_) => String::new(),
-        };
+        let title = suggest_title(framework, Some(review), &origin);
         self.forms.insert(workspace, ActionForm::with_origin(origin, title));
     }
 
@@ -140,8 +134,8 @@ pub fn draw_form_above(screen: Screen, ui: &mut Ui, cx: &mut PageContext<'_>) {
     let today = local_time::local_day(cx.now);
     // The form doesn't show the tiers that an action helps to reach.
     let context = PlanContext { workspace, review, framework, lift: None, next_rungs: &[], today };
-    let read_only = cx.read_only();
-    let rights = PlanRights { read_only, why_not: read_only.or_else(|| data::why_not(workspace)) };
+    let why_not = cx.why_not(Permission::ChangePlan);
+    let rights = PlanRights { read_only: cx.read_only(), why_not: why_not.as_deref() };
     let mut requests = PlanRequests::default();
     dialogs::ui(ui, cx, &context, rights, &mut requests);
     if !requests.entries.is_empty() {
@@ -184,9 +178,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         today,
     };
     let page = PlanPage::new(&context, cx.drafts.plan.filter, &cx.drafts.filter.words());
-    let read_only = cx.read_only();
-    let why_not = read_only.or(page.why_not);
-    let rights = PlanRights { read_only, why_not };
+    let reason = cx.why_not(Permission::ChangePlan);
+    let why_not = reason.as_deref();
+    let rights = PlanRights { read_only: cx.read_only(), why_not };
     if why_not.is_none() && keys::pressed_key(ui.ctx(), cx.state, &[Key::N]).is_some() {
         cx.drafts.plan.forms.insert(workspace.id, ActionForm::default());
     }
@@ -236,10 +230,10 @@ fn send_requests(cx: &mut PageContext<'_>, context: &PlanContext<'_>, requests: 
     }
     let assessment = context.review.assessment;
     if let Some((action, text)) = requests.comment {
-        cx.edit(Edit::CommentAction { assessment, action, text });
+        cx.commit(&CommentOnAction { assessment, action, text });
     }
     if !requests.entries.is_empty() {
-        cx.edit(Edit::Plan { assessment, entries: requests.entries });
+        cx.commit(&context.change_actions(requests.entries));
     }
 }
 
@@ -324,10 +318,4 @@ fn draw_matrix(ui: &mut Ui, page: &PlanPage) {
             }
         },
     );
-}
-
-/// Returns the reason why the user can't add an action, if so.
-pub fn why_not_add(cx: &PageContext<'_>) -> Option<String> {
-    let read_only = cx.read_only().map(str::to_owned);
-    read_only.or_else(|| cx.workspace().and_then(data::why_not).map(str::to_owned))
 }

@@ -6,11 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use egui::{ComboBox, Ui};
 use muster_model::{
-    edit::Edit,
     framework::Framework,
     gaps::Gaps,
     ids::{Name, NodeId, ReviewId},
-    plan::{self as plans, ActionOrigin},
+    intent::ChangeSettings,
+    plan as plans,
+    plan::ActionOrigin,
+    rights::Permission,
     scoring::Exact,
     setting::{Setting, TargetLevel},
     workspace::{Review, Workspace},
@@ -68,8 +70,9 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     };
     let gaps = gaps_with_plan(&mut cx.drafts.targets, workspace, framework, review);
     let page = TargetsPage::new(workspace, review, framework, &gaps);
-    let read_only = cx.read_only();
-    let why_not_action = plan::why_not_add(cx);
+    let why_not_targets = cx.why_not(Permission::SetTargets(Some(review.id)));
+    let why_not_baselines = cx.why_not(Permission::SetBaselines(Some(review.id)));
+    let why_not_action = cx.why_not(Permission::ChangePlan);
     let head = PageHead { title: tr!("targets-title"), subtitle: tr!("targets-subtitle") };
     let mut requests = TargetRequests::default();
     layout::page(
@@ -78,7 +81,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         &head,
         |_| {},
         |ui| {
-            if let Some(reason) = read_only.or(page.why_not) {
+            if let Some(reason) = &why_not_targets {
                 feedback::note_card(ui, tr!("targets-look-only"), reason);
                 ui.add_space(theme::M);
             }
@@ -92,7 +95,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 ui.add_space(theme::S);
             }
             let draft = &mut cx.drafts.targets;
-            ui.add_enabled_ui(read_only.or(page.why_not).is_none(), |ui| {
+            ui.add_enabled_ui(why_not_targets.is_none(), |ui| {
                 let question_targets = |dimension: &NodeId| {
                     let node = framework.node(dimension);
                     node.map(|it| data::question_targets(review, framework, it)).unwrap_or_default()
@@ -103,15 +106,28 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             let why_not_action = why_not_action.as_deref();
             draw_questions(ui, cx.drafts, &page, why_not_action, &mut requests);
             draw_next_rungs(ui, &page.next_rungs, &mut requests);
-            ui.add_enabled_ui(read_only.or(page.why_not_questions).is_none(), |ui| {
+            ui.add_enabled_ui(why_not_baselines.is_none(), |ui| {
                 draw_baselines(ui, &page, &mut requests);
                 draw_counted_facts(ui, &mut cx.drafts.targets, &page, &mut requests);
             });
         },
     );
-    if !requests.settings.is_empty() {
-        let (assessment, review) = (review.assessment, Some(review.id));
-        cx.edit(Edit::Set { assessment, review, settings: requests.settings });
+    send_requests(cx, review, framework, requests);
+}
+
+fn send_requests(
+    cx: &mut PageContext<'_>,
+    review: &Review,
+    framework: &Framework,
+    requests: TargetRequests,
+) {
+    let (assessment, review) = (review.assessment, Some(review.id));
+    for setting in requests.settings {
+        cx.commit(&ChangeSettings { assessment, review, settings: vec![setting.clone()] });
+        if let Setting::Baselines(baselines) = &setting {
+            let sentence = data::describe_asked(framework, baselines);
+            cx.push_effect(Effect::ShowUndoable(tr!("shell-asked-changed"), sentence));
+        }
     }
     if let Some(id) = requests.action {
         plan::begin_action(cx, ActionOrigin::Gap(id));

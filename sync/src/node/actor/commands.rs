@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use muster_model::{
-    control::op::{RenameTarget, Role},
+    control::op::RenameTarget,
     edit::Edit,
-    ids::{MemberId, WorkspaceId},
+    ids::WorkspaceId,
+    intent::PlannedInvitation,
     names::is_same_name,
     refusal::{NamedItem, Refusal},
 };
@@ -17,7 +18,7 @@ use crate::{
     keys::LocalKey,
     node::{
         clock,
-        command::{CommandError, Committed, NetworkMode, NewRecoveryCode, Relay, TicketOptions},
+        command::{CommandError, Committed, NetworkMode, NewRecoveryCode, Relay},
         draft,
         open_workspace::OpenWorkspace,
         opening, randomness,
@@ -96,59 +97,14 @@ impl NodeActor {
         Ok(())
     }
 
-    pub(in crate::node) fn invite(
+    pub(in crate::node) fn make_ticket(
         &mut self,
         id: WorkspaceId,
-        options: TicketOptions,
+        invitation: PlannedInvitation,
     ) -> Result<Ticket, CommandError> {
-        let me = self.open_workspace(id)?.workspace.me.ok_or(CommandError::NoWorkspace)?;
-        self.make_ticket(id, options.own_device.then_some(me), options)
-    }
-
-    pub(in crate::node) fn invite_back(
-        &mut self,
-        id: WorkspaceId,
-        member: MemberId,
-        valid_ms: u64,
-    ) -> Result<Ticket, CommandError> {
-        // The role is a placeholder: a further device has the role of its member.
-        let options = TicketOptions {
-            role: Role::Observer,
-            own_device: false,
-            dimensions: Vec::new(),
-            uses: 1,
-            valid_ms,
-            note: String::new(),
-        };
-        self.make_ticket(id, Some(member), options)
-    }
-
-    /// Makes a ticket for a new member, or for a further device of `member`.
-    fn make_ticket(
-        &mut self,
-        id: WorkspaceId,
-        member: Option<MemberId>,
-        options: TicketOptions,
-    ) -> Result<Ticket, CommandError> {
-        let expires = clock::now().plus_millis(options.valid_ms);
-        let ticket = Ticket { expires: Some(expires), ..self.open_workspace(id)?.new_ticket()? };
-        // Only low-risk tickets admit a device without a member's approval: one for the user's own further device, or a
-        // single-use one for a respondent or observer.
-        let auto_admit = match member {
-            Some(_) => options.own_device,
-            None => options.uses == 1 && options.role <= Role::Respondent,
-        };
-        let edit = Edit::Invite {
-            invite: ticket.invite_id(),
-            role: options.role,
-            member,
-            dimensions: options.dimensions,
-            uses: options.uses,
-            expires,
-            auto_admit,
-            note: options.note,
-        };
-        self.apply_edits(id, vec![edit])?;
+        let ticket =
+            Ticket { expires: Some(invitation.expires), ..self.open_workspace(id)?.new_ticket()? };
+        self.apply_edits(id, vec![invitation.into_edit(ticket.invite_id())])?;
         Ok(ticket)
     }
 

@@ -9,12 +9,10 @@
 mod tests;
 
 use muster_model::{
-    control::{
-        history_event::NameSummary,
-        op::{AuthoredOperation, Role},
-    },
+    control::{history_event::NameSummary, op::AuthoredOperation},
     document::EditError,
     ids::DeviceId,
+    intent::Invitee,
     signing::SignedPart,
     workspace::{
         ExpiredChanges, Invite, ReviewAlarm, Workspace,
@@ -45,7 +43,7 @@ pub fn describe_notes(workspace: &Workspace) -> Vec<String> {
 /// Names the people who were admitted although their invitation was concurrently revoked or used up. Empty unless the
 /// user is a facilitator or owner. The sentences have no full stops.
 pub fn describe_exceeded_invitations(workspace: &Workspace) -> Vec<String> {
-    if workspace.my_role() < Some(Role::Facilitator) {
+    if workspace.may(Invitee::DEFAULT.permission()).is_err() {
         return Vec::new();
     }
     let exceeded = workspace.invites.values().filter(|it| it.exceeded);

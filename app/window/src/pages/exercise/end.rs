@@ -8,22 +8,22 @@ use std::path::PathBuf;
 
 use egui::{Align, Ui, style::ScrollAnimation};
 use muster_model::{
-    edit::Edit,
+    exercise::Exercise,
     ids::WorkspaceId,
-    plan::{ActionEntry, ActionState},
-    workspace::ReviewState,
+    intent::{EditPlan, EndExercise},
+    refusal::Refusal,
+    rights::Permission,
 };
 use muster_report::{
     document::Document,
     exercise::{RecordFormat, attached_record, compose_record, record_file_name, write_record},
 };
 use muster_sync::node::command::AttachedFile;
-use muster_system::local_time;
 use muster_view::{
-    review::exercise::{self, Exercise, TriedAnswer},
+    review::exercise::{self, TriedAnswer},
     text::{
         i18n::{self, tr},
-        labels,
+        labels, refusal,
         screen::Screen,
     },
 };
@@ -80,10 +80,10 @@ pub(super) fn ui(
         tr!("exercise-tried"),
         |_| {},
         |ui| {
-            if review.state == ReviewState::Open {
-                draw_tried_answers(ui, cx, exercise, &tried);
+            if is_too_late(context) {
+                text::muted(ui, &format!("{}.", refusal::headline(&Refusal::TestedTooLate)));
             } else {
-                text::muted(ui, tr!("exercise-tried-late"));
+                draw_tried_answers(ui, cx, exercise, &tried);
             }
         },
     );
@@ -91,6 +91,12 @@ pub(super) fn ui(
         feedback::waiting(ui, tr!("exercise-attaching"));
     }
     draw_buttons(ui, cx, context, exercise, &tried);
+}
+
+/// Returns whether the answers of the review can no longer be marked as tested.
+fn is_too_late(context: ExerciseContext<'_>) -> bool {
+    let permission = Permission::MarkTested(context.review.id, None);
+    context.workspace.may(permission) == Err(Refusal::TestedTooLate)
 }
 
 fn is_attaching_record(cx: &PageContext<'_>) -> bool {
@@ -141,7 +147,7 @@ fn draw_tried_answers(
     exercise: Exercise<'_>,
     tried: &[TriedAnswer],
 ) {
-    let day = labels::format_day(exercise.day());
+    let day = labels::format_day(exercise::day_of(exercise));
     text::muted(ui, &tr!("exercise-tried-about", day = day));
     ui.add_space(theme::XS);
     for it in tried {
@@ -192,38 +198,36 @@ fn draw_buttons(
 ) {
     let ticked = &cx.drafts.exercise.confirmed;
     // After the reveal the ticks aren't shown, and answers can't be confirmed any more.
-    let is_open = context.review.state == ReviewState::Open;
+    let is_open = !is_too_late(context);
     let is_ticked =
         |it: &&TriedAnswer| is_open && ticked.contains(&(it.guest, it.question.clone()));
     let confirmed: Vec<&TriedAnswer> = tried.iter().filter(is_ticked).collect();
-    let can_finish = exercise.is_running() && super::why_not_lead(cx, context).is_none();
-    let none_ticked = confirmed.is_empty().then_some(tr!("exercise-confirm-none"));
-    // An exercise without decisions has tested nothing.
-    let is_untested = !confirmed.is_empty() && !exercise.has_decisions();
-    let untested = is_untested.then_some(tr!("exercise-confirm-undecided"));
-    if let Some(reason) = untested {
+    let intent = exercise::mark_tested(context.review.id, exercise, &confirmed);
+    // One button confirms the ticked answers and, if the exercise is still running, finishes it.
+    let can_finish = exercise.is_running() && cx.why_not(Permission::LeadExercise).is_none();
+    let (label, plan) = if can_finish {
+        (tr!("exercise-finish"), cx.plan(&EndExercise(intent)))
+    } else {
+        (tr!("exercise-confirm"), cx.plan(&intent))
+    };
+    let refused = plan.as_ref().err().map(String::as_str);
+    if let Some(reason) = refused
+        && !confirmed.is_empty()
+    {
         feedback::warning_card(ui, reason, "");
     }
-    let is_attaching = cx.drafts.exercise.records.attaching.is_some();
-    let busy = is_attaching.then_some(tr!("exercise-attaching"));
+    let none_ticked =
+        plan.as_ref().is_ok_and(EditPlan::is_empty).then_some(tr!("exercise-confirm-none"));
+    let is_busy = !can_finish && cx.drafts.exercise.records.attaching.is_some();
+    let why_not = refused.or(none_ticked).or(is_busy.then_some(tr!("exercise-attaching")));
     ui.horizontal_wrapped(|ui| {
-        // One button confirms the ticked answers and, if the exercise is still running, finishes it.
-        let is_pressed = if can_finish {
-            let finish = Button::primary(tr!("exercise-finish")).icon(icon::CHECK);
-            finish.why_not(untested).ui(ui).clicked()
-        } else {
-            let unfinished = exercise.is_running().then_some(tr!("exercise-confirm-unfinished"));
-            let why_not = cx.read_only().or(unfinished).or(none_ticked).or(untested).or(busy);
-            let confirm = Button::primary(tr!("exercise-confirm")).icon(icon::CHECK);
-            is_open && confirm.why_not(why_not).ui(ui).clicked()
-        };
-        if is_pressed {
-            if can_finish {
-                let done = ActionState::Done(local_time::local_day(cx.now));
-                let entries = vec![(exercise.action.id, ActionEntry::Status(done))];
-                cx.edit(Edit::Plan { assessment: context.review.assessment, entries });
-            }
-            confirm_answers(ui, cx, context, exercise, &confirmed);
+        let button = Button::primary(label).icon(icon::CHECK).why_not(why_not);
+        if (can_finish || is_open)
+            && button.ui(ui).clicked()
+            && let Ok(plan) = &plan
+        {
+            cx.commit_confirmed(plan.clone());
+            write_record_for(ui, cx, context, exercise, &confirmed);
             cx.drafts.exercise.scrolls_to_confirmation = true;
         }
         let save = Button::secondary(tr!("exercise-record-save")).icon(icon::DOWNLOAD);
@@ -236,21 +240,18 @@ fn draw_buttons(
     });
 }
 
-/// Marks answers as tested, and writes the record that will be attached to them.
-fn confirm_answers(
+/// Begins to write the record that will be attached to the `confirmed` answers.
+fn write_record_for(
     ui: &Ui,
     cx: &mut PageContext<'_>,
     context: ExerciseContext<'_>,
     exercise: Exercise<'_>,
     confirmed: &[&TriedAnswer],
 ) {
-    if confirmed.is_empty() || context.review.state != ReviewState::Open {
+    if confirmed.is_empty() {
         return;
     }
     let review = context.review.id;
-    for edit in exercise::confirm_answers(review, exercise, confirmed) {
-        cx.edit(edit);
-    }
     let Some(plan) = context.plan() else { return };
     let write = record_writer(compose_record(context.workspace, plan, exercise));
     cx.drafts.exercise.confirmed.clear();

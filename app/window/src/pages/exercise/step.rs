@@ -1,12 +1,13 @@
 //! One step of an exercise: the situation, the question to the group, the recommended reaction, and the decisions.
 
 use egui::Ui;
-use muster_model::{edit::Edit, exercise::ScenarioStep};
-use muster_report::exercise::describe_decision;
-use muster_view::{
-    review::exercise::{self, Exercise, scenario_text},
-    text::i18n::tr,
+use muster_model::{
+    exercise::{Exercise, ScenarioStep},
+    intent::NoteDecision,
+    rights::Permission,
 };
+use muster_report::exercise::describe_decision;
+use muster_view::{review::exercise::scenario_text, text::i18n::tr};
 
 use super::ExerciseContext;
 use crate::{
@@ -74,34 +75,39 @@ fn draw_decision_field(
     let decision = cx.drafts.exercise.decisions.entry(exercise.action.id).or_default();
     let field = field::field(ui, tr!("exercise-decide"), hint, decision);
     let is_entered = form::is_entered(ui, &field);
-    let is_empty = decision.trim().is_empty();
-    let why_not = cx.read_only().or(is_empty.then_some(tr!("exercise-decide-empty")));
+    let why_not = cx.plan(&typed_decision(cx, context, exercise)).err();
     ui.horizontal_wrapped(|ui| {
-        let add = Button::secondary(tr!("exercise-decide-add")).icon(icon::PLUS).why_not(why_not);
+        let add = Button::secondary(tr!("exercise-decide-add"))
+            .icon(icon::PLUS)
+            .why_not(why_not.as_deref());
         if add.ui(ui).clicked() || is_entered {
             add_decision(cx, context, exercise);
             field.request_focus();
         }
-        let why_not = super::why_not_lead(cx, context);
+        let why_not = cx.why_not(Permission::LeadExercise);
         let finding = Button::secondary(tr!("exercise-finding-add")).icon(icon::FLAG);
-        if finding.why_not(why_not).ui(ui).clicked() {
-            plan::begin_action(cx, exercise::finding_origin(exercise, ""));
+        if finding.why_not(why_not.as_deref()).ui(ui).clicked() {
+            plan::begin_action(cx, exercise.finding_origin(""));
         }
     });
 }
 
+fn typed_decision(
+    cx: &PageContext<'_>,
+    context: ExerciseContext<'_>,
+    exercise: Exercise<'_>,
+) -> NoteDecision {
+    let (draft, exercise) = (&cx.drafts.exercise, exercise.action.id);
+    let text = draft.decisions.get(&exercise).cloned().unwrap_or_default();
+    NoteDecision { review: context.review.id, exercise, step: draft.step, text }
+}
+
 /// Saves the typed decision, if there is one, as a comment on the action that represents the exercise.
 fn add_decision(cx: &mut PageContext<'_>, context: ExerciseContext<'_>, exercise: Exercise<'_>) {
-    let is_read_only = cx.read_only().is_some();
-    let draft = &mut cx.drafts.exercise;
-    let decision = draft.decisions.entry(exercise.action.id).or_default();
-    if decision.trim().is_empty() || !exercise.is_running() || is_read_only {
-        return;
+    if let Ok(plan) = cx.plan(&typed_decision(cx, context, exercise)) {
+        cx.drafts.exercise.decisions.remove(&exercise.action.id);
+        cx.commit_confirmed(plan);
     }
-    let text = exercise::decision_comment(draft.step, decision);
-    decision.clear();
-    let (assessment, action) = (context.review.assessment, exercise.action.id);
-    cx.edit(Edit::CommentAction { assessment, action, text });
 }
 
 /// Draws the buttons that lead to the other steps. They also save a decision that was typed but not added.

@@ -9,7 +9,7 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::node::state::{NodeState, SyncedWorkspace};
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, refusal};
 
 use crate::{pages::correct::data::may_rename, state::sync_status};
 
@@ -51,7 +51,7 @@ pub struct WorkspaceCard {
     /// Sentence about the changes that would be lost if it were removed from this device.
     pub loss: String,
     /// Reason why it can't be removed from this device, if so: it would be left without an owner.
-    pub why_not_remove: Option<&'static str>,
+    pub why_not_remove: Option<String>,
     /// Time of the last change, for sorting.
     changed_at: Timestamp,
 }
@@ -130,9 +130,9 @@ impl WorkspaceCard {
             can_rename: may_rename(workspace, RenameTarget::Workspace)
                 && !muster_demo::is_example(&workspace.name),
             loss: describe_loss(synced),
-            why_not_remove: (workspace.is_last_owner_here()
-                && !muster_demo::is_example(&workspace.name))
-            .then_some(tr!("people-last-owner")),
+            why_not_remove: muster_demo::may_delete(workspace)
+                .err()
+                .map(|it| refusal::headline(&it)),
             changed_at,
         }
     }

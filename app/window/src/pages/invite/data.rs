@@ -4,20 +4,18 @@ use std::{collections::BTreeSet, path::PathBuf};
 
 use muster_model::{
     control::op::Role,
-    framework::{Framework, Node},
     ids::{InviteId, NodeId, WorkspaceId},
+    intent::{CreateTicket, IntentContext, Invitee, PlannedInvitation},
+    rights::Permission,
     time::Timestamp,
-    workspace::{Invite, ReviewState, Workspace},
+    workspace::{Invite, Workspace},
 };
-use muster_sync::{
-    node::{command::TicketOptions, state::SyncedWorkspace},
-    ticket::Ticket,
-};
+use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{i18n::tr, labels, refusal};
 
 use crate::{
-    pages::{files, people::data as people, rights},
+    pages::{files, people::data as people},
     task::Task,
 };
 
@@ -27,9 +25,9 @@ pub struct InviteDraft {
     /// Workspace that the input is for.
     pub workspace: Option<WorkspaceId>,
     /// Kind of recipient of the ticket.
-    pub audience: Option<TicketAudience>,
-    /// Dimensions assigned to the invited person.
-    pub dimensions: BTreeSet<NodeId>,
+    pub audience: Option<Invitee>,
+    /// Dimensions assigned to the invited person; `None` while the suggested ones are unchanged.
+    pub dimensions: Option<BTreeSet<NodeId>>,
     /// Number of uses, as typed.
     pub uses: String,
     /// Validity in days, one of [`DAYS`].
@@ -47,9 +45,9 @@ impl Default for InviteDraft {
         Self {
             workspace: None,
             audience: None,
-            dimensions: BTreeSet::new(),
+            dimensions: None,
             uses: "1".to_owned(),
-            days: 7,
+            days: CreateTicket::DEFAULT_DAYS,
             note: String::new(),
             ticket: Task::Idle,
             saving: None,
@@ -57,21 +55,10 @@ impl Default for InviteDraft {
     }
 }
 
-/// Kind of recipient of a ticket.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TicketAudience {
-    /// A new member with this role.
-    NewMember(Role),
-    /// The user, with another device.
-    MyDevice,
-}
-
 /// Choices for the validity of a ticket, in days.
 pub const DAYS: [u64; 4] = [1, 7, 30, 90];
 
 const DAY_MS: u64 = 86_400_000;
-/// Largest number of uses of one ticket.
-const MAX_USES: u32 = 1_000;
 
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
@@ -82,12 +69,10 @@ pub struct InvitePage {
     pub dimensions: Vec<(NodeId, String, bool)>,
     /// Whether the ticket can have several uses.
     pub asks_for_uses: bool,
-    /// Problem with the number of uses.
-    pub uses_problem: Option<&'static str>,
-    /// Sentence about the rights that the ticket gives; empty while input is missing.
+    /// Sentence about the rights that the ticket gives; empty while the input is invalid.
     pub sentence: String,
-    /// Sentence about missing input, if any.
-    pub missing: Option<&'static str>,
+    /// The invitation that the input describes, or the reason why there is none.
+    pub invitation: Result<PlannedInvitation, String>,
     /// Reason why other devices can't reach this one to join, if so.
     pub unreachable: Option<&'static str>,
     /// Join requests.
@@ -100,11 +85,11 @@ pub struct InvitePage {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AudienceChoice {
     /// Kind of recipient of the ticket.
-    pub audience: TicketAudience,
+    pub audience: Invitee,
     pub label: &'static str,
     pub explanation: &'static str,
     /// Reason why it can't be chosen, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
 }
 
 /// An invitation.
@@ -118,7 +103,7 @@ pub struct InvitationRow {
     /// Whether it can still be used.
     pub is_valid: bool,
     /// Reason why the user can't revoke it, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
 }
 
 /// A new ticket, as the page shows it.
@@ -136,27 +121,27 @@ pub struct NewTicket {
 
 impl InvitePage {
     /// Returns the reasons why some kinds of recipients can't be invited, each once.
-    pub fn reasons(&self) -> BTreeSet<&'static str> {
-        self.choices.iter().filter_map(|it| it.why_not).collect()
+    pub fn reasons(&self) -> BTreeSet<&str> {
+        self.choices.iter().filter_map(|it| it.why_not.as_deref()).collect()
     }
 
     /// Collects the content of the page.
     pub fn new(synced: &SyncedWorkspace, draft: &InviteDraft, now: Timestamp) -> Self {
         let workspace = synced.workspace.as_ref();
-        let framework = current_framework(workspace);
-        let can_answer = draft.audience.is_some_and(TicketAudience::can_answer);
-        let dimensions = framework.filter(|_| can_answer).map(|it| dimension_choices(it, draft));
-        let asks_for_uses = matches!(draft.audience, Some(TicketAudience::NewMember(_)));
-        let uses = parse_uses(&draft.uses);
+        let ticket = draft.to_ticket(workspace);
+        let invitation = match &ticket {
+            Some(ticket) => plan_ticket(workspace, ticket, now),
+            None => Err(tr!("invite-whom-first").to_owned()),
+        };
+        let describe = |it: &PlannedInvitation| describe_rights(workspace, it);
         let mut invitations: Vec<_> = workspace.invites.values().collect();
         invitations.sort_by_key(|it| (std::cmp::Reverse(it.expires), it.id));
         Self {
             choices: audience_choices(workspace),
-            dimensions: dimensions.unwrap_or_default(),
-            asks_for_uses,
-            uses_problem: uses.err().filter(|_| asks_for_uses),
-            sentence: describe_rights(workspace, draft, now),
-            missing: missing_input(draft),
+            dimensions: ticket.map(|it| dimension_choices(workspace, &it)).unwrap_or_default(),
+            asks_for_uses: matches!(draft.audience, Some(Invitee::NewMember(_))),
+            sentence: invitation.as_ref().map(describe).unwrap_or_default(),
+            invitation,
             unreachable: people::why_unreachable(&synced.sync),
             requests: people::join_requests(workspace),
             invitations: invitations
@@ -167,101 +152,67 @@ impl InvitePage {
     }
 }
 
-impl TicketAudience {
-    /// Returns whether the person can be assigned dimensions.
-    pub fn can_answer(self) -> bool {
-        match self {
-            Self::NewMember(role) => role >= Role::Respondent,
-            Self::MyDevice => false,
+/// Plans the invitation behind a ticket. The error is the reason for a disabled control.
+pub fn plan_ticket(
+    workspace: &Workspace,
+    ticket: &CreateTicket,
+    now: Timestamp,
+) -> Result<PlannedInvitation, String> {
+    let context = IntentContext { workspace, now, today: local_time::local_day(now) };
+    ticket.plan(&context).map_err(|it| refusal::headline(&it))
+}
+
+/// Returns id and title of each dimension that the ticket can assign, and whether it does.
+fn dimension_choices(workspace: &Workspace, ticket: &CreateTicket) -> Vec<(NodeId, String, bool)> {
+    let mut choices: Vec<(NodeId, String, bool)> = Vec::new();
+    if !ticket.invitee.takes_dimensions() {
+        return choices;
+    }
+    for framework in workspace.open_frameworks() {
+        for dimension in framework.dimensions() {
+            if choices.iter().all(|it| it.0 != dimension.id) {
+                let title = framework.localized(&dimension.text).to_owned();
+                choices.push((
+                    dimension.id.clone(),
+                    title,
+                    ticket.dimensions.contains(&dimension.id),
+                ));
+            }
         }
     }
-}
-
-/// Returns the framework of the current review while it is open.
-fn current_framework(workspace: &Workspace) -> Option<&std::sync::Arc<Framework>> {
-    let review = workspace.current_review()?;
-    if review.state == ReviewState::Open { workspace.framework_of(review) } else { None }
-}
-
-/// Returns id and title of each dimension, and whether it is chosen.
-fn dimension_choices(framework: &Framework, draft: &InviteDraft) -> Vec<(NodeId, String, bool)> {
-    let choice = |dimension: &Node| {
-        let title = framework.localized(&dimension.text).to_owned();
-        (dimension.id.clone(), title, draft.dimensions.contains(&dimension.id))
-    };
-    framework.dimensions().iter().map(choice).collect()
+    choices
 }
 
 fn audience_choices(workspace: &Workspace) -> Vec<AudienceChoice> {
-    let own_role = workspace.my_role();
-    let roles = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
-    let mut all: Vec<AudienceChoice> = roles
-        .into_iter()
-        .map(|role| AudienceChoice {
-            audience: TicketAudience::NewMember(role),
-            label: labels::role(role),
-            explanation: labels::role_means(role),
-            why_not: rights::why_outside(workspace).or(why_not_invite(own_role, role)),
-        })
-        .collect();
-    all.push(AudienceChoice {
-        audience: TicketAudience::MyDevice,
-        label: tr!("invite-my-device"),
-        explanation: tr!("invite-my-device-means"),
-        why_not: rights::why_outside(workspace),
-    });
-    all
-}
-
-/// Returns the reason why a user with `own_role` can't invite a member with `role`, if so.
-fn why_not_invite(own_role: Option<Role>, role: Role) -> Option<&'static str> {
-    match own_role {
-        None | Some(Role::Owner) => None,
-        Some(Role::Facilitator) if role <= Role::Respondent => None,
-        Some(Role::Facilitator) => Some(tr!("invite-owners-invite")),
-        Some(Role::Observer | Role::Respondent) => Some(tr!("invite-facilitators-invite")),
-    }
-}
-
-fn parse_uses(text: &str) -> Result<u32, &'static str> {
-    match text.trim().parse::<u32>() {
-        Ok(n) if (1..=MAX_USES).contains(&n) => Ok(n),
-        Ok(_) | Err(_) => Err(tr!("invite-uses-wrong")),
-    }
-}
-
-fn missing_input(draft: &InviteDraft) -> Option<&'static str> {
-    let Some(audience) = draft.audience else { return Some(tr!("invite-whom-first")) };
-    match audience {
-        TicketAudience::NewMember(_) => parse_uses(&draft.uses).err(),
-        TicketAudience::MyDevice => None,
-    }
-}
-
-fn describe_rights(workspace: &Workspace, draft: &InviteDraft, now: Timestamp) -> String {
-    let Some(options) = draft.ticket_options() else { return String::new() };
-    let until = now.plus_millis(options.valid_ms);
-    if options.own_device {
-        let name = workspace.own_member().map_or("", |it| it.name.as_str());
-        return device_sentence(name, until);
-    }
-    let titles = dimension_titles(workspace, &options.dimensions);
-    member_sentence(options.role, &titles, options.uses, until)
-}
-
-fn device_sentence(name: &str, until: Timestamp) -> String {
-    tr!("invite-can-my-device", name = name, day = labels::format_day(local_time::local_day(until)))
-}
-
-fn member_sentence(role: Role, dimensions: &[String], uses: u32, until: Timestamp) -> String {
-    let titles: Vec<&str> = dimensions.iter().map(String::as_str).collect();
-    let times = tr!("invite-times", n = uses);
-    let entry = if uses == 1 && role <= Role::Respondent {
-        tr!("invite-at-once")
-    } else {
-        tr!("invite-owner-first")
+    let choice = |audience: Invitee, label, explanation| {
+        let why_not = people::why_not(workspace, audience.permission());
+        AudienceChoice { audience, label, explanation, why_not }
     };
-    let (role, day) = (role_with_article(role), labels::format_day(local_time::local_day(until)));
+    let roles = [Role::Respondent, Role::Facilitator, Role::Owner, Role::Observer];
+    let new_members =
+        roles.map(|it| choice(Invitee::NewMember(it), labels::role(it), labels::role_means(it)));
+    let own_device = workspace.me.map(|me| {
+        choice(Invitee::DeviceOf(me), tr!("invite-my-device"), tr!("invite-my-device-means"))
+    });
+    new_members.into_iter().chain(own_device).collect()
+}
+
+/// Returns a sentence about everything that the holder of a ticket can do.
+fn describe_rights(workspace: &Workspace, invitation: &PlannedInvitation) -> String {
+    let day = labels::format_day(local_time::local_day(invitation.expires));
+    if let Some(member) = invitation.member {
+        let name = labels::member_label(workspace, member).name;
+        return tr!("invite-can-my-device", name = name, day = day);
+    }
+    member_sentence(invitation, &dimension_titles(workspace, &invitation.dimensions), &day)
+}
+
+fn member_sentence(invitation: &PlannedInvitation, dimensions: &[String], day: &str) -> String {
+    let titles: Vec<&str> = dimensions.iter().map(String::as_str).collect();
+    let times = tr!("invite-times", n = invitation.uses);
+    let entry =
+        if invitation.auto_admit { tr!("invite-at-once") } else { tr!("invite-owner-first") };
+    let role = role_with_article(invitation.role);
     match titles.as_slice() {
         [] => tr!("invite-can", role = role, times = times, day = day, entry = entry),
         some => tr!(
@@ -319,12 +270,6 @@ fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> Inv
             true,
         )
     };
-    let is_responsible = match workspace.my_role() {
-        Some(Role::Owner) => true,
-        Some(Role::Facilitator) => invite.member.is_none() && invite.role <= Role::Respondent,
-        Some(Role::Observer | Role::Respondent) | None => false,
-    };
-    let is_own = workspace.me.is_some_and(|me| invite.by == me || invite.member == Some(me));
     InvitationRow {
         id: invite.id,
         audience: if invite.note.is_empty() {
@@ -334,7 +279,7 @@ fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> Inv
         },
         state,
         is_valid,
-        why_not: (!is_responsible && !is_own).then_some(tr!("invite-not-mine")),
+        why_not: people::why_not(workspace, Permission::RevokeInvitation(invite.id)),
     }
 }
 
@@ -350,17 +295,7 @@ impl NewTicket {
             Some(it) if it.revoked => tr!("invite-ticket-revoked").to_owned(),
             Some(it) if it.uses_left == 0 => tr!("invite-ticket-used-up").to_owned(),
             Some(it) if it.expires <= now => tr!("invite-ticket-expired").to_owned(),
-            Some(it) => {
-                match it.member.map(|member| labels::member_label(workspace, member).name) {
-                    Some(name) => device_sentence(&name, it.expires),
-                    None => member_sentence(
-                        it.role,
-                        &dimension_titles(workspace, &it.dimensions),
-                        it.uses_left,
-                        it.expires,
-                    ),
-                }
-            }
+            Some(it) => describe_rights(workspace, &it.terms()),
         };
         let is_valid = invite.is_none_or(|it| !it.revoked && it.uses_left > 0 && it.expires > now);
         let has_no_address = ticket.hosts.iter().all(|it| it.sockets.is_empty());
@@ -381,33 +316,15 @@ impl InviteDraft {
         }
     }
 
-    /// Returns the options of the ticket to create, if the input is complete.
-    pub fn ticket_options(&self) -> Option<TicketOptions> {
-        let audience = self.audience?;
-        let valid_ms = self.days * DAY_MS;
-        let note = self.note.trim().to_owned();
-        Some(match audience {
-            TicketAudience::NewMember(role) => TicketOptions {
-                role,
-                own_device: false,
-                dimensions: if audience.can_answer() {
-                    self.dimensions.iter().cloned().collect()
-                } else {
-                    Vec::new()
-                },
-                uses: parse_uses(&self.uses).ok()?,
-                valid_ms,
-                note,
-            },
-            TicketAudience::MyDevice => TicketOptions {
-                role: Role::Respondent,
-                own_device: true,
-                dimensions: Vec::new(),
-                uses: 1,
-                valid_ms,
-                note,
-            },
-        })
+    /// Returns the ticket that the input describes, once its recipient is chosen.
+    fn to_ticket(&self, workspace: &Workspace) -> Option<CreateTicket> {
+        let mut ticket = CreateTicket::suggested(workspace, self.audience?);
+        if let Some(dimensions) = &self.dimensions {
+            ticket.dimensions = dimensions.iter().cloned().collect();
+        }
+        // Text that isn't a number is refused like no uses.
+        let uses = self.uses.trim().parse().unwrap_or(0);
+        Some(CreateTicket { uses, valid_ms: self.days * DAY_MS, note: self.note.clone(), ..ticket })
     }
 }
 
@@ -417,11 +334,18 @@ mod tests {
 
     use super::*;
 
-    const NOW: Timestamp = Timestamp(1_795_251_600_000);
-
     fn check(role: Role, dimensions: &[&str], uses: u32, expected: &Expect) {
         let titles: Vec<String> = dimensions.iter().map(|it| (*it).to_owned()).collect();
-        expected.assert_eq(&member_sentence(role, &titles, uses, NOW.plus_millis(7 * DAY_MS)));
+        let invitation = PlannedInvitation {
+            role,
+            member: None,
+            dimensions: Vec::new(),
+            uses,
+            expires: Timestamp::default(),
+            auto_admit: role == Role::Respondent,
+            note: String::new(),
+        };
+        expected.assert_eq(&member_sentence(&invitation, &titles, "2026-11-28"));
     }
 
     #[test]
@@ -450,29 +374,5 @@ mod tests {
                 "Anyone with this ticket can join as an observer: 20 times, until 2026-11-28. An owner must approve each request."
             ],
         );
-    }
-
-    #[test]
-    fn a_ticket_needs_an_audience_and_a_number_of_uses() {
-        let mut draft = InviteDraft::default();
-        assert_eq!(missing_input(&draft), Some("First choose who it is for"));
-        draft.audience = Some(TicketAudience::NewMember(Role::Respondent));
-        assert_eq!(draft.ticket_options().map(|it| (it.uses, it.valid_ms)), Some((1, 7 * DAY_MS)));
-        for wrong in ["", "0", "-1", "1001", "x", "99999999999"] {
-            draft.uses = wrong.to_owned();
-            assert!(missing_input(&draft).is_some() && draft.ticket_options().is_none(), "{wrong}");
-        }
-        draft.audience = Some(TicketAudience::MyDevice);
-        assert_eq!(draft.ticket_options().map(|it| (it.uses, it.own_device)), Some((1, true)));
-    }
-
-    #[test]
-    fn observers_are_assigned_no_dimensions() {
-        let mut draft = InviteDraft {
-            audience: Some(TicketAudience::NewMember(Role::Observer)),
-            ..InviteDraft::default()
-        };
-        draft.dimensions.insert("leadership".parse().unwrap());
-        assert_eq!(draft.ticket_options().unwrap().dimensions, Vec::new());
     }
 }

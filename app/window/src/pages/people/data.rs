@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 use muster_model::{
     control::op::{AuthoredOperation, DeviceCard, Role},
     ids::{DeviceId, MemberId},
+    refusal::Refusal,
+    rights::Permission,
     time::Timestamp,
     workspace::{Invite, Member, Workspace},
 };
@@ -25,11 +27,11 @@ use muster_view::text::{
     explain,
     i18n::tr,
     labels::{self, PersonLabel},
-    marked_devices, recording, remarks,
+    marked_devices, recording, refusal, remarks,
 };
 
-use super::member_actions::data::{MemberAction, needs_code};
-use crate::{pages::rights, state::sync_status};
+use super::member_actions::data::MemberAction;
+use crate::state::sync_status;
 
 /// Input on People & sync.
 #[derive(Debug, Default)]
@@ -106,7 +108,7 @@ pub struct OfferedAction {
     /// Label of the button.
     pub label: &'static str,
     /// Reason why the user can't do it, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
 }
 
 /// An invitation that is no longer valid and can be renewed.
@@ -178,7 +180,7 @@ pub struct JoinRequestRow {
     /// Verification words to compare with the person.
     pub words: String,
     /// Reason why the user can't decide, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
 }
 
 /// An exchange, as the log shows it.
@@ -203,7 +205,8 @@ impl PeoplePage {
             requests: join_requests(workspace),
             invalid_invitations: invalid_invitations(workspace, now),
             recovery_code: workspace.me.map(|_| {
-                let replaces = workspace.my_role() == Some(Role::Owner) && !needs_code(workspace);
+                let replaces =
+                    workspace.may(Permission::UseRecoveryCode) == Err(Refusal::OwnerAlready);
                 OfferedAction::new(
                     workspace,
                     if replaces { MemberAction::ReplaceCode } else { MemberAction::BecomeOwner },
@@ -280,15 +283,19 @@ impl PersonRow {
     }
 
     /// Returns the reasons why actions are disabled, each once.
-    pub fn reasons(&self) -> BTreeSet<&'static str> {
+    pub fn reasons(&self) -> BTreeSet<&str> {
         let devices = self.devices.iter().map(|it| &it.revoke);
-        self.actions.iter().chain(devices).filter_map(|it| it.why_not).collect()
+        self.actions.iter().chain(devices).filter_map(|it| it.why_not.as_deref()).collect()
     }
 }
 
 impl OfferedAction {
     fn new(workspace: &Workspace, action: MemberAction) -> Self {
-        Self { action, label: action.label(workspace), why_not: action.why_not(workspace) }
+        Self {
+            action,
+            label: action.label(workspace),
+            why_not: why_not(workspace, action.permission()),
+        }
     }
 }
 
@@ -305,8 +312,7 @@ fn describe_leaving(workspace: &Workspace, member: &Member, removed: AuthoredOpe
 
 /// Returns the revoked invitations that have uses left and haven't expired, such as those of a removed member.
 fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvitation> {
-    let renewable =
-        workspace.invites.values().filter(|it| it.revoked && it.uses_left > 0 && now < it.expires);
+    let renewable = workspace.invites.values().filter(|it| it.is_renewable(now));
     let describe = |invite: &Invite| {
         let role = labels::role_within(invite.role);
         let audience = match (invite.member, invite.note.as_str()) {
@@ -506,24 +512,15 @@ pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
             name: workspace.requester_name(it).to_owned(),
             description,
             words: ticket::verification_words(workspace.id, &it.card.device),
-            why_not: why_not_decide(workspace, invite),
+            why_not: why_not(workspace, Permission::DecideRequest(it.card.device)),
         }
     });
     all.collect()
 }
 
-/// Returns the reason why the user can't decide about a request with `invite`, if so.
-fn why_not_decide(workspace: &Workspace, invite: Option<&Invite>) -> Option<&'static str> {
-    let Some(own_role) = workspace.my_role() else { return rights::why_outside(workspace) };
-    let Some(invite) = invite else { return Some(tr!("people-invitation-on-its-way")) };
-    let can_decide = match (own_role, invite.member) {
-        (Role::Owner, _) => true,
-        (_, Some(member)) if Some(member) == workspace.me => true,
-        (Role::Facilitator, Some(member)) => workspace.is_guest(member),
-        (Role::Facilitator, None) => invite.role <= Role::Respondent,
-        (Role::Observer | Role::Respondent, _) => false,
-    };
-    (!can_decide).then_some(tr!("people-owner-decides"))
+/// Returns the reason why the user doesn't have `permission`, if so.
+pub fn why_not(workspace: &Workspace, permission: Permission) -> Option<String> {
+    workspace.may(permission).err().map(|it| refusal::headline(&it))
 }
 
 /// Returns a role with its article: `a respondent`.

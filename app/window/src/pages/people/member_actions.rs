@@ -3,19 +3,28 @@
 pub mod data;
 
 use egui::Ui;
-use muster_model::control::op::Role;
+use muster_model::{
+    control::op::Role,
+    ids::{MemberId, WorkspaceId},
+    intent::{
+        CreateTicket, EditPlan, Intent, Invitee, PlannedInvitation, RemoveMember, RenewInvitation,
+        RevokeDevice, SetRole,
+    },
+    workspace::Workspace,
+};
 use muster_sync::{identity::RecoverySecret, node::command::SyncSummary};
 use muster_view::text::{advice, i18n::tr, labels, screen::Screen};
 
 use super::super::PageContext;
 use crate::{
-    bridge::requests::{Recover, SyncBeforeRemoval},
+    bridge::requests::{MakeTicket, Recover, ReplaceRecoveryCode, SyncBeforeRemoval},
     command::Effect,
+    pages::{cautions, invite::data::plan_ticket},
     task::Task,
     theme::{self, icon},
     widgets::{Button, dialog, feedback, field, layout, text},
 };
-use data::{MemberAction, MemberDialogTexts, MemberRequest, why_not_role};
+use data::{MemberAction, MemberDialogTexts};
 
 /// Roles, those with the fewest rights first.
 const ROLES: [Role; 4] = [Role::Observer, Role::Respondent, Role::Facilitator, Role::Owner];
@@ -40,12 +49,13 @@ impl MemberActionDraft {
     }
 }
 
-/// Button of a dialog that was pressed.
-enum MemberDialogButton {
-    Cancel,
-    /// Sends this request to the node.
-    Confirm(MemberRequest),
-    /// Becomes an owner with this recovery code.
+/// Request to the node that carries out an action.
+enum MemberRequest {
+    Commit(EditPlan),
+    Ticket(PlannedInvitation),
+    /// Replaces the recovery code.
+    NewCode,
+    /// Enters this recovery code.
     UseCode(RecoverySecret),
 }
 
@@ -59,24 +69,22 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         return;
     };
     let unsynced_warning = sync_before_removal(cx, action);
-    let syncing = cx
-        .drafts
-        .people
-        .member_actions
-        .exchange
-        .is_running()
-        .then_some(tr!("people-syncing-first"));
-    let why_not = cx.read_only().or(syncing);
-    let draft = &mut cx.drafts.people.member_actions;
+    let mut draft = std::mem::take(&mut cx.drafts.people.member_actions);
+    let syncing = draft.exchange.is_running().then_some(tr!("people-syncing-first"));
     let result = dialog::show(ui, &texts.title, 540.0, |ui| {
         dialog::head(ui, &texts.title, "");
         for sentence in &texts.consequences {
             text::body(ui, sentence);
         }
         if let MemberAction::ChangeRole(member) = action {
-            draw_roles(ui, draft, |role| why_not_role(workspace, member, role));
+            draw_roles(ui, cx, member, &mut draft.role);
         }
-        let code = (action == MemberAction::BecomeOwner).then(|| draw_code(ui, draft)).flatten();
+        let code =
+            (action == MemberAction::BecomeOwner).then(|| draw_code(ui, &mut draft)).flatten();
+        let request = plan_request(cx, workspace, action, draft.role, code);
+        if let Ok(MemberRequest::Commit(plan)) = &request {
+            cautions::draw_lines(ui, workspace, plan.cautions());
+        }
         let warnings = std::iter::once(texts.warning.as_str()).chain(unsynced_warning.as_deref());
         for warning in warnings.filter(|it| !it.is_empty()) {
             ui.add_space(theme::XS);
@@ -87,39 +95,60 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         }
         ui.add_space(theme::XS);
         text::muted(ui, texts.undo);
-        let confirmation = match action {
-            MemberAction::BecomeOwner => code.map(MemberDialogButton::UseCode),
-            MemberAction::ChangeRole(_)
-            | MemberAction::Remove(_)
-            | MemberAction::RemoveWithAnswers(_)
-            | MemberAction::RevokeDevice(_)
-            | MemberAction::InviteBack(_)
-            | MemberAction::RenewInvitation(_)
-            | MemberAction::ReplaceCode => {
-                action.to_request(workspace.id, draft.role).map(MemberDialogButton::Confirm)
-            }
-        };
-        draw_buttons(ui, &texts, action, confirmation, why_not)
+        let why_not = request.as_ref().err().map(String::as_str).or(syncing);
+        let is_confirmed = draw_buttons(ui, &texts, action, why_not)?;
+        Some(if is_confirmed { request.ok() } else { None })
     });
     match result {
-        dialog::DialogResult::Open => return,
-        dialog::DialogResult::Dismissed
-        | dialog::DialogResult::With(MemberDialogButton::Cancel) => {}
-        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Edit(edit))) => {
-            cx.edit(edit);
+        dialog::DialogResult::Open => cx.drafts.people.member_actions = draft,
+        dialog::DialogResult::Dismissed | dialog::DialogResult::With(None) => {}
+        dialog::DialogResult::With(Some(request)) => send_request(cx, workspace.id, request),
+    }
+}
+
+/// Returns the request for `action` with the input of its dialog, or the reason why it can't be confirmed.
+fn plan_request(
+    cx: &PageContext<'_>,
+    workspace: &Workspace,
+    action: MemberAction,
+    role: Option<Role>,
+    code: Option<RecoverySecret>,
+) -> Result<MemberRequest, String> {
+    if let Some(reason) = cx.why_not(action.permission()) {
+        return Err(reason);
+    }
+    let commit = |intent: &dyn Intent| cx.plan(intent).map(MemberRequest::Commit);
+    match action {
+        MemberAction::ChangeRole(member) => {
+            commit(&SetRole { member, role: role.ok_or(tr!("people-role-first"))? })
         }
-        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Ticket(request))) => {
-            cx.drafts.invite.ticket = cx.call(request);
+        MemberAction::Remove(member) => commit(&RemoveMember::KeepAnswers(member)),
+        MemberAction::RemoveWithAnswers(member) => commit(&RemoveMember::WithAnswers(member)),
+        MemberAction::RevokeDevice(device) => commit(&RevokeDevice(device)),
+        MemberAction::RenewInvitation(invite) => commit(&RenewInvitation(invite)),
+        MemberAction::InviteBack(member) => {
+            let ticket = CreateTicket::suggested(workspace, Invitee::DeviceOf(member));
+            plan_ticket(workspace, &ticket, cx.now).map(MemberRequest::Ticket)
+        }
+        MemberAction::BecomeOwner => {
+            Ok(MemberRequest::UseCode(code.ok_or(tr!("people-code-first"))?))
+        }
+        MemberAction::ReplaceCode => Ok(MemberRequest::NewCode),
+    }
+}
+
+fn send_request(cx: &mut PageContext<'_>, workspace: WorkspaceId, request: MemberRequest) {
+    match request {
+        MemberRequest::Commit(plan) => cx.commit_confirmed(plan),
+        MemberRequest::Ticket(invitation) => {
+            cx.drafts.invite.ticket = cx.call(MakeTicket { workspace, invitation });
             cx.push_effect(Effect::Go(Screen::Invite));
         }
-        dialog::DialogResult::With(MemberDialogButton::Confirm(MemberRequest::Code(request))) => {
-            cx.drafts.recovery_code = cx.call(request);
+        MemberRequest::NewCode => {
+            cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace })
         }
-        dialog::DialogResult::With(MemberDialogButton::UseCode(code)) => {
-            cx.send(Recover { workspace: workspace.id, code });
-        }
+        MemberRequest::UseCode(code) => cx.send(Recover { workspace, code }),
     }
-    cx.drafts.people.member_actions = MemberActionDraft::default();
 }
 
 /// Syncs once with all reachable devices if `action` is a removal. Returns a warning if that didn't succeed; there is
@@ -138,25 +167,24 @@ fn sync_before_removal(cx: &mut PageContext<'_>, action: MemberAction) -> Option
     advice::on_sync_before_removal(&synced.workspace, exchange, author).map(|it| format!("{it}."))
 }
 
-fn draw_roles(
-    ui: &mut Ui,
-    draft: &mut MemberActionDraft,
-    why_not: impl Fn(Role) -> Option<&'static str>,
-) {
+fn draw_roles(ui: &mut Ui, cx: &PageContext<'_>, member: MemberId, chosen: &mut Option<Role>) {
     ui.add_space(theme::XS);
     ui.spacing_mut().item_spacing.y = 2.0;
     for role in ROLES {
-        let why_not = why_not(role);
-        let is_chosen = draft.role == Some(role);
+        let why_not = match cx.plan(&SetRole { member, role }) {
+            Ok(plan) => plan.is_empty().then(|| tr!("people-role-already").to_owned()),
+            Err(reason) => Some(reason),
+        };
+        let is_chosen = *chosen == Some(role);
         let name = format!("{}: {}", labels::role(role), labels::role_means(role));
         ui.add_enabled_ui(why_not.is_none(), |ui| {
             let pressed = layout::row_button(ui, &name, is_chosen, |ui| {
                 text::icon(ui, if is_chosen { icon::CIRCLE_DOT } else { icon::CIRCLE });
                 text::strong(ui, labels::role(role));
-                text::small_line(ui, why_not.unwrap_or(labels::role_means(role)));
+                text::small_line(ui, why_not.as_deref().unwrap_or(labels::role_means(role)));
             });
             if pressed.clicked() {
-                draft.role = Some(role);
+                *chosen = Some(role);
             }
         });
     }
@@ -179,49 +207,26 @@ fn draw_code(ui: &mut Ui, draft: &mut MemberActionDraft) -> Option<RecoverySecre
     }
 }
 
-/// Draws the buttons of a dialog. `confirmation` is returned if the user confirms; without it, input is missing.
+/// Draws the buttons of a dialog. Returns whether the user confirms or cancels, once they do.
 fn draw_buttons(
     ui: &mut Ui,
     texts: &MemberDialogTexts,
     action: MemberAction,
-    confirmation: Option<MemberDialogButton>,
     why_not: Option<&str>,
-) -> Option<MemberDialogButton> {
-    let missing = match action {
-        MemberAction::BecomeOwner => tr!("people-code-first"),
-        MemberAction::ChangeRole(_)
-        | MemberAction::Remove(_)
-        | MemberAction::RemoveWithAnswers(_)
-        | MemberAction::RevokeDevice(_)
-        | MemberAction::InviteBack(_)
-        | MemberAction::RenewInvitation(_)
-        | MemberAction::ReplaceCode => tr!("people-role-first"),
-    };
-    let why_not = why_not.or(confirmation.is_none().then_some(missing));
-    let button = match action {
-        MemberAction::Remove(_)
-        | MemberAction::RemoveWithAnswers(_)
-        | MemberAction::RevokeDevice(_) => Button::danger(texts.button),
-        MemberAction::ChangeRole(_)
-        | MemberAction::InviteBack(_)
-        | MemberAction::RenewInvitation(_)
-        | MemberAction::BecomeOwner
-        | MemberAction::ReplaceCode => Button::primary(texts.button),
-    };
-    let (cancel, confirm) = (Button::secondary(tr!("people-not-now")), button.why_not(why_not));
+) -> Option<bool> {
+    let cancel = Button::secondary(tr!("people-not-now"));
     if matches!(
         action,
         MemberAction::Remove(_)
             | MemberAction::RemoveWithAnswers(_)
             | MemberAction::RevokeDevice(_)
     ) {
-        let is_confirmed = dialog::choice(ui, cancel, confirm)?;
-        return if is_confirmed { confirmation } else { Some(MemberDialogButton::Cancel) };
+        return dialog::choice(ui, cancel, Button::danger(texts.button).why_not(why_not));
     }
     dialog::buttons(ui, |ui| {
-        if confirm.ui(ui).clicked() {
-            return confirmation;
+        if Button::primary(texts.button).why_not(why_not).ui(ui).clicked() {
+            return Some(true);
         }
-        cancel.ui(ui).clicked().then_some(MemberDialogButton::Cancel)
+        cancel.ui(ui).clicked().then_some(false)
     })
 }

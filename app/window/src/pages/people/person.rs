@@ -134,7 +134,7 @@ pub(super) fn draw_action_button(
     icon: icon::Icon,
     name: &str,
 ) {
-    let why_not = cx.read_only().or(offered.why_not);
+    let why_not = cx.read_only().or(offered.why_not.as_deref());
     let button = match offered.action {
         MemberAction::Remove(_)
         | MemberAction::RemoveWithAnswers(_)

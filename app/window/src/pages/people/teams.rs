@@ -5,11 +5,11 @@
 use std::collections::BTreeMap;
 
 use egui::Ui;
-use muster_model::{edit::Edit, ids::MemberId, workspace::Workspace};
+use muster_model::{ids::MemberId, intent::SetTeam, rights::Permission, workspace::Workspace};
 use muster_view::text::{i18n::tr, labels};
 
 use crate::{
-    pages::{PageContext, targets},
+    pages::PageContext,
     theme,
     widgets::{Button, card, dialog, feedback, field, layout::section, table, text},
 };
@@ -75,10 +75,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     {
         return;
     }
-    // Setting teams needs the same role as setting targets.
-    let why_not = cx
-        .read_only()
-        .or_else(|| targets::data::why_not(workspace).map(|_| tr!("people-team-why-not")));
+    let why_not = cx.why_not(Permission::SetTeam);
     let mut request = None;
     section(
         ui,
@@ -89,7 +86,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                 ui,
                 if counts_teams { tr!("people-teams-count") } else { tr!("people-teams-no-count") },
             );
-            if let Some(reason) = why_not {
+            if let Some(reason) = &why_not {
                 feedback::note_card(ui, tr!("people-teams-look"), reason);
             }
             ui.add_space(theme::XS);
@@ -104,7 +101,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         },
     );
     if let Some((member, team)) = request {
-        cx.edit(Edit::SetTeam { member, team });
+        cx.commit(&SetTeam { member, team });
     }
 }
 

@@ -1,11 +1,12 @@
 //! Comments on an action, and the field for a new one.
 
 use egui::Ui;
-use muster_model::plan::{self, Action};
-use muster_view::text::{advice::headlines::plan_headline, i18n::tr};
+use muster_model::{ids::ActionId, intent::CommentOnAction, plan::Action};
+use muster_view::text::i18n::tr;
 
 use super::data::{self, PlanContext};
 use crate::{
+    pages::PageContext,
     theme::{self, icon},
     widgets::{Button, field, form, prose::prose, text},
 };
@@ -13,10 +14,10 @@ use crate::{
 /// Draws the comments. Returns a new comment if the user adds one, which every member may do.
 pub(super) fn ui(
     ui: &mut Ui,
+    cx: &PageContext<'_>,
     context: &PlanContext<'_>,
     action: &Action,
     typed: &mut String,
-    read_only: Option<&str>,
 ) -> Option<String> {
     ui.add_space(theme::S);
     text::heading(ui, tr!("plan-comments"));
@@ -31,13 +32,20 @@ pub(super) fn ui(
     }
     let field = field::area(ui, tr!("plan-comment"), tr!("plan-comment-hint"), 2, typed);
     let is_entered = form::is_entered(ui, &field);
-    let problem = plan::check_comment(typed).err().map(|it| plan_headline(&it));
-    let problem = match problem {
-        Some(_) if typed.trim().is_empty() => Some(tr!("plan-comment-empty").to_owned()),
-        other => other,
-    };
-    let why_not = read_only.or(problem.as_deref());
+    let why_not = why_not(cx, context, action.id, typed);
     let add = Button::secondary(tr!("plan-comment-add")).icon(icon::MESSAGE_SQUARE_PLUS);
-    let pressed = add.why_not(why_not).ui(ui).clicked() || (is_entered && why_not.is_none());
-    pressed.then(|| std::mem::take(typed).trim().to_owned())
+    let pressed =
+        add.why_not(why_not.as_deref()).ui(ui).clicked() || (is_entered && why_not.is_none());
+    pressed.then(|| std::mem::take(typed))
+}
+
+/// Returns the reason why `text` can't be added as a comment, if there is one.
+pub(super) fn why_not(
+    cx: &PageContext<'_>,
+    context: &PlanContext<'_>,
+    action: ActionId,
+    text: &str,
+) -> Option<String> {
+    let assessment = context.review.assessment;
+    cx.plan(&CommentOnAction { assessment, action, text: text.to_owned() }).err()
 }

@@ -1,14 +1,16 @@
 //! Model of Plan: the actions, ranked and filtered, with their comments and history.
 
 use muster_model::{
-    framework::{Framework, ScaleOption},
+    framework::Framework,
     gaps::NextRung,
-    ids::{ActionId, MemberId, NodeId},
+    ids::{ActionId, MemberId},
+    intent::ChangeActions,
     plan::{
         self, Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan,
         ActionState, ActionStep, AuthoredEntry, Grade,
     },
-    scoring::{Lift, QuestionValue},
+    rights::Permission,
+    scoring::Lift,
     time::Date,
     workspace::{Review, Workspace},
 };
@@ -22,7 +24,7 @@ use muster_view::{
 };
 
 use super::form::FormStatus;
-use crate::pages::{filter::FilterWords, rights};
+use crate::pages::filter::FilterWords;
 
 /// Filter of the actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -63,8 +65,6 @@ impl ActionSelection {
 /// The page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlanPage {
-    /// Reason why the user can't change the plan, if so.
-    pub why_not: Option<&'static str>,
     /// Summary in one sentence.
     pub subtitle: String,
     /// Number of all actions, without the filter.
@@ -154,6 +154,11 @@ impl<'a> PlanContext<'a> {
     pub fn action(&self, id: ActionId) -> Option<&'a Action> {
         self.plan()?.actions.get(&id)
     }
+
+    /// Returns the intent that sets fields of actions in this plan.
+    pub fn change_actions(&self, entries: Vec<(ActionId, ActionEntry)>) -> ChangeActions {
+        ChangeActions { assessment: self.review.assessment, review: Some(self.review.id), entries }
+    }
 }
 
 /// Reasons why the user can't change something in the plan.
@@ -172,8 +177,10 @@ impl<'a> PlanRights<'a> {
         context: &PlanContext<'_>,
         action: Option<&Action>,
     ) -> Option<&'a str> {
-        let is_mine = action.is_some_and(|it| it.is_assigned_to(context.workspace.me));
-        if is_mine { self.read_only } else { self.why_not }
+        let permission =
+            action.map(|it| Permission::ReportStatus(context.review.assessment, it.id));
+        let is_allowed = permission.is_some_and(|it| context.workspace.may(it).is_ok());
+        if is_allowed { self.read_only } else { self.why_not }
     }
 }
 
@@ -196,7 +203,6 @@ impl PlanPage {
         };
         let dots: Vec<MatrixDot> = shown.iter().zip(1..).filter_map(dot).collect();
         Self {
-            why_not: why_not(context.workspace),
             subtitle: subtitle(&all, context.today),
             total: all.len(),
             columns: status_columns(&rows),
@@ -209,11 +215,6 @@ impl PlanPage {
             rows,
         }
     }
-}
-
-/// Returns the reason why the user can't change the plan, if so.
-pub fn why_not(workspace: &Workspace) -> Option<&'static str> {
-    rights::why_not_facilitator(workspace, tr!("plan-not-mine"))
 }
 
 /// Returns the position of a grade on the axes of the chart.
@@ -417,45 +418,6 @@ pub fn list_history(context: &PlanContext<'_>, action: &Action) -> Vec<String> {
         tr!("plan-step-was", field = field, value = value, was = previous, by = author, at = time)
     };
     action.history.iter().rev().map(line).collect()
-}
-
-/// Suggests a title for an action that closes the gap at `node`: the recommendation of the framework, if it has one.
-pub fn title_for_gap(framework: &Framework, review: &Review, node: &NodeId) -> String {
-    match framework_advice(framework, review, node) {
-        Some(advice) => one_line(&advice),
-        None => suggest_title(tr!("plan-close-gap"), framework, node),
-    }
-}
-
-/// Returns the recommendation of the framework for `question` at the level that it has reached in `review`. A secret
-/// review has none, because all members read the plan and the recommendation gives the level away.
-fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
-    if review.is_secret() {
-        return None;
-    }
-    let outcome = review.result.as_ref()?.questions.get(question)?;
-    let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
-    let node = framework.node(question)?;
-    let reached = |it: &&ScaleOption| it.value.as_ref().is_some_and(|at| at <= value);
-    let options = framework.scale_of(node)?.options.iter().filter(reached);
-    let option = options.max_by(|a, b| a.value.cmp(&b.value))?;
-    let text = framework.localized(node.recommendation.get(&option.id)?);
-    Some(text.trim_end_matches('.').to_owned()).filter(|it| !it.is_empty())
-}
-
-/// Suggests a title for an action about `node`.
-pub fn suggest_title(verb: &str, framework: &Framework, node: &NodeId) -> String {
-    one_line(&format!("{verb}: {}", labels::node_title(framework, node)))
-}
-
-/// Returns `text` on one line, cut to the maximum length of a title.
-fn one_line(text: &str) -> String {
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    if line.chars().count() <= plan::MAX_TITLE {
-        return line;
-    }
-    let short: String = line.chars().take(plan::MAX_TITLE - 1).collect();
-    format!("{}…", short.trim_end())
 }
 
 /// Returns the entry that changes the status of an action, unless it has that status already.

@@ -7,16 +7,17 @@
 
 use egui::{ComboBox, ScrollArea, Ui};
 use muster_model::{
-    ids::NodeId,
-    plan::{self, Action, ActionEntry, ActionOrigin, Grade},
+    ids::{ActionId, NodeId},
+    plan::{Action, ActionEntry, ActionOrigin, Grade},
+    rights::Permission,
 };
 use muster_sync::node::randomness::new_action_id;
-use muster_view::text::{advice::headlines::plan_headline, i18n::tr, labels, screen::Screen};
+use muster_view::text::{i18n::tr, labels, screen::Screen};
 
 use super::{
     PlanRequests, comments,
     data::{self, PlanContext, PlanRights},
-    form::{self, ActionForm, FormContext, FormStatus},
+    form::{self, ActionForm, FormStatus},
 };
 use crate::{
     command::Effect,
@@ -60,12 +61,11 @@ fn draw_form_dialog(
 ) {
     let Some(mut form) = cx.drafts.plan.forms.remove(&context.workspace.id) else { return };
     let action = form.id.and_then(|it| context.action(it));
-    let PlanRights { read_only, why_not: why_not_edit_plan } = rights;
+    let why_not_edit_plan = rights.why_not;
     let can_edit = why_not_edit_plan.is_none();
     let why_not_set_status = rights.why_not_status(context, action);
-    let invalid_field = form.why_not(context.framework, context.today);
     let why_not_save =
-        why_not_set_status.map(str::to_owned).or(invalid_field).or(comment_problem(&form));
+        why_not_set_status.map(str::to_owned).or_else(|| form_problem(cx, context, &form));
     let title = if form.id.is_some() { tr!("plan-action") } else { tr!("plan-action-new") };
     let result = dialog::show(ui, title, 600.0, |ui| {
         dialog::head(ui, title, &describe_origin(context, &form));
@@ -84,7 +84,7 @@ fn draw_form_dialog(
                 });
                 if let Some(action) = action {
                     kept_value = draw_conflicts(ui, context, action, why_not_edit_plan);
-                    new_comment = comments::ui(ui, context, action, &mut form.comment, read_only);
+                    new_comment = comments::ui(ui, cx, context, action, &mut form.comment);
                     draw_history(ui, context, action);
                 }
             });
@@ -114,18 +114,37 @@ fn draw_form_dialog(
         }
         DialogResult::With(ActionFormButton::Save) => {
             request_save(cx, &form, context, requests);
-            // The owner of an action may set its status without the right to plan.
-            requests.entries.retain(|(_, it)| can_edit || matches!(it, ActionEntry::Status(_)));
         }
     }
 }
 
-/// Returns the reason why the typed comment can't be saved, if there is one.
-fn comment_problem(form: &ActionForm) -> Option<String> {
-    if form.comment.trim().is_empty() {
-        return None;
+/// Returns the entries that save the form as the action `id`. Without the right to plan, only the status is saved.
+fn entries_to_save(
+    context: &PlanContext<'_>,
+    form: &ActionForm,
+    id: ActionId,
+) -> Vec<(ActionId, ActionEntry)> {
+    let mut entries = form.changed_entries(context.action(id), id, context.today);
+    if context.workspace.may(Permission::ChangePlan).is_err() {
+        entries.retain(|(_, it)| matches!(it, ActionEntry::Status(_)));
     }
-    plan::check_comment(&form.comment).err().map(|it| plan_headline(&it))
+    entries
+}
+
+/// Returns the reason why the form can't be saved, if there is one.
+fn form_problem(
+    cx: &PageContext<'_>,
+    context: &PlanContext<'_>,
+    form: &ActionForm,
+) -> Option<String> {
+    if form.has_invalid_due(context.today) {
+        return Some(tr!("plan-lacks-day").to_owned());
+    }
+    // A new action gets its id only when it is saved.
+    let id = form.id.unwrap_or(ActionId::from_bytes([0; 16]));
+    let fields = cx.plan(&context.change_actions(entries_to_save(context, form, id))).err();
+    let has_comment = !form.comment.trim().is_empty();
+    fields.or_else(|| has_comment.then(|| comments::why_not(cx, context, id, &form.comment))?)
 }
 
 /// Requests to save the changed fields of an action, and its new comment.
@@ -143,10 +162,7 @@ fn request_save(
     if !comment.is_empty() {
         requests.comment = form.id.map(|it| (it, comment.to_owned()));
     }
-    let entries = form.changed_entries(
-        context.action(id),
-        FormContext { id, review: context.review.id, now: cx.now },
-    );
+    let entries = entries_to_save(context, form, id);
     let closes =
         |it: &ActionEntry| matches!(it, ActionEntry::Status(it) if it.closed_on().is_some());
     if entries.iter().any(|it| closes(&it.1)) {

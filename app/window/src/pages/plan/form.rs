@@ -5,11 +5,10 @@
 
 use muster_model::{
     framework::{Framework, Node},
-    ids::{ActionId, MemberId, NodeId, ReviewId},
+    ids::{ActionId, MemberId, NodeId},
     plan::{Action, ActionAssignee, ActionEntry, ActionOrigin, ActionState, Grade},
-    time::{Date, Timestamp},
+    time::Date,
 };
-use muster_system::local_time;
 use muster_view::text::{day, i18n::tr, labels};
 use serde::{Deserialize, Serialize};
 
@@ -89,26 +88,10 @@ impl FormStatus {
     }
 }
 
-/// Facts about the moment at which an action is saved.
-#[derive(Debug, Clone, Copy)]
-pub struct FormContext {
-    /// Id of the action.
-    pub id: ActionId,
-    /// The review shown.
-    pub review: ReviewId,
-    /// Current time.
-    pub now: Timestamp,
-}
-
 impl ActionForm {
     /// Returns the form for a new action with `origin`.
     pub fn with_origin(origin: ActionOrigin, title: String) -> Self {
-        let node = match &origin {
-            ActionOrigin::Gap(node) | ActionOrigin::Disagreement(node) => Some(node.clone()),
-            ActionOrigin::Finding(_)
-            | ActionOrigin::Exercise(_)
-            | ActionOrigin::ExerciseFinding(_) => None,
-        };
+        let node = origin.node().cloned();
         let finding = finding_text(Some(&origin));
         Self { title, node, finding, origin: Some(origin), ..Self::default() }.with_original()
     }
@@ -152,16 +135,9 @@ impl ActionForm {
         .with_original()
     }
 
-    /// Returns the reason why the action can't be saved, if there is one.
-    pub fn why_not(&self, framework: &Framework, today: Date) -> Option<String> {
-        if self.title.trim().is_empty() {
-            return Some(tr!("plan-lacks-title").to_owned());
-        }
-        if !self.due.trim().is_empty() && day::parse_relative_day(&self.due, today).is_none() {
-            return Some(tr!("plan-lacks-day").to_owned());
-        }
-        let error = self.entries(today).iter().find_map(|it| it.check_entry(framework).err());
-        error.map(|it| muster_view::text::advice::headlines::plan_headline(&it))
+    /// Returns whether the due date is typed, but isn't a day.
+    pub fn has_invalid_due(&self, today: Date) -> bool {
+        !self.due.trim().is_empty() && day::parse_relative_day(&self.due, today).is_none()
     }
 
     /// Returns the entry that removes the action.
@@ -174,7 +150,7 @@ impl ActionForm {
         let owner = match self.owner {
             Some(id) => Some(ActionAssignee::Member(id)),
             None if self.named.trim().is_empty() => None,
-            None => Some(ActionAssignee::Named(self.named.trim().to_owned())),
+            None => Some(ActionAssignee::Named(self.named.clone())),
         };
         let finding = self.finding.trim();
         let origin = match &self.origin {
@@ -190,8 +166,8 @@ impl ActionForm {
             }
         };
         vec![
-            ActionEntry::Title(self.title.trim().to_owned()),
-            ActionEntry::Description(self.description.trim().to_owned()),
+            ActionEntry::Title(self.title.clone()),
+            ActionEntry::Description(self.description.clone()),
             ActionEntry::Origin(origin),
             ActionEntry::Node(self.node.clone()),
             ActionEntry::Owner(owner),
@@ -206,10 +182,9 @@ impl ActionForm {
     pub fn changed_entries(
         &self,
         saved: Option<&Action>,
-        context: FormContext,
+        id: ActionId,
+        today: Date,
     ) -> Vec<(ActionId, ActionEntry)> {
-        let FormContext { id, review, now } = context;
-        let today = local_time::local_day(now);
         let mut entries: Vec<ActionEntry> = self.entries(today);
         if let Some(action) = saved {
             // Fields that the user hasn't changed are skipped: another member may have changed them meanwhile.
@@ -222,10 +197,9 @@ impl ActionForm {
             entries.retain(
                 |it| !matches!(it, ActionEntry::Status(it) if it.status_name() == status_name),
             );
-        } else {
-            entries.push(ActionEntry::Review(Some(review)));
+            // Saving the form doesn't settle a conflict, unless the user chose another value.
+            entries = Action::changed_entries(saved, entries);
         }
-        let entries = Action::changed_entries(saved, entries);
         entries.into_iter().map(|it| (id, it)).collect()
     }
 }

@@ -7,6 +7,7 @@ use muster_model::{
     framework::Framework,
     ids::FrameworkHash,
     plan::ActionOrigin,
+    rights::Permission,
     scoring::{self, Lift, NoLift, ScoringInputs},
     workspace::Review,
 };
@@ -150,7 +151,7 @@ fn draw_lift(ui: &mut Ui, cx: &mut PageContext<'_>, lift: &LiftText) {
     ui.add_space(theme::XS);
     let shows_all = cx.drafts.results.lift.shows_all;
     let max = if shows_all { lift.steps.len() } else { MAX_LISTED };
-    let why_not = plan::why_not_add(cx);
+    let why_not = cx.why_not(Permission::ChangePlan);
     for step in lift.steps.iter().take(max) {
         draw_step(ui, cx, step, why_not.as_deref());
     }

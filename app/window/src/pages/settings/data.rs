@@ -158,12 +158,12 @@ fn network_line(synced: &SyncedWorkspace) -> SettingLine {
 
 /// Names the user with their role, and this device, as `workspace` knows them.
 fn describe_device(workspace: &Workspace) -> String {
-    let Some((me, role)) = workspace.own_member().zip(workspace.my_role()) else {
+    let Some(me) = workspace.own_member() else {
         return tr!("settings-network-out").to_owned();
     };
     let device = me.devices.iter().find(|it| it.device == workspace.device);
     let device = device.map_or(tr!("settings-device-unnamed"), |it| it.name.as_str());
-    let role = labels::role_within(role);
+    let role = labels::role_within(me.role);
     tr!("settings-network-here", me = &me.name, role = role, device = device)
 }
 

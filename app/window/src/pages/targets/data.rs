@@ -3,13 +3,12 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use muster_model::{
-    edit::Edit,
     framework::{Framework, Node, settings::AvailableTarget},
     gaps::{DimensionGap, Gaps},
     ids::{Name, NodeId, ReviewId},
     scoring::{Exact, ReviewOutcome},
-    setting::{EffectiveSetting, ReviewSettings, Setting, TargetLevel},
-    workspace::{Review, ReviewState, Workspace},
+    setting::{EffectiveSetting, ReviewSettings, TargetLevel},
+    workspace::{Review, Workspace},
 };
 use muster_view::{
     charts::gap::ChartGap,
@@ -23,15 +22,11 @@ use muster_view::{
     text::{i18n::tr, labels},
 };
 
-use crate::pages::{compare, rights};
+use crate::pages::compare;
 
 /// The page.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TargetsPage {
-    /// Reason why the user can't set targets, if so.
-    pub why_not: Option<&'static str>,
-    /// Reason why the user can't choose baselines or enter numbers, if so.
-    pub why_not_questions: Option<&'static str>,
     /// Whether some answers are sealed. Gaps may be missing then.
     pub sealed: bool,
     /// Baselines of the framework.
@@ -122,9 +117,6 @@ impl GapsKey {
 impl TargetsPage {
     /// Collects the content of the page.
     pub fn new(workspace: &Workspace, review: &Review, framework: &Framework, gaps: &Gaps) -> Self {
-        let why_not = why_not(workspace);
-        let closed = (review.state == ReviewState::Closed).then_some(tr!("targets-closed"));
-        let targets_fixed = closed.filter(|_| workspace.has_frozen_targets(review));
         let settings = &review.settings;
         let plan = workspace.plans.get(&review.assessment).map(AsRef::as_ref);
         let fact = |id: Name| {
@@ -142,8 +134,6 @@ impl TargetsPage {
             n => tr!("targets-reached", n = n),
         };
         Self {
-            why_not: why_not.or(targets_fixed),
-            why_not_questions: why_not.or(closed),
             sealed: review.sealed || compare::data::blind_phase_notice(workspace, review).is_some(),
             baselines: baseline_choices(review, framework),
             asked_questions: describe_asked(framework, &review.settings.baselines()),
@@ -182,11 +172,6 @@ pub fn gap_chart(review: &Review, gaps: &Gaps) -> Vec<ChartGap> {
     gaps.dimensions.iter().filter_map(chart_gap).collect()
 }
 
-/// Returns the reason why the user can't set targets, if so.
-pub fn why_not(workspace: &Workspace) -> Option<&'static str> {
-    rights::why_not_facilitator(workspace, tr!("targets-not-mine"))
-}
-
 fn baseline_choices(review: &Review, framework: &Framework) -> Vec<BaselineChoice> {
     let chosen = review.settings.baselines();
     let choice = |(id, baseline): (&Name, &muster_model::framework::Baseline)| {
@@ -204,19 +189,8 @@ fn baseline_choices(review: &Review, framework: &Framework) -> Vec<BaselineChoic
     framework.pack().baselines.iter().map(choice).collect()
 }
 
-/// Returns a sentence about the number of questions asked after `edit`, if it changes the baselines of a review.
-pub fn describe_new_baselines(workspace: &Workspace, edit: &Edit) -> Option<String> {
-    let Edit::Set { review: Some(review), settings, .. } = edit else { return None };
-    let framework = workspace.framework_of(workspace.reviews.get(review)?)?;
-    let baselines = settings.iter().find_map(|it| match it {
-        Setting::Baselines(baselines) => Some(baselines),
-        Setting::Target { .. } | Setting::Fact { .. } => None,
-    })?;
-    Some(describe_asked(framework, baselines))
-}
-
 /// Returns a sentence about the number of questions that are asked with `baselines`.
-fn describe_asked(framework: &Framework, baselines: &BTreeSet<Name>) -> String {
+pub fn describe_asked(framework: &Framework, baselines: &BTreeSet<Name>) -> String {
     let questions = framework.questions();
     let all = questions.len();
     let asked = questions.into_iter().filter(|it| framework.is_asked(it, baselines)).count();

@@ -1,27 +1,14 @@
-//! Actions on members and devices: the rights they need, their consequences, and warnings.
-//!
-//! **Invariant:** an action that the control history would refuse is disabled, with the reason beside it.
+//! Actions on members and devices: the rights they need, and the texts of their dialogs.
 
 use muster_model::{
-    control::op::{DeviceCard, Role},
-    edit::Edit,
-    ids::{DeviceId, InviteId, MemberId, WorkspaceId},
+    control::op::DeviceCard,
+    ids::{DeviceId, InviteId, MemberId},
+    rights::Permission,
     time::Timestamp,
-    workspace::{Member, Workspace, warning::Warning},
+    workspace::{Member, Workspace},
 };
 use muster_sync::node::state::SyncedWorkspace;
-use muster_view::{
-    review::participation::{sealed_answers_warning, senior_owner_warning},
-    text::{advice::RemovedAuthor, i18n::tr, labels, remarks},
-};
-
-use crate::{
-    bridge::requests::{InviteBack, ReplaceRecoveryCode},
-    pages::rights,
-};
-
-/// Validity of a ticket for a member who lost their devices: a week.
-const WEEK_MS: u64 = 7 * 24 * 3_600_000;
+use muster_view::text::{advice::RemovedAuthor, i18n::tr, labels};
 
 /// An action on a member, a device, an invitation or the recovery code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,18 +31,7 @@ pub enum MemberAction {
     ReplaceCode,
 }
 
-/// Request to the node for an action.
-#[derive(Debug)]
-pub enum MemberRequest {
-    /// Edits the workspace.
-    Edit(Edit),
-    /// Creates a ticket.
-    Ticket(InviteBack),
-    /// Creates a recovery code.
-    Code(ReplaceRecoveryCode),
-}
-
-/// Texts of the dialog that confirms an action.
+/// Texts of the dialog that confirms an action, besides the cautions of its plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MemberDialogTexts {
     /// Title of the dialog.
@@ -81,7 +57,9 @@ impl MemberAction {
             Self::ChangeRole(_) => tr!("people-deed-role"),
             Self::Remove(member) if Some(member) == workspace.me => tr!("people-deed-leave"),
             Self::Remove(_) => tr!("people-deed-remove"),
-            Self::RemoveWithAnswers(member) if removed_reason(workspace, member).is_some() => {
+            Self::RemoveWithAnswers(member)
+                if workspace.members.get(&member).is_some_and(|it| it.removed.is_some()) =>
+            {
                 tr!("people-deed-exclude-only")
             }
             Self::RemoveWithAnswers(_) => tr!("people-deed-exclude"),
@@ -93,39 +71,17 @@ impl MemberAction {
         }
     }
 
-    /// Returns the reason why the user can't take the action, if so.
-    pub fn why_not(self, workspace: &Workspace) -> Option<&'static str> {
-        let Some(me) = workspace.me else { return rights::why_outside(workspace) };
-        let is_owner = workspace.my_role() == Some(Role::Owner);
-        let not_owner = (!is_owner).then_some(tr!("people-only-owner"));
-        // Facilitators may remove and invite guests without being owners.
-        let may_manage_guest =
-            |member| workspace.my_role() == Some(Role::Facilitator) && workspace.is_guest(member);
+    /// Returns the permission that the action needs.
+    pub fn permission(self) -> Permission {
         match self {
-            Self::ChangeRole(member) => not_owner.or_else(|| removed_reason(workspace, member)),
-            Self::Remove(member) => {
-                let last_owner = why_owner_needed(workspace, |it, _| it.id == member);
-                let no_right =
-                    if member == me || may_manage_guest(member) { None } else { not_owner };
-                no_right.or_else(|| removed_reason(workspace, member)).or(last_owner)
-            }
-            Self::RevokeDevice(device) => {
-                let member = member_of_device(workspace, device).map(|(it, _)| it.id);
-                let no_right = if member == Some(me) { None } else { not_owner };
-                no_right.or_else(|| why_owner_needed(workspace, |_, it| it.device == device))
-            }
-            Self::InviteBack(member) | Self::RemoveWithAnswers(member)
-                if may_manage_guest(member) =>
-            {
-                None
-            }
-            Self::InviteBack(_)
-            | Self::RemoveWithAnswers(_)
-            | Self::RenewInvitation(_)
-            | Self::ReplaceCode => not_owner,
-            Self::BecomeOwner => {
-                (is_owner && !needs_code(workspace)).then_some(tr!("people-owner-already"))
-            }
+            Self::ChangeRole(member) => Permission::SetRole(member),
+            Self::Remove(member) => Permission::RemoveMember(member),
+            Self::RemoveWithAnswers(member) => Permission::ExcludeAnswers(member),
+            Self::RevokeDevice(device) => Permission::RevokeDevice(device),
+            Self::InviteBack(member) => Permission::InviteDevice(member),
+            Self::RenewInvitation(_) => Permission::RenewInvitation,
+            Self::BecomeOwner => Permission::UseRecoveryCode,
+            Self::ReplaceCode => Permission::ReplaceRecoveryCode,
         }
     }
 
@@ -135,7 +91,7 @@ impl MemberAction {
             Self::ChangeRole(member) => role_texts(workspace, workspace.members.get(&member)?),
             Self::Remove(member) => removal_texts(workspace, workspace.members.get(&member)?),
             Self::RevokeDevice(device) => {
-                let (member, card) = member_of_device(workspace, device)?;
+                let (member, card) = workspace.device_of_member(device)?;
                 Some(revocation_texts(workspace, member, card))
             }
             Self::RemoveWithAnswers(member) => {
@@ -143,8 +99,8 @@ impl MemberAction {
             }
             Self::InviteBack(member) => Some(reinvite_texts(workspace.members.get(&member)?)),
             Self::RenewInvitation(invite) => renewal_texts(workspace, invite, now),
-            Self::BecomeOwner if needs_code(workspace) => Some(reopening_texts()),
-            Self::BecomeOwner => (workspace.my_role() < Some(Role::Owner)).then(recovery_texts),
+            Self::BecomeOwner if workspace.needs_recovery_code() => Some(reopening_texts()),
+            Self::BecomeOwner => workspace.may(self.permission()).is_ok().then(recovery_texts),
             Self::ReplaceCode => Some(replace_code_texts()),
         }
     }
@@ -166,56 +122,6 @@ impl MemberAction {
             | Self::ReplaceCode => None,
         }
     }
-
-    /// Returns the request to the node; `None` if a role has to be chosen first, or a recovery code entered.
-    pub fn to_request(self, workspace: WorkspaceId, role: Option<Role>) -> Option<MemberRequest> {
-        Some(match self {
-            Self::ChangeRole(member) => MemberRequest::Edit(Edit::SetRole { member, role: role? }),
-            Self::Remove(member) => MemberRequest::Edit(Edit::Remove(member)),
-            Self::RemoveWithAnswers(member) => MemberRequest::Edit(Edit::RemoveWithAnswers(member)),
-            Self::RevokeDevice(device) => MemberRequest::Edit(Edit::RevokeDevice(device)),
-            Self::RenewInvitation(invite) => MemberRequest::Edit(Edit::RenewInvite(invite)),
-            Self::InviteBack(member) => {
-                MemberRequest::Ticket(InviteBack { workspace, member, valid_ms: WEEK_MS })
-            }
-            Self::ReplaceCode => MemberRequest::Code(ReplaceRecoveryCode { workspace }),
-            Self::BecomeOwner => return None,
-        })
-    }
-}
-
-fn removed_reason(workspace: &Workspace, member: MemberId) -> Option<&'static str> {
-    let is_removed = workspace.members.get(&member).is_none_or(|it| it.removed.is_some());
-    is_removed.then_some(tr!("people-not-in"))
-}
-
-/// Returns a reason against an action if it would leave the workspace without an owner. `loses` selects the devices
-/// that lose the owner's rights by that action.
-fn why_owner_needed(
-    workspace: &Workspace,
-    loses: impl Fn(&Member, &DeviceCard) -> bool,
-) -> Option<&'static str> {
-    (!workspace.keeps_owner_without(loses)).then_some(tr!("people-last-owner"))
-}
-
-/// Returns the member with this device, and the card of the device.
-pub fn member_of_device(workspace: &Workspace, device: DeviceId) -> Option<(&Member, &DeviceCard)> {
-    workspace.members.values().find_map(|member| {
-        let card = member.devices.iter().find(|it| it.device == device)?;
-        Some((member, card))
-    })
-}
-
-/// Returns the reason why the member can't get `role`, if so.
-pub fn why_not_role(workspace: &Workspace, member: MemberId, role: Role) -> Option<&'static str> {
-    let current = workspace.members.get(&member)?.role;
-    if role == current {
-        return Some(tr!("people-role-already"));
-    }
-    if role > Role::Respondent && workspace.is_guest(member) {
-        return Some(tr!("people-guest-role"));
-    }
-    if current == Role::Owner { why_owner_needed(workspace, |it, _| it.id == member) } else { None }
 }
 
 fn role_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogTexts> {
@@ -229,77 +135,43 @@ fn role_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogText
         } else {
             tr!("people-role-title", name = &member.name)
         },
-        consequences: [tr!("people-role-follows").to_owned()]
-            .into_iter()
-            .chain(owner_notices(workspace, member))
-            .collect(),
-        warning: if is_me {
-            tr!("people-role-warning-me").to_owned()
-        } else {
-            tr!("people-role-warning").to_owned()
-        },
+        consequences: vec![tr!("people-role-follows").to_owned()],
+        warning: String::new(),
         undo: if is_me { tr!("people-role-undo-me") } else { tr!("people-role-undo") },
         button: tr!("people-role-button"),
     })
+}
+
+/// Returns the texts for a step that can't be undone, and whose consequences are all in the cautions of its plan.
+fn final_texts(title: String, button: &'static str) -> MemberDialogTexts {
+    MemberDialogTexts {
+        title,
+        consequences: Vec::new(),
+        warning: String::new(),
+        undo: irreversible(),
+        button,
+    }
 }
 
 fn removal_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogTexts> {
     if member.removed.is_some() {
         return None;
     }
-    let name = &member.name;
-    let n = member.devices.len();
-    let is_me = Some(member.id) == workspace.me;
-    let mut texts = if is_me {
-        MemberDialogTexts {
-            title: tr!("people-leave-title", name = &workspace.name),
-            consequences: vec![
-                tr!("people-leave-devices", n = n),
-                tr!("people-leave-answers").to_owned(),
-                tr!("people-leave-back").to_owned(),
-            ],
-            warning: String::new(),
-            undo: irreversible(),
-            button: tr!("people-leave-button"),
-        }
-    } else if member.guest {
-        MemberDialogTexts {
-            title: tr!("people-remove-title", name = name),
-            consequences: vec![tr!("people-remove-answers", name = name)],
-            warning: String::new(),
-            undo: irreversible(),
-            button: tr!("people-remove-button"),
-        }
+    Some(if Some(member.id) == workspace.me {
+        final_texts(tr!("people-leave-title", name = &workspace.name), tr!("people-leave-button"))
     } else {
-        MemberDialogTexts {
-            title: tr!("people-remove-title", name = name),
-            consequences: vec![
-                tr!("people-remove-devices", name = name, n = n),
-                tr!("people-remove-key").to_owned(),
-                tr!("people-remove-answers", name = name),
-            ],
-            warning: tr!("people-remove-warning", name = name),
-            undo: irreversible(),
-            button: tr!("people-remove-button"),
-        }
-    };
-    texts.consequences.extend(sealed_answers_warning(workspace, member));
-    texts.consequences.extend(owner_notices(workspace, member));
-    Some(texts)
+        final_texts(tr!("people-remove-title", name = &member.name), tr!("people-remove-button"))
+    })
 }
 
 fn exclusion_texts(workspace: &Workspace, member: &Member) -> Option<MemberDialogTexts> {
-    let mut consequences = vec![remarks::describe_exclusion(workspace, member)?];
-    let name = &member.name;
-    let mut title = tr!("people-exclude-title", name = name);
-    let mut warning = String::new();
-    if let Some(removal) = removal_texts(workspace, member) {
-        let answers_stay = tr!("people-remove-answers", name = name);
-        consequences.extend(removal.consequences.into_iter().filter(|it| *it != answers_stay));
-        (title, warning) = (removal.title, removal.warning);
-    }
-    let button = MemberAction::RemoveWithAnswers(member.id).label(workspace);
-    Some(MemberDialogTexts { title, consequences, warning, undo: irreversible(), button })
+    let action = MemberAction::RemoveWithAnswers(member.id);
+    workspace.may(action.permission()).ok()?;
+    let title = match member.removed {
+        None => tr!("people-remove-title", name = &member.name),
+        Some(_) => tr!("people-exclude-title", name = &member.name),
+    };
+    Some(final_texts(title, action.label(workspace)))
 }
 
 fn revocation_texts(
@@ -307,28 +179,12 @@ fn revocation_texts(
     member: &Member,
     card: &DeviceCard,
 ) -> MemberDialogTexts {
-    let is_me = Some(member.id) == workspace.me;
-    let mut consequences =
-        vec![tr!("people-revoke-reads").to_owned(), tr!("people-revoke-wrote").to_owned()];
-    if member.devices.len() == 1 {
-        consequences.push(if is_me {
-            tr!("people-revoke-only-me").to_owned()
-        } else {
-            tr!("people-revoke-only", name = &member.name)
-        });
-    }
-    let is_this_device = card.device == workspace.device;
-    MemberDialogTexts {
-        title: if is_me {
-            tr!("people-revoke-title-me", device = &card.name)
-        } else {
-            tr!("people-revoke-title", device = &card.name, name = &member.name)
-        },
-        consequences,
-        warning: if is_this_device { tr!("people-revoke-here").to_owned() } else { String::new() },
-        undo: tr!("people-revoke-undo"),
-        button: tr!("people-revoke-button"),
-    }
+    let title = if Some(member.id) == workspace.me {
+        tr!("people-revoke-title-me", device = &card.name)
+    } else {
+        tr!("people-revoke-title", device = &card.name, name = &member.name)
+    };
+    final_texts(title, tr!("people-revoke-button"))
 }
 
 fn reinvite_texts(member: &Member) -> MemberDialogTexts {
@@ -368,7 +224,7 @@ fn renewal_texts(
     invite: InviteId,
     now: Timestamp,
 ) -> Option<MemberDialogTexts> {
-    let invite = workspace.invites.get(&invite).filter(|it| it.revoked && now < it.expires)?;
+    let invite = workspace.invites.get(&invite).filter(|it| it.is_renewable(now))?;
     let (role, n) = (labels::role_within(invite.role), invite.uses_left);
     Some(MemberDialogTexts {
         title: tr!("people-renew-title").to_owned(),
@@ -400,11 +256,6 @@ fn recovery_texts() -> MemberDialogTexts {
     }
 }
 
-/// Returns whether this device holds changes that only the recovery code opens.
-pub fn needs_code(workspace: &Workspace) -> bool {
-    workspace.warnings.contains(&Warning::NeedsRecoveryCode)
-}
-
 fn reopening_texts() -> MemberDialogTexts {
     MemberDialogTexts {
         title: tr!("people-reopen-title").to_owned(),
@@ -413,13 +264,6 @@ fn reopening_texts() -> MemberDialogTexts {
         undo: tr!("people-reopen-undo"),
         button: tr!("people-reopen-button"),
     }
-}
-
-/// Names the consequences if `member`, who is to lose their role, is another owner.
-fn owner_notices(workspace: &Workspace, member: &Member) -> impl Iterator<Item = String> {
-    let is_other_owner = member.role == Role::Owner && Some(member.id) != workspace.me;
-    let new_code = is_other_owner.then(|| tr!("people-new-code-follows").to_owned());
-    new_code.into_iter().chain(senior_owner_warning(workspace, member))
 }
 
 fn replace_code_texts() -> MemberDialogTexts {

@@ -1,0 +1,57 @@
+//! Suggested titles of new actions.
+
+use muster_model::{
+    framework::{Framework, ScaleOption},
+    ids::NodeId,
+    plan::{self, ActionOrigin},
+    scoring::QuestionValue,
+    workspace::Review,
+};
+
+use crate::text::{i18n::tr, labels};
+
+/// Suggests a title for an action with `origin`; empty for a finding. For a gap it is the recommendation of the
+/// framework, if it has one.
+pub fn suggest_title(
+    framework: &Framework,
+    review: Option<&Review>,
+    origin: &ActionOrigin,
+) -> String {
+    let about = |verb: &str, node| format!("{verb}: {}", labels::node_title(framework, node));
+    one_line(&match origin {
+        ActionOrigin::Gap(node) => {
+            let advice = review.and_then(|it| framework_advice(framework, it, node));
+            advice.unwrap_or_else(|| about(tr!("plan-close-gap"), node))
+        }
+        ActionOrigin::Disagreement(node) => about(tr!("plan-settle"), node),
+        ActionOrigin::Finding(_) | ActionOrigin::Exercise(_) | ActionOrigin::ExerciseFinding(_) => {
+            String::new()
+        }
+    })
+}
+
+/// Returns the recommendation of the framework for `question` at the level that it has reached in `review`. A secret
+/// review has none, because all members read the plan and the recommendation gives the level away.
+fn framework_advice(framework: &Framework, review: &Review, question: &NodeId) -> Option<String> {
+    if review.is_secret() {
+        return None;
+    }
+    let outcome = review.result.as_ref()?.questions.get(question)?;
+    let QuestionValue::Value { value: Some(value), .. } = &outcome.value else { return None };
+    let node = framework.node(question)?;
+    let reached = |it: &&ScaleOption| it.value.as_ref().is_some_and(|at| at <= value);
+    let options = framework.scale_of(node)?.options.iter().filter(reached);
+    let option = options.max_by(|a, b| a.value.cmp(&b.value))?;
+    let text = framework.localized(node.recommendation.get(&option.id)?);
+    Some(text.trim_end_matches('.').to_owned()).filter(|it| !it.is_empty())
+}
+
+/// Returns `text` on one line, cut to the maximum length of a title.
+fn one_line(text: &str) -> String {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if line.chars().count() <= plan::MAX_TITLE {
+        return line;
+    }
+    let short: String = line.chars().take(plan::MAX_TITLE - 1).collect();
+    format!("{}…", short.trim_end())
+}

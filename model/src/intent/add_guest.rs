@@ -1,0 +1,134 @@
+//! Adding a guest, and the dimensions that any new person answers.
+
+use super::{EditPlan, Intent, IntentContext};
+use crate::{
+    control::op::Secrecy,
+    edit::{Edit, GuestEdit},
+    framework::Framework,
+    ids::NodeId,
+    names::{checked_name, is_same_name},
+    refusal::{NamedItem, Refusal},
+    rights::Permission,
+    workspace::{Review, ReviewState, Workspace},
+};
+
+/// Adds a member without Muster. A removed guest of this name comes back, with their answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddGuest {
+    /// A name that no current member has. Spaces around it are dropped.
+    pub name: String,
+    /// Dimensions that the guest answers in every open review.
+    pub dimensions: Vec<NodeId>,
+}
+
+impl AddGuest {
+    /// Adds a guest who answers [all dimensions](Workspace::dimensions_for_newcomer). While a strict review is open,
+    /// nothing is assigned: it has no guests.
+    pub fn suggested(workspace: &Workspace, name: &str) -> Self {
+        let dimensions = if has_strict_review(workspace) {
+            Vec::new()
+        } else {
+            workspace.dimensions_for_newcomer()
+        };
+        Self { name: name.to_owned(), dimensions }
+    }
+}
+
+impl Intent for AddGuest {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::AddGuest)?;
+        let name = checked_name(&self.name, NamedItem::Member)?;
+        let mut members = workspace.members.values().filter(|it| it.removed.is_none());
+        if members.any(|it| is_same_name(&it.name, &name)) {
+            return Err(Refusal::name_taken(NamedItem::Member, &name));
+        }
+        let dimensions = workspace.checked_dimensions(&self.dimensions)?;
+        if !dimensions.is_empty() && has_strict_review(workspace) {
+            return Err(Refusal::StrictHasNoGuests);
+        }
+        Ok(EditPlan::new(context, vec![Edit::Guest(GuestEdit::Add { name, dimensions })]))
+    }
+}
+
+fn open_reviews(workspace: &Workspace) -> impl Iterator<Item = &Review> {
+    workspace.reviews.values().map(AsRef::as_ref).filter(|it| it.state == ReviewState::Open)
+}
+
+fn has_strict_review(workspace: &Workspace) -> bool {
+    open_reviews(workspace).any(|it| it.secrecy == Secrecy::Strict)
+}
+
+impl Workspace {
+    /// Returns the frameworks of the open reviews. A new member can be assigned their dimensions.
+    pub fn open_frameworks(&self) -> Vec<&Framework> {
+        open_reviews(self).filter_map(|it| self.framework_of(it)).map(AsRef::as_ref).collect()
+    }
+
+    /// Returns the dimensions to assign so that a new guest or member is asked everything in the open reviews.
+    ///
+    /// A review without assignments adds none. All members are asked everything there, and a first assignment would end
+    /// that for the others.
+    pub fn dimensions_for_newcomer(&self) -> Vec<NodeId> {
+        let assigned = open_reviews(self).filter(|it| !it.assignments.is_empty());
+        let frameworks = assigned.filter_map(|it| self.framework_of(it));
+        let mut ids: Vec<NodeId> =
+            frameworks.flat_map(|it| it.dimensions()).map(|it| it.id.clone()).collect();
+        ids.sort();
+        ids.dedup();
+        ids
+    }
+
+    /// Returns `dimensions` sorted and each once, or refuses one that no open review has.
+    pub(super) fn checked_dimensions(&self, dimensions: &[NodeId]) -> Result<Vec<NodeId>, Refusal> {
+        let frameworks = self.open_frameworks();
+        let is_unknown = |id: &&NodeId| frameworks.iter().all(|it| it.node(id).is_none());
+        match dimensions.iter().find(is_unknown) {
+            Some(_) if frameworks.is_empty() => return Err(Refusal::NoOpenReview),
+            Some(node) => return Err(Refusal::AssignedUnknown { node: node.clone() }),
+            None => {}
+        }
+        let mut ids = dimensions.to_vec();
+        ids.sort();
+        ids.dedup();
+        Ok(ids)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::{
+        control::op::Role,
+        intent::tests::{REVIEW, TestWorkspace, member},
+    };
+
+    fn with_assignment(secrecy: Secrecy) -> TestWorkspace {
+        let mut it = TestWorkspace::new(Role::Facilitator).with_review(secrecy, ReviewState::Open);
+        let review = Arc::make_mut(it.0.reviews.get_mut(&REVIEW).unwrap());
+        review.assignments.insert(member(0), ["staffing".parse().unwrap()].into());
+        it
+    }
+
+    #[test]
+    fn a_guest_gets_all_dimensions_unless_the_review_is_strict_or_asks_all_members() {
+        let count = |it: TestWorkspace| AddGuest::suggested(&it.0, "Ida").dimensions.len();
+        assert_eq!(count(with_assignment(Secrecy::Blind)), 5);
+        assert_eq!(count(with_assignment(Secrecy::Strict)), 0);
+        let unassigned =
+            TestWorkspace::new(Role::Owner).with_review(Secrecy::Open, ReviewState::Open);
+        assert_eq!(count(unassigned), 0);
+    }
+
+    #[test]
+    fn the_name_is_trimmed_and_must_be_free() {
+        let it = TestWorkspace::new(Role::Facilitator);
+        let plan = |name| it.plan(&AddGuest::suggested(&it.0, name));
+        let added = GuestEdit::Add { name: "Ida".to_owned(), dimensions: Vec::new() };
+        assert_eq!(plan(" Ida ").unwrap().edits(), [Edit::Guest(added)]);
+        assert_eq!(plan("mara"), Err(Refusal::name_taken(NamedItem::Member, "mara")));
+        assert_eq!(plan(" "), Err(Refusal::nameless_member()));
+    }
+}

@@ -1,0 +1,156 @@
+//! Adding, changing and removing actions of the plan, and commenting on them.
+
+use std::collections::BTreeSet;
+
+use super::{EditPlan, Intent, IntentContext};
+use crate::{
+    edit::Edit,
+    ids::{ActionId, AssessmentId, ReviewId},
+    plan::{self, Action, ActionAssignee, ActionEntry, ActionState, PlanError},
+    refusal::Refusal,
+    rights::Permission,
+};
+
+/// Sets fields of actions. An id that isn't in the plan adds an action, and [`ActionEntry::Removed`] removes one.
+///
+/// Texts are trimmed. A value that a field has already isn't written again, unless that settles a conflict.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChangeActions {
+    /// The assessment whose plan changes.
+    pub assessment: AssessmentId,
+    /// The review that new actions result from.
+    pub review: Option<ReviewId>,
+    /// Action and the new value of one of its fields, each field once. A new action needs a title.
+    pub entries: Vec<(ActionId, ActionEntry)>,
+}
+
+impl ChangeActions {
+    /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
+    fn permission(&self, (action, entry): &(ActionId, ActionEntry)) -> Permission {
+        if matches!(entry, ActionEntry::Status(it) if !matches!(it, ActionState::Dropped(_))) {
+            Permission::ReportStatus(self.assessment, *action)
+        } else {
+            Permission::ChangePlan
+        }
+    }
+}
+
+impl Intent for ChangeActions {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (workspace, assessment) = (context.workspace, self.assessment);
+        for entry in &self.entries {
+            workspace.may(self.permission(entry))?;
+        }
+        let framework = workspace.planning_framework(assessment)?;
+        let (mut entries, mut added) = (Vec::new(), BTreeSet::new());
+        for (id, entry) in &self.entries {
+            let entry = trimmed(entry);
+            entry.check_entry(framework)?;
+            if let ActionEntry::Owner(Some(ActionAssignee::Member(owner))) = &entry
+                && !workspace.members.contains_key(owner)
+            {
+                return Err(Refusal::ActionOwnerUnknown);
+            }
+            let action = workspace.action(assessment, *id).ok();
+            if action.is_none() {
+                added.insert(*id);
+            }
+            let is_conflict = action.is_some_and(|it| it.conflicts.contains_key(&entry.field()));
+            if is_conflict || Action::is_change(action, &entry) {
+                entries.push((*id, entry));
+            }
+        }
+        for id in added {
+            if !entries.iter().any(|(it, entry)| *it == id && entry.is_title()) {
+                return Err(PlanError::NoTitle.into());
+            }
+            entries.extend(self.review.map(|it| (id, ActionEntry::Review(Some(it)))));
+        }
+        if entries.is_empty() {
+            return Ok(EditPlan::default());
+        }
+        Ok(EditPlan::new(context, vec![Edit::Plan { assessment, entries }]))
+    }
+}
+
+/// Returns `entry` without spaces around its text.
+fn trimmed(entry: &ActionEntry) -> ActionEntry {
+    let trim = |text: &str| text.trim().to_owned();
+    match entry {
+        ActionEntry::Title(text) => ActionEntry::Title(trim(text)),
+        ActionEntry::Description(text) => ActionEntry::Description(trim(text)),
+        ActionEntry::Owner(Some(ActionAssignee::Named(name))) => {
+            ActionEntry::Owner(Some(ActionAssignee::Named(trim(name))))
+        }
+        ActionEntry::Origin(Some(origin)) => {
+            let text = trim(origin.finding_text().unwrap_or_default());
+            ActionEntry::Origin(Some(origin.clone().with_finding_text(text)))
+        }
+        ActionEntry::Origin(None)
+        | ActionEntry::Owner(Some(ActionAssignee::Member(_)) | None)
+        | ActionEntry::Review(_)
+        | ActionEntry::Node(_)
+        | ActionEntry::Due(_)
+        | ActionEntry::Effort(_)
+        | ActionEntry::Impact(_)
+        | ActionEntry::Status(_)
+        | ActionEntry::Removed => entry.clone(),
+    }
+}
+
+/// Adds a comment to an action. Every member may.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CommentOnAction {
+    /// The assessment whose plan has the action.
+    pub assessment: AssessmentId,
+    /// An action that wasn't removed.
+    pub action: ActionId,
+    /// The comment. Spaces around it are dropped.
+    pub text: String,
+}
+
+impl Intent for CommentOnAction {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (assessment, action, text) =
+            (self.assessment, self.action, self.text.trim().to_owned());
+        context.workspace.current_role()?;
+        context.workspace.action(assessment, action)?;
+        plan::check_comment(&text)?;
+        Ok(EditPlan::new(context, vec![Edit::CommentAction { assessment, action, text }]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        control::op::{Role, Secrecy},
+        intent::tests::{ASSESSMENT, REVIEW, TestWorkspace},
+        workspace::ReviewState,
+    };
+
+    const ACTION: ActionId = ActionId::from_bytes([1; 16]);
+
+    fn add(role: Role, entries: &[ActionEntry]) -> Result<EditPlan, Refusal> {
+        let entries = entries.iter().map(|it| (ACTION, it.clone())).collect();
+        let it = TestWorkspace::new(role).with_review(Secrecy::Open, ReviewState::Open);
+        it.plan(&ChangeActions { assessment: ASSESSMENT, review: Some(REVIEW), entries })
+    }
+
+    #[test]
+    fn a_new_action_is_trimmed_has_no_empty_fields_and_names_its_review() {
+        let title = |text: &str| ActionEntry::Title(text.to_owned());
+        let plan = add(Role::Facilitator, &[title(" Rehearse "), ActionEntry::Due(None)]).unwrap();
+        let entries =
+            vec![(ACTION, title("Rehearse")), (ACTION, ActionEntry::Review(Some(REVIEW)))];
+        assert_eq!(plan.edits(), [Edit::Plan { assessment: ASSESSMENT, entries }]);
+    }
+
+    #[test]
+    fn the_right_is_checked_before_the_title() {
+        let untitled = [ActionEntry::Status(ActionState::InProgress)];
+        assert_eq!(add(Role::Owner, &untitled), Err(PlanError::NoTitle.into()));
+        let too_low = Refusal::RoleTooLow(Permission::ChangePlan);
+        assert_eq!(add(Role::Respondent, &untitled), Err(too_low));
+    }
+}

@@ -1,0 +1,64 @@
+//! Setting targets, baselines and facts.
+
+use super::{EditPlan, Intent, IntentContext};
+use crate::{
+    edit::Edit,
+    ids::{AssessmentId, ReviewId},
+    refusal::Refusal,
+    rights::Permission,
+    setting::Setting,
+};
+
+/// Sets targets, baselines or facts. Setting the same value again settles a conflict.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChangeSettings {
+    /// The assessment whose framework the settings refer to.
+    pub assessment: AssessmentId,
+    /// First review that they apply to; `None` while the assessment has none. A fact needs one.
+    pub review: Option<ReviewId>,
+    /// Settings, each at most once.
+    pub settings: Vec<Setting>,
+}
+
+impl Intent for ChangeSettings {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (workspace, Self { assessment, review, settings }) = (context.workspace, self.clone());
+        let are_targets = settings.iter().all(|it| matches!(it, Setting::Target { .. }));
+        let permission =
+            if are_targets { Permission::SetTargets } else { Permission::SetBaselines };
+        workspace.may(permission(review))?;
+        if settings.is_empty() {
+            return Ok(EditPlan::default());
+        }
+        let framework = workspace.planning_framework(assessment)?;
+        for setting in &settings {
+            framework.check_setting(setting, review)?;
+        }
+        Ok(EditPlan::new(context, vec![Edit::Set { assessment, review, settings }]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+    use crate::{
+        control::op::{Role, Secrecy},
+        intent::tests::{ASSESSMENT, REVIEW, TestWorkspace},
+        workspace::ReviewState,
+    };
+
+    #[test]
+    fn a_closed_review_takes_targets_but_no_baselines() {
+        let it =
+            TestWorkspace::new(Role::Facilitator).with_review(Secrecy::Open, ReviewState::Closed);
+        let plan = |setting| {
+            let settings = vec![setting];
+            it.plan(&ChangeSettings { assessment: ASSESSMENT, review: Some(REVIEW), settings })
+        };
+        let target = Setting::Target { node: "staffing".parse().unwrap(), target_level: None };
+        assert_eq!(plan(target).unwrap().edits().len(), 1);
+        assert_eq!(plan(Setting::Baselines(BTreeSet::new())), Err(Refusal::ClosedToSettings));
+    }
+}

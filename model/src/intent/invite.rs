@@ -1,0 +1,244 @@
+//! Invitations: creating, revoking and renewing them, and the decision on a request to join.
+
+use std::ops::RangeInclusive;
+
+use super::{EditPlan, Intent, IntentContext};
+use crate::{
+    control::{fold::RejectReason, op::Role},
+    edit::Edit,
+    ids::{DeviceId, InviteId, MemberId, NodeId},
+    refusal::{LONGEST_NAME, LimitedText, Refusal},
+    rights::Permission,
+    time::Timestamp,
+    workspace::{Invite, Workspace},
+};
+
+/// Holder of a ticket.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Invitee {
+    /// A new member with this role.
+    NewMember(Role),
+    /// A further device of this member: of the user, of a member who lost theirs, or of a guest who begins to use
+    /// Muster.
+    DeviceOf(MemberId),
+}
+
+impl Invitee {
+    /// The usual holder of a ticket.
+    pub const DEFAULT: Self = Self::NewMember(Role::Respondent);
+
+    /// Returns the permission that the inviter needs.
+    pub fn permission(self) -> Permission {
+        match self {
+            Self::NewMember(role) => Permission::Invite(role),
+            Self::DeviceOf(member) => Permission::InviteDevice(member),
+        }
+    }
+
+    /// Returns whether a ticket can assign dimensions to them. A further device keeps those of its member.
+    pub fn takes_dimensions(self) -> bool {
+        matches!(self, Self::NewMember(role) if role >= Role::Respondent)
+    }
+}
+
+/// Creates an invitation and its ticket.
+///
+/// This isn't an [`Intent`], because the id of an invitation comes from the ticket's secret. The node draws the secret
+/// and writes the [`PlannedInvitation`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CreateTicket {
+    /// Holder of the ticket.
+    pub invitee: Invitee,
+    /// Dimensions that they answer in the reviews that are open when they join. Ignored unless
+    /// [`Invitee::takes_dimensions`].
+    pub dimensions: Vec<NodeId>,
+    /// Number of new members who can join with it, within [`Self::USES`]. A ticket for a device works once.
+    pub uses: u32,
+    /// Time until it expires, in milliseconds.
+    pub valid_ms: u64,
+    /// Note on the intended person, for the members who see the invitation.
+    pub note: String,
+}
+
+/// An invitation that lacks only its id. The fields are those of [`Edit::Invite`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PlannedInvitation {
+    /// Role of the holder.
+    pub role: Role,
+    /// Set for a further device of this member.
+    pub member: Option<MemberId>,
+    /// Dimensions assigned to a new member.
+    pub dimensions: Vec<NodeId>,
+    /// Number of times that the ticket may be used.
+    pub uses: u32,
+    /// Time from which the ticket is no longer valid.
+    pub expires: Timestamp,
+    /// Whether the holder is admitted without a member's decision.
+    pub auto_admit: bool,
+    /// Note on the intended person.
+    pub note: String,
+}
+
+impl CreateTicket {
+    /// Numbers of uses that a ticket can have.
+    pub const USES: RangeInclusive<u32> = 1..=1_000;
+    /// Usual validity of a ticket, in days.
+    pub const DEFAULT_DAYS: u64 = 7;
+
+    /// Creates a ticket that works once within [`Self::DEFAULT_DAYS`], for
+    /// [all dimensions](Workspace::dimensions_for_newcomer).
+    pub fn suggested(workspace: &Workspace, invitee: Invitee) -> Self {
+        let (dimensions, note) = (workspace.dimensions_for_newcomer(), String::new());
+        Self { invitee, dimensions, uses: 1, valid_ms: Self::DEFAULT_DAYS * 86_400_000, note }
+    }
+
+    /// Returns the invitation to write, or the reason why there is none.
+    pub fn plan(&self, context: &IntentContext<'_>) -> Result<PlannedInvitation, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(self.invitee.permission())?;
+        // Only low-risk tickets admit a device without a member's decision: a single-use one for a respondent or
+        // observer, or one for the user's own further device.
+        let (role, member, uses, auto_admit) = match self.invitee {
+            Invitee::NewMember(role) => {
+                (role, None, self.uses, self.uses == 1 && role <= Role::Respondent)
+            }
+            Invitee::DeviceOf(id) => {
+                (workspace.known_member(id)?.role, Some(id), 1, workspace.me == Some(id))
+            }
+        };
+        if !Self::USES.contains(&uses) {
+            return Err(Refusal::BadUses);
+        }
+        let wanted = if self.invitee.takes_dimensions() { self.dimensions.as_slice() } else { &[] };
+        let dimensions = workspace.checked_dimensions(wanted)?;
+        let note = self.note.trim().to_owned();
+        LimitedText::InvitationNote.check_length(&note, LONGEST_NAME)?;
+        let expires = context.now.plus_millis(self.valid_ms);
+        Ok(PlannedInvitation { role, member, dimensions, uses, expires, auto_admit, note })
+    }
+}
+
+impl PlannedInvitation {
+    /// Returns the edit that writes the invitation with the id of its ticket.
+    pub fn into_edit(self, invite: InviteId) -> Edit {
+        let Self { role, member, dimensions, uses, expires, auto_admit, note } = self;
+        Edit::Invite { invite, role, member, dimensions, uses, expires, auto_admit, note }
+    }
+}
+
+/// Revokes an invitation, so that its ticket admits no further device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RevokeInvitation(pub InviteId);
+
+impl Intent for RevokeInvitation {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::RevokeInvitation(self.0))?;
+        Ok(EditPlan::new(context, vec![Edit::RevokeInvite(self.0)]))
+    }
+}
+
+/// Makes a revoked invitation valid again, with the user as its author.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RenewInvitation(pub InviteId);
+
+impl Invite {
+    /// Returns what its ticket still allows.
+    pub fn terms(&self) -> PlannedInvitation {
+        let Self { role, member, uses_left: uses, expires, auto_admit, .. } = *self;
+        let (dimensions, note) = (self.dimensions.clone(), self.note.clone());
+        PlannedInvitation { role, member, dimensions, uses, expires, auto_admit, note }
+    }
+
+    /// Returns whether renewing would make its ticket usable at `now`: it is revoked, but neither used up nor expired.
+    pub fn is_renewable(&self, now: Timestamp) -> bool {
+        self.revoked && self.uses_left > 0 && now < self.expires
+    }
+}
+
+impl Intent for RenewInvitation {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::RenewInvitation)?;
+        let invite = context.workspace.invites.get(&self.0).ok_or(RejectReason::NoSuchInvite)?;
+        if !invite.is_renewable(context.now) {
+            return Err(Refusal::NotRenewable);
+        }
+        Ok(EditPlan::new(context, vec![Edit::RenewInvite(self.0)]))
+    }
+}
+
+/// Decides on the request of a device to join.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DecideRequest {
+    /// Admits the device, after the user compared its verification words.
+    Accept(DeviceId),
+    /// Refuses the device for good; it can ask again only with another ticket.
+    Refuse(DeviceId),
+}
+
+impl Intent for DecideRequest {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let (device, edit) = match *self {
+            Self::Accept(device) => (device, Edit::Accept(device)),
+            Self::Refuse(device) => (device, Edit::Refuse(device)),
+        };
+        context.workspace.may(Permission::DecideRequest(device))?;
+        Ok(EditPlan::new(context, vec![edit]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use crate::{
+        control::op::Secrecy,
+        intent::tests::{NOW, REVIEW, TODAY, TestWorkspace, member},
+        workspace::ReviewState,
+    };
+
+    fn plan(role: Role, invitee: Invitee, uses: u32) -> Result<PlannedInvitation, Refusal> {
+        let it = TestWorkspace::new(role).with_member("Jonas", Role::Respondent);
+        let mut workspace = it.with_review(Secrecy::Blind, ReviewState::Open).0;
+        let review = Arc::make_mut(workspace.reviews.get_mut(&REVIEW).unwrap());
+        review.assignments.insert(member(1), ["staffing".parse().unwrap()].into());
+        let ticket = CreateTicket { uses, ..CreateTicket::suggested(&workspace, invitee) };
+        ticket.plan(&IntentContext { workspace: &workspace, now: NOW, today: *TODAY })
+    }
+
+    #[test]
+    fn only_a_low_risk_ticket_admits_without_a_decision() {
+        let admits = |invitee, uses| plan(Role::Owner, invitee, uses).unwrap().auto_admit;
+        assert!(admits(Invitee::DEFAULT, 1) && admits(Invitee::DeviceOf(member(0)), 1));
+        assert!(!admits(Invitee::DEFAULT, 2));
+        assert!(!admits(Invitee::NewMember(Role::Facilitator), 1));
+        assert!(!admits(Invitee::DeviceOf(member(1)), 1));
+    }
+
+    #[test]
+    fn observers_and_devices_get_no_dimensions_and_a_device_ticket_works_once() {
+        let planned = |invitee| {
+            let it = plan(Role::Owner, invitee, 3).unwrap();
+            (it.dimensions.len(), it.uses)
+        };
+        assert_eq!(planned(Invitee::DEFAULT), (5, 3));
+        assert_eq!(planned(Invitee::NewMember(Role::Observer)), (0, 3));
+        assert_eq!(planned(Invitee::DeviceOf(member(0))), (0, 1));
+        for uses in [0, 1_001] {
+            assert_eq!(plan(Role::Owner, Invitee::DEFAULT, uses), Err(Refusal::BadUses));
+        }
+    }
+
+    #[test]
+    fn each_role_invites_only_those_it_is_in_charge_of() {
+        for (role, invitee, is_allowed) in [
+            (Role::Facilitator, Invitee::DEFAULT, true),
+            (Role::Facilitator, Invitee::NewMember(Role::Facilitator), false),
+            (Role::Facilitator, Invitee::DeviceOf(member(1)), false),
+            (Role::Respondent, Invitee::NewMember(Role::Observer), false),
+            (Role::Observer, Invitee::DeviceOf(member(0)), true),
+        ] {
+            assert_eq!(plan(role, invitee, 1).is_ok(), is_allowed, "{role:?} invites {invitee:?}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Rights over targets, baselines and facts, the action plan, and exercises.
+
+use super::Permission;
+use crate::{
+    control::op::Role,
+    exercise::Exercise,
+    framework::Framework,
+    ids::{ActionId, AssessmentId, MemberId, ReviewId},
+    plan::{Action, PlanError},
+    refusal::Refusal,
+    workspace::{ReviewState, Workspace},
+};
+
+impl Workspace {
+    /// Looks up an action. It may have been removed since the user chose it.
+    pub(crate) fn action(&self, plan: AssessmentId, id: ActionId) -> Result<&Action, Refusal> {
+        let action = self.plans.get(&plan).and_then(|it| it.actions.get(&id));
+        action.ok_or(PlanError::NoAction.into())
+    }
+
+    /// Looks up the framework that the plan and the settings of an assessment refer to.
+    pub(crate) fn planning_framework(&self, id: AssessmentId) -> Result<&Framework, Refusal> {
+        let assessment = self.assessments.get(&id).ok_or(Refusal::NoAssessment)?;
+        self.frameworks.get(&assessment.framework).map(AsRef::as_ref).ok_or(Refusal::PackNotHere)
+    }
+
+    /// Targets can still change in a closed review, unless its result depends on them.
+    pub(super) fn check_targets_open(&self, review: Option<ReviewId>) -> Result<(), Refusal> {
+        match review {
+            Some(id) if self.has_frozen_targets(self.review(id)?) => Err(Refusal::ClosedToSettings),
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    pub(super) fn check_baselines_open(&self, review: Option<ReviewId>) -> Result<(), Refusal> {
+        match review {
+            Some(id) if self.review(id)?.state == ReviewState::Closed => {
+                Err(Refusal::ClosedToSettings)
+            }
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    /// The owner of an action may report its status, whatever their role.
+    pub(super) fn may_report_status(
+        &self,
+        assessment: AssessmentId,
+        action: ActionId,
+    ) -> Result<(), Refusal> {
+        let is_own = self.action(assessment, action).is_ok_and(|it| it.is_assigned_to(self.me));
+        if is_own { Ok(()) } else { self.may(Permission::ChangePlan) }
+    }
+
+    pub(super) fn may_start_exercise(&self, review: ReviewId) -> Result<(), Refusal> {
+        self.may(Permission::LeadExercise)?;
+        let plan = self.plans.get(&self.review(review)?.assessment);
+        match Exercise::running(plan.map(AsRef::as_ref)) {
+            Some(it) => Err(Refusal::ExerciseRunning { title: it.action.title.clone() }),
+            None => Ok(()),
+        }
+    }
+
+    pub(super) fn may_mark_tested(
+        &self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+    ) -> Result<(), Refusal> {
+        if guest.is_some_and(|it| !self.may_record_for(it)) {
+            return Err(Refusal::RoleTooLow(Permission::MarkTested(review, guest)));
+        }
+        if self.my_role() == Some(Role::Observer) {
+            return Err(Refusal::Observer);
+        }
+        let is_open = self.review(review)?.state == ReviewState::Open;
+        if is_open { Ok(()) } else { Err(Refusal::TestedTooLate) }
+    }
+}
