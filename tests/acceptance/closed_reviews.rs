@@ -288,7 +288,7 @@ fn a_late_answer_is_marked_wherever_it_is_shown() {
     assert!(output.err.contains("Too late to count in “2026 H2”: S2"), "{output:?}");
     assert!(!output.err.contains("no effect"), "{output:?}");
     let history = ben.ok(&["history", "--question", QUESTION]);
-    for (answer, mark) in [("Ben: 3 (", "stands"), ("Ben: 1 (", "too late to count")] {
+    for (answer, mark) in [("Ben: level 3, ", "stands"), ("Ben: level 1, ", "too late to count")] {
         let mut lines = history.lines().filter(|it| it.contains(answer));
         assert!(lines.all(|it| it.ends_with(mark)) && history.contains(answer), "{history}");
     }
@@ -340,7 +340,7 @@ fn answers_in_time_count_even_if_two_facilitators_reveal_and_close_separately() 
         assert_eq!(fixed_result(device), expected);
         let history = device.ok(&["--offline", "history", "--question", QUESTION]);
         assert!(!history.contains("too late"), "{history}");
-        for answer in ["Ana: 4 (", "Ben: 2 (", "Cleo: 3 ("] {
+        for answer in ["Ana: level 4, ", "Ben: level 2, ", "Cleo: level 3, "] {
             assert!(history.contains(answer), "{history}");
         }
     }

@@ -392,18 +392,22 @@ pub(super) fn target_level(
         if levels.is_empty() {
             return Failure::usage(tr!("explain-setting-no-levels", place = name), "");
         }
-        let mut known: Vec<String> = Vec::new();
-        for text in
-            levels.iter().map(|it| labels::target_level(framework, &node.id, &it.as_target()))
-        {
+        let (mut options, mut tiers) = (Vec::new(), Vec::new());
+        for level in &levels {
+            let text = labels::target_level(framework, &node.id, &level.as_target());
+            let known = match level {
+                AvailableTarget::Option(_) => &mut options,
+                AvailableTarget::Rung(_) => &mut tiers,
+            };
             if !known.contains(&text) {
                 known.push(text);
             }
         }
-        let headline = format!("“{name}” has no level “{wanted}”");
         // The name of a level has a comma after its number.
-        let separator = if known.iter().any(|it| it.contains(',')) { "; " } else { ", " };
-        Failure::usage(headline, format!("It can aim at {}", known.join(separator)))
+        let known = [options.join("; "), tiers.join(", ")];
+        let known: Vec<String> = known.into_iter().filter(|it| !it.is_empty()).collect();
+        let headline = format!("“{name}” has no level “{wanted}”");
+        Failure::usage(headline, format!("It can aim at {}", known.join("; ")))
     })
 }
 
