@@ -474,7 +474,7 @@ fn show_answer(
             Some(answer) => {
                 labels::describe_full_answer(&context.framework, Some(question), answer)
             }
-            None => "taken back".to_owned(),
+            None => tr!("words-taken-back").to_owned(),
         };
         let device = version.device.and_then(|device| {
             let respondent = context.workspace().members.get(&context.respondent()?)?;

@@ -296,7 +296,7 @@ fn describe_value(
         ConflictContent::Answer(Some(answer)) => {
             labels::describe_full_answer(framework, node, answer)
         }
-        ConflictContent::Answer(None) => "taken back".to_owned(),
+        ConflictContent::Answer(None) => tr!("words-taken-back").to_owned(),
         ConflictContent::Agreed(agreed) => {
             labels::describe_agreement(workspace, framework, node, agreed.as_ref())
         }

@@ -10,7 +10,7 @@ use muster_model::{
 use muster_system::local_time;
 use muster_view::{
     review::early_access,
-    text::{explain, labels, marked_devices, news},
+    text::{explain, i18n::tr, labels, marked_devices, news},
 };
 use serde_json::{Value, json};
 
@@ -168,7 +168,7 @@ fn print_question(
                 Some(answer) => {
                     labels::describe_full_answer(&context.framework, Some(question), answer)
                 }
-                None => "taken back".to_owned(),
+                None => tr!("words-taken-back").to_owned(),
             };
             let mark = match (past.counts, past.is_late) {
                 (true, _) => "stands",

@@ -17,7 +17,10 @@ use muster_model::{
     workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::text::{explain::describe_alarm, i18n::tr, labels};
+use muster_view::{
+    review::participation,
+    text::{explain::describe_alarm, i18n::tr, labels},
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -298,15 +301,9 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
     }))
 }
 
-/// Returns the number of answered and of assigned questions. For a member without an assignment, it returns the number
-/// of all their answers, and 0.
+/// Returns the number of answered and of assigned questions.
 fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
-    let questions = context.review.questions_of(&context.framework, lane.member);
-    let answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
-    if questions.is_empty() {
-        return (lane.answers.keys().filter(|it| answered(it)).count(), 0);
-    }
-    (questions.iter().filter(|it| answered(&it.id)).count(), questions.len())
+    participation::answer_progress(&context.review, &context.framework, lane)
 }
 
 fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {

@@ -14,8 +14,8 @@ pub mod sites;
 
 use muster_model::{
     framework::{Framework, Node},
-    gaps::{self, Gaps},
-    plan,
+    gaps::{self, Gaps, NextRung},
+    plan::{self, Action},
     scoring::Lift,
     workspace::{Review, Workspace},
 };
@@ -59,4 +59,17 @@ pub fn ranked_gaps(
         plan::link_gaps(&mut gaps, plan);
     }
     gaps
+}
+
+/// Returns the names of the tiers and rungs that `action` helps to reach.
+pub fn tiers_helped(
+    action: &Action,
+    framework: &Framework,
+    lift: Option<&Lift>,
+    next_rungs: &[NextRung],
+) -> Vec<String> {
+    let rungs = plan::rungs_helped(action, framework, lift, next_rungs);
+    let mut names: Vec<String> = rungs.into_iter().map(|it| it.name).collect();
+    names.dedup();
+    names
 }

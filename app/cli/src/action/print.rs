@@ -33,11 +33,7 @@ impl ActionOutlook {
     }
 
     fn tiers_helped(&self, planning: &PlanningContext, action: &Action) -> Vec<String> {
-        let all =
-            plan::rungs_helped(action, &planning.framework, self.lift.as_ref(), &self.next_rungs);
-        let mut names: Vec<String> = all.into_iter().map(|it| it.name).collect();
-        names.dedup();
-        names
+        review::tiers_helped(action, &planning.framework, self.lift.as_ref(), &self.next_rungs)
     }
 }
 
@@ -115,7 +111,7 @@ fn action_row(
     today: Date,
     outlook: &ActionOutlook,
 ) -> Vec<String> {
-    let grade = |it: Option<Grade>| it.map_or("-", Grade::grade_name).to_owned();
+    let grade = |it: Option<Grade>| it.map_or("-", labels::grade).to_owned();
     let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
     let overdue_mark = if action.is_overdue(today) { " late" } else { "" };
     let conflicts = if action.conflicts.is_empty() { "" } else { " (set twice)" };
@@ -129,7 +125,7 @@ fn action_row(
         or_dash(action.due.map(|it| format!("{it}{overdue_mark}")).unwrap_or_default()),
         grade(action.impact),
         grade(action.effort),
-        action.status.status_name().to_owned(),
+        labels::status(action.status).to_owned(),
         or_dash(outlook.tiers_helped(planning, action).join(", ")),
     ]
 }

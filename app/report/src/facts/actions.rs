@@ -121,9 +121,7 @@ impl ActionReader<'_> {
         next_rungs: &[NextRung],
     ) -> ActionFacts {
         let framework = self.source.framework;
-        let rungs = plan::rungs_helped(action, framework, lift, next_rungs);
-        let mut tiers_helped: Vec<String> = rungs.into_iter().map(|it| it.name).collect();
-        tiers_helped.dedup();
+        let tiers_helped = review::tiers_helped(action, framework, lift, next_rungs);
         let origin = action.origin.clone().map(|origin| {
             let text = self.pseudonyms.replace_names(origin.finding_text().unwrap_or_default());
             origin.with_finding_text(text)

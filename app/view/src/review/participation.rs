@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use muster_model::{
     answer::AnswerState,
     control::op::Role,
-    framework::Node,
+    framework::{Framework, Node},
     ids::{MemberId, NodeId},
     workspace::{LaneAccess, LaneView, Member, OwnAnswersAccess, Review, ReviewAlarm, Workspace},
 };
@@ -38,6 +38,17 @@ pub fn respondents(review: &Review) -> Vec<AnswerCount> {
         AnswerCount { member: it.member, answers }
     };
     review.lanes.values().map(count).filter(|it| it.answers != Some(0)).collect()
+}
+
+/// Returns the number of answered and of assigned questions in `lane`. For a member without an assignment, it returns
+/// the number of all their answers, and 0.
+pub fn answer_progress(review: &Review, framework: &Framework, lane: &LaneView) -> (usize, usize) {
+    let questions = review.questions_of(framework, lane.member);
+    let is_answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
+    if questions.is_empty() {
+        return (lane.answers.keys().filter(|it| is_answered(it)).count(), 0);
+    }
+    (questions.iter().filter(|it| is_answered(&it.id)).count(), questions.len())
 }
 
 /// Returns the members whose answers count but can't be read yet, as far as this device knows.

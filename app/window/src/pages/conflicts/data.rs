@@ -230,13 +230,7 @@ fn agreed_value(
     node: &Node,
     agreed: &Agreement,
 ) -> (String, String) {
-    let decision = labels::decision(agreed.decision);
-    let text = match &agreed.value {
-        Some(value) => {
-            format!("{}, {decision}", labels::describe_statement(framework, node, value))
-        }
-        None => decision.to_owned(),
-    };
+    let text = labels::describe_agreed_value(framework, Some(node), agreed);
     let reason = Some(&agreed.reason).filter(|it| !it.is_empty());
     let reason = reason.map(|it| tr!("words-quoted", text = it));
     let dissent = agreed.dissent.iter().map(|(who, reason)| {

@@ -1,7 +1,7 @@
 //! Progress of each person in the review, as Overview shows it.
 
 use muster_model::{
-    ids::{MemberId, NodeId},
+    ids::MemberId,
     workspace::{LaneAccess, Workspace},
 };
 use muster_view::{
@@ -101,11 +101,8 @@ fn respondent_progress(context: &AnswerContext<'_>, member: MemberId) -> Respond
     if is_hidden {
         return RespondentProgress::Answering(None);
     }
-    let assigned = context.review.questions_of(context.framework, member);
-    if assigned.is_empty() {
-        return RespondentProgress::Unassigned;
+    match participation::answer_progress(context.review, context.framework, lane) {
+        (_, 0) => RespondentProgress::Unassigned,
+        progress => RespondentProgress::Answering(Some(progress)),
     }
-    let is_answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
-    let answered = assigned.iter().filter(|it| is_answered(&it.id)).count();
-    RespondentProgress::Answering(Some((answered, assigned.len())))
 }

@@ -6,8 +6,8 @@ use muster_model::{
     ids::{ActionId, MemberId},
     intent::ChangeActions,
     plan::{
-        self, Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan,
-        ActionState, ActionStep, AuthoredEntry, Grade,
+        Action, ActionAssignee, ActionComment, ActionEntry, ActionField, ActionPlan, ActionState,
+        ActionStep, AuthoredEntry, Grade,
     },
     rights::Permission,
     scoring::Lift,
@@ -16,6 +16,7 @@ use muster_model::{
 };
 use muster_view::{
     charts::matrix::MatrixDot,
+    review::tiers_helped,
     text::{
         i18n::tr,
         labels::{self, PersonLabel},
@@ -257,10 +258,7 @@ fn subtitle(all: &[&Action], today: Date) -> String {
 }
 
 fn action_row(context: &PlanContext<'_>, action: &Action, number: usize) -> ActionRow {
-    let tiers_helped =
-        plan::rungs_helped(action, context.framework, context.lift, context.next_rungs);
-    let mut tiers_helped: Vec<String> = tiers_helped.into_iter().map(|it| it.name).collect();
-    tiers_helped.dedup();
+    let tiers_helped = tiers_helped(action, context.framework, context.lift, context.next_rungs);
     let due = match action.due {
         Some(day) if action.is_overdue(context.today) => {
             tr!("plan-overdue-since", day = labels::format_day(day))
