@@ -26,7 +26,7 @@ impl App {
             Effect::Commit(plan) => self.commit(plan, None, now),
             Effect::CommitAndRespond(plan, responder) => self.commit(plan, Some(responder), now),
             Effect::CommitIn(workspace, plan) => {
-                self.send_plan(workspace, plan, ChangeOrigin::Page(None, None))
+                self.send_plan(workspace, plan, ChangeOrigin::Page(None, None));
             }
             Effect::Attach(workspace, attached) => self.attach(workspace, attached),
             Effect::Call(call) => self.bridge.send(call),

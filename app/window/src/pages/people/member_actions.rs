@@ -145,7 +145,7 @@ fn send_request(cx: &mut PageContext<'_>, workspace: WorkspaceId, request: Membe
             cx.push_effect(Effect::Go(Screen::Invite));
         }
         MemberRequest::NewCode => {
-            cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace })
+            cx.drafts.recovery_code = cx.call(ReplaceRecoveryCode { workspace });
         }
         MemberRequest::UseCode(code) => cx.send(Recover { workspace, code }),
     }
