@@ -1,9 +1,11 @@
 //! Edits: every change that a user can make to a workspace, and the agreed answers that a group records with them.
 
+use std::collections::BTreeSet;
+
 use crate::{
     answer::{Answer, AnswerRoute, AnswerValue},
     control::op::{RenameTarget, Role, Secrecy},
-    ids::{ActionId, AssessmentId, DeviceId, EditId, InviteId, MemberId, NodeId, ReviewId},
+    ids::{ActionId, AssessmentId, DeviceId, EditId, InviteId, MemberId, Name, NodeId, ReviewId},
     plan::ActionEntry,
     setting::Setting,
     time::{Date, Timestamp},
@@ -111,6 +113,18 @@ pub enum Edit {
         /// Due date for answers.
         due: Option<Date>,
         /// Assigned dimensions or questions, by member.
+        assignments: Vec<(MemberId, NodeId)>,
+    },
+    /// Creates an assessment and opens its first review. This is one edit because the review needs the assessment's id,
+    /// which is known only once it is written. The last four fields are those of [`Self::OpenReview`].
+    OpenFirstReview {
+        /// [`Self::CreateAssessment`] or [`Self::Migrate`]; any other edit is refused.
+        create: Box<Self>,
+        /// Baselines that select the questions. If empty, those of the assessment apply.
+        baselines: BTreeSet<Name>,
+        title: String,
+        secrecy: Secrecy,
+        due: Option<Date>,
         assignments: Vec<(MemberId, NodeId)>,
     },
     /// Changes the questions assigned to a member.

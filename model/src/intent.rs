@@ -13,6 +13,20 @@ mod caution;
 mod set_due;
 
 // Assessments and reviews.
+mod assessment;
+mod end_review;
+mod open_review;
+mod remove_review;
+mod rename;
+mod sign_off;
+pub use self::{
+    assessment::{CreateAssessment, DestroyAssessment, Migrate},
+    end_review::{AcceptLate, CloseReview, Reveal},
+    open_review::{Assign, OpenReview, ReviewedAssessment},
+    remove_review::{RemoveReview, RestoreReview},
+    rename::{Corrections, Rename},
+    sign_off::{AskToSign, SignOff},
+};
 
 // Answers and agreed answers.
 

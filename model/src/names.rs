@@ -4,9 +4,6 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use crate::refusal::{LONGEST_NAME, NamedItem, Refusal};
 
-/// Reserved names: in commands they refer to the user, so no member can have them.
-const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
-
 /// Cyrillic, Greek and other letters, and below each the Latin letter that it looks like.
 const LOOKALIKES: [(&str, &str); 4] = [
     ("АВЕЅІЈКМНОРСТУХԚԜҮӀ", "ABESIJKMHOPCTYXQWYI"),
@@ -15,11 +12,14 @@ const LOOKALIKES: [(&str, &str); 4] = [
     ("ıɑɡօսոհ’‘ʼ‐‑–", "iagounh'''---"),
 ];
 
-/// Returns `name` without spaces around it, or refuses it.
+/// Reserved names: in commands they refer to the user, so no member can have them.
+const RESERVED_NAMES: [&str; 2] = ["me", "myself"];
+
+/// Returns `name` without spaces around it, or refuses it. Only a scope may be empty.
 pub fn checked_name(name: &str, what: NamedItem) -> Result<String, Refusal> {
     let name = name.trim();
-    if name.is_empty() || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control)
-    {
+    let is_missing = name.is_empty() && what != NamedItem::Scope;
+    if is_missing || name.chars().count() > LONGEST_NAME || name.chars().any(char::is_control) {
         return Err(Refusal::BadName { what, most: LONGEST_NAME });
     }
     if what == NamedItem::Member && RESERVED_NAMES.contains(&name) {

@@ -107,6 +107,20 @@ pub enum Refusal {
     /// The user's role doesn't allow this.
     RoleTooLow(Permission),
     // Assessments and reviews.
+    /// A framework without questions can't be assessed.
+    NoQuestions,
+    /// The target of a migration is the framework that the assessment uses.
+    SameVersion,
+    /// An assessment can't be destroyed while the review with this title isn't closed.
+    NotClosed {
+        title: String,
+    },
+    /// Only an owner removes or restores a review that is revealed or closed.
+    EndedReviewNeedsOwner,
+    /// Late answers can be accepted only after their author has submitted them.
+    LateNotSubmitted,
+    /// The user has signed this result with the same note.
+    SignedAlready,
 
     // Answers and agreed answers.
 

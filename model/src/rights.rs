@@ -10,11 +10,12 @@
 
 mod members;
 mod planning;
+mod reviews;
 
 use crate::{
     control::{
         fold::ReviewRecord,
-        op::{Role, Secrecy},
+        op::{RenameTarget, Role, Secrecy},
     },
     ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     refusal::Refusal,
@@ -27,7 +28,30 @@ pub enum Permission {
     /// Moving or removing the due date of a review.
     SetDue(ReviewId),
     // Assessments and reviews.
-
+    /// Creating an assessment, also as the successor of one with another version of its framework.
+    CreateAssessment,
+    /// Destroying the content of an assessment whose reviews are all closed.
+    DestroyAssessment(AssessmentId),
+    /// Opening a review of any assessment.
+    OpenReview,
+    /// Changing who answers what in a review.
+    Assign(ReviewId),
+    /// Revealing a review, or ending answering in one without secrecy.
+    Reveal(ReviewId),
+    /// Letting late answers count in a review.
+    AcceptLate(ReviewId),
+    /// Closing a review, revealed or not.
+    CloseReview(ReviewId),
+    /// Removing a review that isn't signed.
+    RemoveReview(ReviewId),
+    /// Bringing a removed review back.
+    RestoreReview(ReviewId),
+    /// Correcting a name, a title or a scope.
+    Rename(RenameTarget),
+    /// Asking members to sign a review off, or withdrawing the request.
+    AskToSign(ReviewId),
+    /// Signing the current result of a review.
+    SignOff(ReviewId),
     // Answers and agreed answers.
 
     // Members, devices and invitations.
@@ -93,7 +117,25 @@ impl Workspace {
                 at_least(Role::Facilitator)?;
                 self.unclosed_review(review).map(drop)
             } // Assessments and reviews.
-
+            Permission::CreateAssessment | Permission::OpenReview | Permission::AskToSign(_) => {
+                at_least(Role::Facilitator)
+            }
+            Permission::DestroyAssessment(id) => {
+                at_least(Role::Owner).and(self.check_reviews_closed(id))
+            }
+            Permission::Assign(id) | Permission::CloseReview(id) => {
+                at_least(Role::Facilitator).and(self.unclosed_review(id).map(drop))
+            }
+            Permission::Reveal(id) => at_least(Role::Facilitator).and(self.check_revealable(id)),
+            Permission::AcceptLate(id) => at_least(Role::Facilitator).and(self.check_amendable(id)),
+            Permission::RemoveReview(id) => {
+                at_least(Role::Facilitator).and(self.check_removable(id))
+            }
+            Permission::RestoreReview(id) => {
+                at_least(Role::Facilitator).and(self.check_restorable(id))
+            }
+            Permission::Rename(target) => self.may_rename(target, role),
+            Permission::SignOff(id) => self.may_sign(id, role),
             // Answers and agreed answers.
 
             // Members, devices and invitations.

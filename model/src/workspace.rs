@@ -12,6 +12,7 @@ pub mod decisions;
 pub mod fixed_names;
 pub mod marked_devices;
 pub mod naming;
+pub mod participation;
 mod snapshot_bytes;
 pub mod snapshot_diff;
 pub mod views;
@@ -331,6 +332,8 @@ pub struct Assessment {
 pub struct RemovedReview {
     pub assessment: AssessmentId,
     pub title: String,
+    /// State to which the review returns when it is restored.
+    pub state: ReviewState,
     /// Time of the removal, as claimed.
     pub at: Timestamp,
     /// The member who removed it.

@@ -117,6 +117,8 @@ fn respondents_can_read_each_other_only_after_the_reveal() {
     assert!(snapshot_text(cleo).contains(CLEOS_NOTE));
 
     ben.sync_with(ana);
+    let refused = ben.run(&["--offline", "review", "reveal"]);
+    assert!(refused.code == 1 && !refused.err.contains("--yes"), "rights come first: {refused:?}");
     let undecided = ana.run(&["--offline", "review", "reveal"]);
     assert_eq!(undecided.code, 3, "Ana did not submit: {undecided:?}");
     assert!(undecided.err.contains("Ana") && !undecided.err.contains("Ben"), "{undecided:?}");
@@ -236,7 +238,7 @@ fn a_review_that_is_closed_without_a_reveal_stays_out_of_files_and_the_next_revi
     let card = ana.run(&["sites", "export", &format!("{file}.card"), "--for", &code]);
     assert!(card.err.contains("no result to share"), "{card:?}");
 
-    ana.ok(&["review", "open", "Next"]);
+    ana.ok(&["review", "open", "Next", "--open"]);
     let confirm = || ana.json(&["answers", "confirm", "all", "--for", "Gus"])["confirmed"].clone();
     let trend = || {
         let report = ana.ok(&["report", "--format", "json", "--out", "-"]);

@@ -304,9 +304,9 @@ fn late_answers_can_be_imported_into_a_later_review() {
     ben.ok(&["--offline", "answer", QUESTION, "3"]);
     ben.sync_with(ana);
     // Ben takes no part in the next review.
-    ana.ok(&["review", "open", "2027 H1", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2027 H2", "--assign", "Ben=all"]);
+    ana.ok(&["review", "open", "2027 H2", "--open", "--assign", "Ben=all"]);
     ben.sync_with(ana);
     let output = ben.ok(&["answers", "confirm", "all"]);
     assert!(output.contains("1 answer came too late for “2026 H2”"), "{output}");

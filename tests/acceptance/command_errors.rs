@@ -123,7 +123,7 @@ fn device_in_review(temp_dir: &tempfile::TempDir) -> Device {
     let ana = device(temp_dir);
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     ana.ok(&["answer", "staffing.capacity", "2"]);
     ana
 }
@@ -143,7 +143,7 @@ fn invalid_arguments_for_a_review_change_nothing() {
             &["answer", "staffing.capacity", "2", "--basis", "tested"],
             &["answer", "staffing.capacity", "--na", " "],
             &["assessment", "create", "--framework", "no.such", "--title", "X"],
-            &["review", "open", "X", "--assign", "Zoe=all"],
+            &["review", "open", "X", "--open", "--assign", "Zoe=all"],
             &["invite", "--revoke", "zzz"],
             &["sync", "--to", "nonsense"],
             &["--offline", "sync"],
@@ -171,7 +171,7 @@ fn invalid_arguments_for_a_review_change_nothing() {
             1 muster: no such file can't be read: no such file or directory.
             1 muster: PLACE/sheet.csv is there already.
             3 muster: “Harbour” would be deleted from this device for good.
-            3 muster: Not submitted yet: Ana.
+            3 muster: Not submitted: Ana.
             2 error: unrecognized subcommand 'frobnicate'
             2 error: invalid value '10.0.0.1' for '--bind <127.0.0.1>': only 127.0.0.1 can be bound to; to use this network, leave --bind out
         "]],

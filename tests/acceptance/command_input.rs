@@ -70,7 +70,7 @@ fn dimensions_can_be_assigned_only_while_a_review_is_open() {
     }
     assert_eq!(ana.json(&["invite", "--list"])["invites"], json!([]));
     assert_eq!(ana.json(&["members", "list"])["members"].as_array().map(Vec::len), Some(1));
-    ana.ok(&["review", "open", "2026 H1"]);
+    ana.ok(&["review", "open", "2026 H1", "--open"]);
     ana.ok(&[&add[..], &dimensions].concat());
     let assigned = ana.json(&["assign", "--list", "Dora"])["assignments"][0]["nodes"].clone();
     assert_eq!(assigned, json!(["processes", "technology"]));

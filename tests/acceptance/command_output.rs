@@ -18,7 +18,7 @@ fn two_plants() -> (TempDir, Device) {
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     for plant in ["Hamburg", "Munich"] {
         ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", plant]);
-        ana.ok(&["review", "open", &format!("{plant} H2"), "--assessment", plant]);
+        ana.ok(&["review", "open", &format!("{plant} H2"), "--open", "--assessment", plant]);
     }
     (temp_dir, ana)
 }
@@ -58,7 +58,7 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
     let named = [&close[..], &["--review", "Munich H2"]].concat();
     assert!(ana.ok(&named).contains("“Munich H2” of “Munich” is closed"));
     let again = ana.run(&named);
-    assert!(again.code == 1 && again.err.contains("closed already"), "{again:?}");
+    assert!(again.code == 1 && again.err.contains("The review is closed"), "{again:?}");
     // Only one open review is left, so it needs no name. After that there is none to close.
     assert!(ana.ok(&close).contains("“Hamburg H2”"));
     assert_ne!(ana.run(&close).code, 0);
@@ -71,13 +71,13 @@ fn repeating_a_closing_or_removal_never_affects_another_object() {
 
     // The same holds for two reviews of one assessment.
     for title in ["2027 H1", "2027 H2"] {
-        ana.ok(&["review", "open", title, "--assessment", "Hamburg"]);
+        ana.ok(&["review", "open", title, "--open", "--assessment", "Hamburg"]);
     }
     let output = ana.run(&close);
     assert!(output.code == 2 && output.err.contains("Several reviews are open"), "{output:?}");
 
     // A repeated removal must not match another object whose name begins with the removed name.
-    ana.ok(&["review", "open", "2027 H1 Altona", "--assessment", "Hamburg"]);
+    ana.ok(&["review", "open", "2027 H1 Altona", "--open", "--assessment", "Hamburg"]);
     for name in ["Gus", "Gus Meyer"] {
         ana.ok(&["members", "add", name]);
     }
@@ -162,7 +162,7 @@ fn the_next_review_keeps_the_assignments_by_default() {
     ana.ok(&["assign", "Ben", "staffing", "--remove"]);
     ana.ok(&["members", "remove", "Cleo", "--yes"]);
     ana.ok(&["review", "close", "--yes"]);
-    let output = ana.ok(&["review", "open", "2027 H1"]);
+    let output = ana.ok(&["review", "open", "2027 H1", "--open"]);
     assert!(output.contains("2 people are assigned as in “2026 H2”"), "{output}");
     let assigned_nodes = |name: &str| {
         let output = ana.json(&["assign", name, "--list"])["assignments"].clone();
@@ -171,7 +171,7 @@ fn the_next_review_keeps_the_assignments_by_default() {
     };
     assert_eq!(assigned_nodes("Ana"), assigned_nodes("Ben") + 1, "Ben lacks one dimension");
     ana.ok(&["review", "close", "--yes"]);
-    let output = ana.ok(&["review", "open", "2027 H2", "--assign", "none"]);
+    let output = ana.ok(&["review", "open", "2027 H2", "--open", "--assign", "none"]);
     assert!(output.contains("Nobody is assigned yet"), "{output}");
     ana.ok(&["assign", "Ben", "All"]);
     let output = ana.run(&["assign", "Ben", "nowhere"]);

@@ -116,7 +116,14 @@ fn network_packets_contain_no_readable_text() {
     ana.ok(&["workspace", "create", "Quillwater Holdings", "--me", "Ottoline Brackenridge"]);
     let title = "Lighthouse programme";
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", title]);
-    ana.ok(&["review", "open", "Second lantern", "--assign", "Ottoline Brackenridge=all"]);
+    ana.ok(&[
+        "review",
+        "open",
+        "Second lantern",
+        "--open",
+        "--assign",
+        "Ottoline Brackenridge=all",
+    ]);
     ana.ok(&["answer", "staffing.capacity", "2", "--note", "marzipan-and-treacle"]);
     let online = ana.serve();
     // Ben's device connects through a proxy, which records the packets.

@@ -17,7 +17,7 @@ fn workspace_with_typos() -> (TempDir, Device, Device) {
     let [ana, ben] = ["ana", "ben"].map(|it| Device::new(temp_dir.path().join(it)));
     ana.ok(&["workspace", "create", "Harbor", "--me", "Dr. Anna Roth", "--device", "lap"]);
     ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Securty"]);
-    ana.ok(&["review", "open", "2026 H3", "--due", "2030-01-01"]);
+    ana.ok(&["review", "open", "2026 H3", "--open", "--due", "2030-01-01"]);
     let ticket = ana.invite(&[]);
     let online = ana.serve();
     ben.run_online(&["join", &ticket, "--me", "Benn"]);
@@ -56,7 +56,7 @@ fn typing_errors_are_corrected_on_every_device() {
     for taken in [
         ["workspace", "create", "harbour", "--me", "Ana"].as_slice(),
         &["assessment", "create", "--framework", FRAMEWORK, "--title", "security"],
-        &["review", "open", "2026 h2"],
+        &["review", "open", "2026 h2", "--open"],
         &["members", "rename", "Ben", "dr. ana roth"],
     ] {
         let output = ana.run(taken);
@@ -68,8 +68,8 @@ fn typing_errors_are_corrected_on_every_device() {
 fn of_two_reviews_with_the_same_title_one_can_be_removed_and_restored() {
     let (_temp_dir, ana, ben) = workspace_with_typos();
     ben.sync_with(&ana);
-    ana.ok(&["review", "open", "2027 H1"]);
-    ben.ok(&["review", "open", "2027 H1", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2027 H1", "--open"]);
+    ben.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
     ben.ok(&["answer", "staffing.capacity", "3"]);
     ben.sync_with(&ana);
     let output = ana.run(&["review", "remove", "2027 H1"]);
@@ -116,7 +116,7 @@ fn an_answer_names_its_review_if_several_are_open_and_equal_titles_give_a_warnin
     let (temp_dir, ana, ben) = workspace_with_typos();
     ben.sync_with(&ana);
     for device in [&ana, &ben] {
-        device.ok(&["review", "open", "2027 H1"]);
+        device.ok(&["review", "open", "2027 H1", "--open"]);
     }
     let answer = ["answer", "staffing.capacity", "3"];
     let answered = ana.run(&answer);
@@ -137,7 +137,7 @@ fn submitted_answers_can_be_taken_back() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["answer", "staffing.capacity", "3"]);
     ana.ok(&["submit"]);
     ana.ok(&["assign", "me", "all", "--remove"]);
@@ -192,13 +192,19 @@ fn a_correction_after_submitting_counts_only_until_the_reveal() {
 }
 
 #[test]
-fn future_dates_of_tests_are_refused_and_past_due_dates_give_a_warning() {
+fn future_dates_of_tests_are_refused_and_past_due_dates_need_a_decision() {
     let temp_dir = tempfile::tempdir().unwrap();
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
-    let output = ana.run(&["review", "open", "2026 H2", "--due", "2020-01-01"]);
-    assert!(output.code == 0 && output.err.contains("2020-01-01 is in the past"), "{output:?}");
+    let open = ["review", "open", "2026 H2", "--open", "--due", "2020-01-01"];
+    for (consent, code) in [(&[][..], 3), (&["--yes"], 0)] {
+        let output = ana.run(&[&open[..], consent].concat());
+        assert!(
+            output.code == code && output.err.contains("2020-01-01 is in the past"),
+            "{output:?}"
+        );
+    }
     ana.ok(&["answer", "S2", "3"]);
     let sheet = temp_dir.path().join("sheet.csv");
     std::fs::write(&sheet, "question,level,basis,date\nS2,4,tested,2999-01-01\n").unwrap();

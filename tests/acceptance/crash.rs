@@ -87,7 +87,7 @@ fn saved_answers_survive_kills_at_any_moment() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     let mut rng = SeededRng::new(11);
     let mut reported = BTreeSet::new();
     let kills = std::env::var("MUSTER_KILLS").ok().and_then(|it| it.parse().ok());

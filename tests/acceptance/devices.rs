@@ -229,7 +229,7 @@ pub(crate) fn start_review(framework: &str) -> (TempDir, Device) {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", framework, "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H1", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H1", "--open", "--assign", "me=all"]);
     (temp_dir, ana)
 }
 
@@ -244,7 +244,7 @@ pub(crate) struct Team {
 
 impl Team {
     /// Creates the workspace, opens a review in which all three are assigned all questions, and leaves the devices
-    /// offline. `secrecy` contains options of `review open`, such as `--blind`.
+    /// offline. `secrecy` contains options of `review open`, such as `--blind`; without any, the review has no secrecy.
     pub(crate) fn new(secrecy: &[&str]) -> Self {
         let temp_dir = tempfile::tempdir().unwrap();
         let [ana, ben, cleo] =
@@ -259,6 +259,7 @@ impl Team {
         }));
         let open = ["review", "open", "2026 H2"];
         let assign = ["--assign", "Ana=all", "--assign", "Ben=all", "--assign", "Cleo=all"];
+        let secrecy = if secrecy.is_empty() { &["--open"] } else { secrecy };
         ana.ok(&[&open[..], secrecy, &assign].concat());
         run_in_parallel([&ben, &cleo].map(|device| || device.sync_to(&online)));
         drop(online);

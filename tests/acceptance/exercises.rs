@@ -16,7 +16,7 @@ fn answered_review(temp_dir: &TempDir, guest: Option<&str>) -> Device {
     let ana = Device::new(temp_dir.path());
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2"]);
+    ana.ok(&["review", "open", "2026 H2", "--open"]);
     let mut import_options = Vec::new();
     if let Some(guest) = guest {
         ana.ok(&["members", "add", guest]);

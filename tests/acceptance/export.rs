@@ -25,7 +25,7 @@ fn automerge_opens_exported_answers_and_decisions_with_their_history() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     let file = temp_dir.path().join("document.automerge");
     let export = ["export", "--automerge", file.to_str().unwrap()];
 

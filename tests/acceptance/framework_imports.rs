@@ -39,7 +39,7 @@ fn a_list_is_imported_exported_as_a_sheet_and_assessed() {
     assert_eq!(hash(&from_sheet), hash(&imported), "the sheet has the whole framework");
 
     ana.ok(&["assessment", "create", "--framework", "harbour", "--title", "Harbour"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     let before = ana.json(&["result"]);
     assert_eq!(before["coverage"]["answered"], 0);
     let questions = ana.json(&["framework", "questions"]);

@@ -152,7 +152,7 @@ fn questions_of_a_renamed_framework_are_matched_by_their_text() {
         output.split('`').nth(1).unwrap().split_whitespace().last().unwrap().to_owned();
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", &framework_id, "--title", "Quay"]);
-    ana.ok(&["review", "open", "2026"]);
+    ana.ok(&["review", "open", "2026", "--open"]);
     for (question, level) in [("A1", "met"), ("A2", "partly"), ("A3", "not-met")] {
         ana.ok(&["answer", question, level]);
     }
@@ -187,13 +187,13 @@ fn an_assessment_can_be_moved_only_to_another_version_of_its_framework() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "cmm-staged", "--title", "Yard"]);
-    for (to, why) in [
-        ("cmm-staged", "already uses this version"),
-        ("five-dimensions", "asks other questions than cmm-staged"),
-        ("nowhere", "There is no framework"),
+    for (to, code, why) in [
+        ("cmm-staged", 1, "already uses this version"),
+        ("five-dimensions", 1, "can only move to another version of its framework"),
+        ("nowhere", 2, "There is no framework"),
     ] {
         let output = ana.run(&["assessment", "migrate", "--to", to]);
-        assert_eq!(output.code, 2, "{output:?}");
+        assert_eq!(output.code, code, "{output:?}");
         assert!(output.err.contains(why), "{output:?}");
     }
     let output = ana.json(&["framework", "diff", "cmm-staged", "cmm-staged"]);
@@ -251,7 +251,7 @@ fn targets_and_open_actions_move_to_the_new_version_and_orphans_are_listed() {
     let before = ana.json(&["action", "list", "--all", "--review", "2026 H2"]);
     assert_eq!(before["actions"].as_array().unwrap().len(), 3, "{before}");
     let again = ana.run(&migrate);
-    assert!(again.code == 2 && again.err.contains("already uses this version"), "{again:?}");
+    assert!(again.code == 1 && again.err.contains("already uses this version"), "{again:?}");
     assert_eq!(ana.json(&["action", "list"])["actions"].as_array().unwrap().len(), 2);
 }
 
@@ -261,7 +261,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2"]);
+    ana.ok(&["review", "open", "2026 H2", "--open"]);
     ana.ok(&["answer", "S1", "3"]);
     ana.ok(&["answer", "M3", "3"]);
     let report = temp_dir.path().join("first.md");
@@ -289,7 +289,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
     };
     let before = planned();
     assert_eq!((before.1, &before.2), (1, &json!("Fill the rota")));
-    ana.ok(&["review", "open", "2027 H1"]);
+    ana.ok(&["review", "open", "2027 H1", "--open"]);
     assert_eq!(planned(), before);
     let result = ana.json(&["result"]);
     assert_eq!(result["framework"]["version"], "2", "the next review is by the new version");
@@ -308,7 +308,7 @@ fn a_migrated_assessment_is_superseded_and_its_reviews_are_compared() {
 
     // The earlier version can still be selected by the id in the list.
     let id = old["id"].as_str().and_then(|it| it.get(..8)).unwrap();
-    ana.ok(&["review", "open", "once more", "--assessment", id]);
+    ana.ok(&["review", "open", "once more", "--open", "--assessment", id]);
     assert_eq!(ana.json(&["result"])["framework"]["version"], "1");
 }
 
@@ -347,7 +347,7 @@ fn a_strict_review_of_a_newer_version_opens_without_the_guests() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
     ana.ok(&["review", "close", "--yes"]);
     let new_version = write_new_version(&ana, temp_dir.path());

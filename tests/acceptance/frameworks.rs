@@ -37,7 +37,7 @@ pub(crate) fn start_review_in(
     if let Some(baseline) = baseline {
         ana.ok(&["assessment", "set", "--baseline", baseline]);
     }
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana
 }
 

@@ -26,7 +26,7 @@ impl GuestReview {
         let ana = Device::new(folder.path().join("ana"));
         ana.ok(&["workspace", "create", "Harbour", "--me", "Ana Sommer"]);
         ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-        ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+        ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
         ana.ok(&["members", "add", "Ben Adler", "--dimensions", "all"]);
         let path = folder.path().join("page.html");
         ana.ok(&["ask", "Ben", "--page", path.to_str().unwrap()]);

@@ -27,7 +27,7 @@ impl OfflineDevices {
         let [ana, ben] = ["ana", "ben"].map(|it| Device::new(temp_dir.path().join(it)));
         ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
         ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
-        ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all"]);
+        ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
         Self { folder: temp_dir, ana, ben }
     }
 

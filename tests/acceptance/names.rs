@@ -48,7 +48,7 @@ fn names_and_teams_cannot_be_swapped_under_a_signature() {
     assert!(
         anonymous.contains("formerly") && !anonymous.contains("Zoe") && !anonymous.contains("Ana")
     );
-    ana.ok(&["review", "open", "2026 H2"]);
+    ana.ok(&["review", "open", "2026 H2", "--open"]);
     assert!(ana.ok(&["review", "status"]).contains("Zoe"));
 }
 

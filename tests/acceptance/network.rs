@@ -68,7 +68,7 @@ fn a_room_needs_the_network_and_names_the_command_that_switches_it_on() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["network", "off"]);
     let refused = ana.run(&["room", "--for", "1s"]);
     assert!(refused.code == 3 && refused.err.contains("`muster network lan`"), "{refused:?}");

@@ -116,7 +116,7 @@ fn team_with_review_of_ben() -> Team {
     }
     send_bundle(ana, ben);
     send_bundle(ana, cleo);
-    ben.ok(&["--offline", "review", "open", "Autumn", "--assign", "me=all"]);
+    ben.ok(&["--offline", "review", "open", "Autumn", "--open", "--assign", "me=all"]);
     ben.ok(&["--offline", "members", "add", "Jana", "--dimensions", "all"]);
     let answer = ["--offline", "--review", "Autumn", "answer", QUESTION];
     ben.ok(&[&answer[..], &["2"]].concat());

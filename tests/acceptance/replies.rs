@@ -422,7 +422,7 @@ fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() 
     let preview = ana.ok(&[&for_ben[..], &["--dry-run"]].concat());
     assert!(preview.contains("1 answer from Ben Adler, for “2026 H2”"), "{preview}");
     assert!(preview.contains("1 line without an answer"), "{preview}");
-    ana.ok(&["review", "open", "Plants"]);
+    ana.ok(&["review", "open", "Plants", "--open"]);
     let output = ana.run(&for_ben);
     assert!(output.code == 3 && output.err.contains("which one it answers"), "{output:?}");
     assert!(ana.ok(&["answer", "S1", "--for", "Ben", "--review", "2026 H2"]).contains("no answer"));
@@ -430,7 +430,7 @@ fn a_reply_without_a_code_needs_the_review_option_if_several_reviews_are_open() 
 
     // A code is enough, also while other assessments have reviews.
     ana.ok(&["assessment", "create", "--framework", "security-engineering", "--title", "Software"]);
-    ana.ok(&["review", "open", "Q4", "--assessment", "Software"]);
+    ana.ok(&["review", "open", "Q4", "--open", "--assessment", "Software"]);
     fs::write(&mail, mail_of_today(&code, 2, "S2 2")).unwrap();
     let output = ana.ok(&import);
     assert!(output.contains("1 answer from Ben Adler, for “2026 H2”"), "{output}");

@@ -17,7 +17,7 @@ fn answered_review() -> (TempDir, Device) {
     let created = ana.ok(&["assessment", "create", "--title", "Security"]);
     assert!(created.contains("Five dimensions") && created.contains("46 questions"), "{created}");
     assert!(created.contains("5 open questions"), "{created}");
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["members", "add", "Jana Novak", "--dimensions", "staffing"]);
     let questions = ana.json(&["framework", "questions"]);
     let mut sheet = "question,level\n".to_owned();
@@ -126,8 +126,8 @@ fn empty_and_overlong_texts_are_refused() {
     let refused = [
         &["action", "set", "Budget", "--title", "  "][..],
         &["action", "set", "Budget", "--title", &long_name],
-        &["review", "open", &long_name],
-        &["review", "open", " "],
+        &["review", "open", &long_name, "--open"],
+        &["review", "open", " ", "--open"],
         &["assessment", "create", "--title", &long_name],
         &["comment", "S2", ""],
         &["comment", "S2", &long_text],
@@ -155,7 +155,7 @@ fn empty_and_overlong_texts_are_refused() {
     .assert_eq(&output);
     assert!(ana.ok(&["action", "list"]).contains("Budget"));
     // The limit counts characters, not bytes.
-    ana.ok(&["review", "open", &"ä".repeat(200)]);
+    ana.ok(&["review", "open", &"ä".repeat(200), "--open"]);
     ana.ok(&["action", "remove", "Budget"]);
     assert!(!ana.ok(&["action", "list", "--all"]).contains("Budget"));
 }
@@ -166,7 +166,7 @@ fn suggested_changes_reach_the_next_tier_and_what_if_changes_nothing() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "five-dimensions", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H1", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2026 H1", "--open", "--assign", "Ana=all"]);
     let sheet = temp_dir.path().join("answers.csv").display().to_string();
     let questions = ana.json(&["framework", "questions"]);
     let mut rows = "question,level\n".to_owned();
@@ -198,7 +198,7 @@ fn suggested_changes_reach_the_next_tier_and_what_if_changes_nothing() {
     assert_eq!(ana.json(&["result"]), before, "a what-if result changes nothing");
 
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all"]);
     ana.ok(&["answers", "import", &sheet]);
     ana.ok(&["answer", "staffing.capacity", "4"]);
     let output = ana.json(&["compare"]);
@@ -242,7 +242,7 @@ fn a_team_has_a_result_of_its_own_if_it_is_large_enough() {
     assert!(ana.ok(&["disagreement"]).contains("Perception gap: HARBOUR (n 5) and Office (n 1)"));
 
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2027 H1", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
     assert!(ana.run(&["result", "--team"]).err.contains("no answers in this review"));
 }
 
@@ -285,7 +285,7 @@ fn a_team_below_the_tier_of_the_whole_review_sees_the_reason() {
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["framework", "import", framework.to_str().unwrap()]);
     ana.ok(&["assessment", "create", "--framework", "small", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     for name in ["Ben", "Cem", "Dora", "Emil", "Fay"] {
         ana.ok(&["members", "add", name, "--dimensions", "systems"]);
         ana.ok(&["answer", "restore", "one", "--for", name]);

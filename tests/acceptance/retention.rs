@@ -28,7 +28,7 @@ fn a_finished_assessment_is_exported_and_deleted_on_every_device() {
     team.ana.ok(&["review", "close", "--yes"]);
     team.ben.sync_with(&team.ana);
     let output = team.ben.run(&[&destroy[..], &["--without-export", "--yes"]].concat());
-    assert!(output.code == 1 && output.err.contains("Only an owner may do this"), "{output:?}");
+    assert!(output.code == 1 && output.err.contains("Only an owner can destroy"), "{output:?}");
     assert_eq!(team.ana.run(&destroy).code, 2, "it asks for an export folder");
     let output = team.ana.run(&[&destroy[..], &export_options[..2]].concat());
     assert_eq!(output.code, 3, "{output:?}");
@@ -85,7 +85,7 @@ fn mail_drafts_with_earlier_answers_are_destroyed_on_every_device() {
     ana.ok(&["members", "add", "Dora", "--dimensions", "staffing"]);
     ana.ok(&["answer", "S1", "3", "--for", "Dora"]);
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2027 H1"]);
+    ana.ok(&["review", "open", "2027 H1", "--open"]);
     ana.ok(&["members", "role", "Ben", "facilitator"]);
     ben.sync_with(ana);
     let has_answer = |folder: &Path| {

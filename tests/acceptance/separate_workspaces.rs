@@ -49,7 +49,7 @@ fn create_workspace(laptop: &Device, files: &Path, prefix: &str) {
     let title = prefixed("assessment");
     let create = ["assessment", "create", "--framework", "five-dimensions", "--title", &title];
     ok(&[&create[..], &["--scope", &prefixed("scope")]].concat());
-    ok(&["review", "open", &prefixed("review"), "--assign", "me=all"]);
+    ok(&["review", "open", &prefixed("review"), "--open", "--assign", "me=all"]);
     ok(&["answer", "L1", "2", "--note", &prefixed("note"), "--evidence", &prefixed("folder")]);
     ok(&["evidence", "add", "L1", &file("minutes.txt", prefixed("minutes").as_bytes())]);
     ok(&["comment", "L1", &prefixed("comment")]);

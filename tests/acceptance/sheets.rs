@@ -47,7 +47,7 @@ fn a_sheet_changes_only_the_answers_it_contains_and_keeps_attached_files() {
     ana.ok(&["answers", "export", &file("h1.xlsx")]);
     ana.ok(&["review", "close", "--yes"]);
     for (review, sheet) in [("2026 H2", "h1.csv"), ("2027 H1", "h1.xlsx")] {
-        ana.ok(&["review", "open", review, "--assign", "me=all"]);
+        ana.ok(&["review", "open", review, "--open", "--assign", "me=all"]);
         let asked = ana.run(&["answers", "import", &file(sheet)]);
         assert!(asked.code == 3 && asked.err.contains("“2026 H1”, not in"), "{asked:?}");
         let output = ana.run(&["answers", "import", &file(sheet), "--yes"]);
@@ -173,7 +173,7 @@ fn levels_of_an_imported_list_keep_their_numbers_also_in_sheets_of_guests() {
     import("eigene.csv", list);
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--framework", "eigene", "--title", "Own"]);
-    ana.ok(&["review", "open", "2026"]);
+    ana.ok(&["review", "open", "2026", "--open"]);
     for typed in ["2", "Stufe 2"] {
         let output = ana.ok(&["answer", "Q1", typed]);
         assert!(

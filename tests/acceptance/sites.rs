@@ -19,7 +19,7 @@ const SURNAME: &str = "Quillfeather";
 
 /// Opens a review, answers every question with `level`, except those on staffing with level 1, and closes it.
 fn answer_review(site: &Device, title: &str, level: usize) {
-    site.ok(&["review", "open", title, "--assign", "me=all"]);
+    site.ok(&["review", "open", title, "--open", "--assign", "me=all"]);
     let questions = site.json(&["framework", "questions"]);
     let mut sheet = "question,level\n".to_owned();
     for it in questions["questions"].as_array().unwrap() {
@@ -81,7 +81,7 @@ fn headquarters_compares_twelve_sites_and_refuses_forged_cards() {
     let outdated = others.join("outdated.card");
     fs::rename(cards.join("Antwerp.card"), &outdated).unwrap();
     answer_review(&antwerp, "2026 H2", 4);
-    antwerp.ok(&["review", "open", "2027 H1", "--assign", "me=all"]);
+    antwerp.ok(&["review", "open", "2027 H1", "--open", "--assign", "me=all"]);
     // The review that was just opened doesn't replace the last result.
     let latest = export_card(&antwerp, cards, "Antwerp.card", &for_headquarters);
 
@@ -160,7 +160,7 @@ fn a_new_card_of_a_renamed_site_replaces_the_old_one() {
     let folder = temp_dir.path();
     let site = create_site(folder, "Kochi");
     let code = site.ok(&["sites", "code"]);
-    site.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    site.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     let unfinished = ["--review", "2026 H2", "sites", "export", "-", "--for", code.trim()];
     assert!(site.run(&unfinished).err.contains("no result to share yet"));
     let card = |file: &str, name: &str| {
@@ -194,7 +194,7 @@ fn the_latest_finished_review_is_exported_and_an_earlier_one_does_not_replace_it
     site.ok(&["answer", "S2", "2"]);
     site.ok(&["submit"]);
     site.ok(&["review", "reveal", "--yes"]);
-    site.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    site.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     site.ok(&["answer", "S2", "4"]);
     site.ok(&["answer", "S3", "4"]);
     site.ok(&["--review", "2026 H2", "review", "close", "--yes"]);

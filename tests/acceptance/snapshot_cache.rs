@@ -210,7 +210,7 @@ fn a_damaged_cache_changes_no_result_of_earlier_reviews() {
     let ana = &team.ana;
     ana.ok(&["answer", "staffing.capacity", "3", "--note", "in spring"]);
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2027 H1", "--assign", "Ana=all"]);
+    ana.ok(&["review", "open", "2027 H1", "--open", "--assign", "Ana=all"]);
     ana.ok(&["answer", "staffing.capacity", "4", "--note", "in autumn"]);
     let commands: [&[&str]; 4] = [
         &["result"],

@@ -29,7 +29,9 @@ fn close_first_review() -> (TempDir, Device, Value) {
     ana.ok(&["submit"]);
     let result = ana.json(&["result"]);
     assert_eq!(result["tier"], json!("Strategic"));
-    ana.ok(&["review", "close"]);
+    let asked = ana.run(&["review", "close"]);
+    assert!(asked.code == 3 && asked.err.contains("can't be changed after closing"), "{asked:?}");
+    ana.ok(&["review", "close", "--yes"]);
     (temp_dir, ana, result)
 }
 
@@ -40,7 +42,7 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
     assert_eq!(listed["next"].as_array().unwrap().len(), 1, "{listed}");
     assert_eq!(listed["next"][0]["days"], json!(182));
 
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     assert_eq!(ana.json(&["review", "next"])["next"], json!([]));
     let unconfirmed = ana.json(&["result"]);
     assert_eq!(
@@ -61,7 +63,7 @@ fn previous_answers_count_only_once_they_are_confirmed_and_a_regression_lowers_t
 #[test]
 fn a_closed_review_still_shows_its_result_at_any_moment_after_its_opening() {
     let (_temp_dir, ana, result) = close_first_review();
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     answer_all(&ana, 1);
     let later = ana.json(&["--review", "2026 H1", "result", "--at", "2099-01-01"]);
     assert!(result["fingerprint"].is_string(), "{result}");
@@ -84,7 +86,7 @@ fn previous_answers_can_be_confirmed_for_a_dimension_or_for_all_questions() {
         ana.ok(&["answer", question, digit, "--note", "as seen"]);
     }
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["answer", "S3", "5"]);
     assert_eq!(ana.json(&["answers", "confirm", "staffing"])["confirmed"], 1);
     assert_eq!((level("S2"), level("S3")), (json!("level2"), json!("level5")));
@@ -104,7 +106,7 @@ fn a_review_can_be_opened_like_an_earlier_one_and_keeps_the_targets() {
     let in_spring = assignments();
     ana.ok(&["review", "reveal", "--yes"]);
     ana.ok(&["review", "close", "--yes"]);
-    ana.ok(&["review", "open", "Summer", "--assign", "me=leadership"]);
+    ana.ok(&["review", "open", "Summer", "--open", "--assign", "me=leadership"]);
     assert_ne!(assignments(), in_spring);
     ana.ok(&["review", "close", "--yes"]);
 
@@ -115,4 +117,22 @@ fn a_review_can_be_opened_like_an_earlier_one_and_keeps_the_targets() {
     let targets = ana.json(&["target", "list"]);
     assert_eq!(targets["review"], opened["review"]);
     assert_eq!(targets["targets"][0]["target"], json!({ "option": "level4" }), "{targets}");
+}
+
+#[test]
+fn the_first_review_is_blind_and_later_ones_have_the_secrecy_of_the_last() {
+    let temp_dir = tempfile::tempdir().unwrap();
+    let ana = Device::new(temp_dir.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
+    for (args, secrecy) in [
+        (&["1"][..], "blind"),
+        (&["2", "--strict"], "strict"),
+        (&["3"], "strict"),
+        (&["4", "--open"], "open"),
+        (&["5"], "open"),
+    ] {
+        assert_eq!(ana.json(&[&["review", "open"], args].concat())["secrecy"], secrecy, "{args:?}");
+    }
+    assert_eq!(ana.run(&["review", "open", "6", "--open", "--blind"]).code, 2);
 }

@@ -112,7 +112,7 @@ fn facts_and_teams_change_the_result_on_every_device() {
     let ticket = ana.invite(&[]);
     let online = ana.serve();
     ben.run_online(&["join", &ticket, "--me", "Ben"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "Ana=all", "--assign", "Ben=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "Ana=all", "--assign", "Ben=all"]);
     ben.sync_to(&online);
     ana.ok(&["answer", "q", "high"]);
     ben.ok(&["answer", "q", "low"]);

@@ -74,10 +74,9 @@ fn closing_asks_about_a_clock_that_is_behind_the_records() {
     test_review.review.revealed = Some(Timestamp(NOW.0 + 400 * 86_400_000));
     let (mut window, fake_node) = open_on(test_review, Screen::Overview);
     press(&mut window, "Close review");
-    press(&mut window, "Close now");
     assert!(shows_text(&window, "This device’s clock says"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
-    press(&mut window, "The date is right");
+    press(&mut window, "Close now");
     assert_requested(&fake_node, "CloseReview");
 }
 

@@ -18,7 +18,7 @@ use muster_window::app::App;
 
 use super::{
     fake_node::{self, FakeNode, NO_REQUESTS, set_own_role},
-    open, open_workspace_on, press, press_key, press_shortcut, shows,
+    open, open_workspace_on, press, press_key, press_shortcut, shows, shows_text,
     test_review::{JONAS, MARA, TestReview, level, person},
     type_into,
 };
@@ -46,7 +46,7 @@ fn members_can_correct_their_own_name() {
     let (mut window, fake_node) = open_page(test_review().node_state(), Screen::People);
     press(&mut window, "Correct name");
     replace_text(&mut window, "Name", "Jonas Weber");
-    assert!(shows(&window, "This name is already taken."));
+    assert!(shows_text(&window, "Another member is already called “Jonas Weber”"));
     replace_text(&mut window, "Name", "Mara Okafor-Lind");
     press(&mut window, "Save");
     let requested = fake_node.requested();
@@ -73,8 +73,8 @@ fn title_and_due_date_are_corrected_in_one_dialog() {
     replace_text(&mut window, "Title", "2030 H1");
     press(&mut window, "Save");
     let requested = fake_node.requested();
-    assert_eq!(requested.len(), 2, "{requested:?}");
-    assert!(requested[0].contains("Rename") && requested[1].contains("SetDue"), "{requested:?}");
+    assert_eq!(requested.len(), 1, "{requested:?}");
+    assert!(requested[0].contains("Rename") && requested[0].contains("SetDue"), "{requested:?}");
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn removing_a_review_names_members_whose_answers_would_be_lost() {
     let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Overview);
     press(&mut window, "Edit review");
     press(&mut window, "Remove review…");
-    assert!(shows(&window, "It has answers: Jonas Weber (1)."));
+    assert!(shows(&window, "The review has answers: Jonas Weber (1 answer)"));
     press(&mut window, "Cancel");
     assert_eq!(fake_node.requested(), NO_REQUESTS);
     press(&mut window, "Edit review");

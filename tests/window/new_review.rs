@@ -145,7 +145,7 @@ fn a_field_scrolled_out_of_sight_receives_no_keys() {
 }
 
 #[test]
-fn a_new_review_first_creates_its_assessment() {
+fn a_new_review_is_written_together_with_its_assessment() {
     let (mut window, fake_node) = open_last_step(empty_workspace());
     for seen in ["Security programme · Whole organisation", "2026 H2", "Blind", "2026-12-15"] {
         assert!(shows(&window, seen), "{seen}");
@@ -158,28 +158,22 @@ fn a_new_review_first_creates_its_assessment() {
     assert!(
         requested[0].contains("CreateAssessment") && requested[0].contains("Whole organisation")
     );
+    let jonas = person(&empty_workspace(), JONAS);
+    let expected = format!(
+        "baselines: {{}}, title: \"2026 H2\", secrecy: Blind, \
+         due: Some(Date {{ year: 2026, month: 12, day: 15 }}), assignments: [({jonas:?}, {:?})] }}",
+        framework().dimensions()[0].id,
+    );
+    assert!(requested[0].contains(&expected), "{expected}");
     assert!(shows(&window, "Opening the review"));
 
     let (created, opened) = (EnvelopeId::from_bytes([5; 32]), EnvelopeId::from_bytes([6; 32]));
     let workspace = with_assessment(empty_workspace(), created);
-    set_workspace(&fake_node, workspace.clone());
-    reply_saved(&mut window, &fake_node, created);
-    let requested = fake_node.requested();
-    assert_eq!(requested.len(), 2, "{requested:#?}");
-    let jonas = person(&workspace, JONAS);
-    let expected = format!(
-        "OpenReview {{ assessment: {:?}, title: \"2026 H2\", secrecy: Blind, \
-         due: Some(Date {{ year: 2026, month: 12, day: 15 }}), assignments: [({jonas:?}, {:?})] }} }}",
-        AssessmentId::of_op(created),
-        framework().dimensions()[0].id,
-    );
-    assert!(requested[1].ends_with(&expected), "{}\n{expected}", requested[1]);
-
     set_workspace(&fake_node, with_open_review(workspace, opened));
     reply_saved(&mut window, &fake_node, opened);
     assert_eq!(window.state().state().screen, Screen::Overview);
     assert_eq!(window.state().state().review, Some(ReviewId::of_op(opened)));
-    assert_eq!(fake_node.requested().len(), 2, "nothing is opened twice");
+    assert_eq!(fake_node.requested().len(), 1, "nothing is opened twice");
     assert!(shows(&window, "2026 H2 is open"));
 }
 
@@ -190,14 +184,8 @@ fn the_short_form_can_be_chosen_for_a_new_review() {
     press_containing(&mut window, "Short form");
     press(&mut window, "Step 4 Check");
     press(&mut window, "Open review");
-    let (created, opened) = (EnvelopeId::from_bytes([5; 32]), EnvelopeId::from_bytes([6; 32]));
-    let workspace = with_assessment(empty_workspace(), created);
-    set_workspace(&fake_node, workspace.clone());
-    reply_saved(&mut window, &fake_node, created);
-    set_workspace(&fake_node, with_open_review(workspace, opened));
-    reply_saved(&mut window, &fake_node, opened);
     let requested = fake_node.requested();
-    assert!(requested.last().unwrap().contains("Baselines({Name(\"short\")})"), "{requested:#?}");
+    assert!(requested.len() == 1 && requested[0].contains("baselines: {Name(\"short\")}"));
 }
 
 #[test]
@@ -214,7 +202,7 @@ fn defaults_are_preselected_and_missing_values_are_named() {
     press(&mut window, "Next");
     type_into(&mut window, "Due date (optional)", "15.1.2026");
     press(&mut window, "Next");
-    assert!(shows(&window, "The due date is in the past"));
+    assert!(shows(&window, "2026-01-15 is in the past") && shows(&window, "Open review"));
     assert_eq!(fake_node.requested(), NO_REQUESTS);
 }
 
@@ -299,7 +287,7 @@ fn same_as_last_time_keeps_the_assignments_and_asks_for_a_title() {
     press(&mut window, "Next");
     assert!(shows(&window, "Give the review a title"));
     type_into(&mut window, "Title", "2026 H2");
-    assert!(shows(&window, "A review with this title already exists"));
+    assert!(shows_text(&window, "already has a review called “2026 H2”"));
     type_into(&mut window, "Title", " again");
     press(&mut window, "Step 4 Check");
     press(&mut window, "Open review");
@@ -308,6 +296,17 @@ fn same_as_last_time_keeps_the_assignments_and_asks_for_a_title() {
     assert!(requested[0].contains("title: \"2026 H2 again\", secrecy: Strict, due: None"));
     assert_eq!(requested[0].matches("Name(\"leadership\")").count(), PEOPLE.len());
     assert_eq!(requested[0].matches("Name(\"staffing\")").count(), PEOPLE.len());
+}
+
+#[test]
+fn the_next_review_has_the_secrecy_of_the_last_one_by_default() {
+    let (mut window, fake_node) =
+        open_new_review_page(TestReview::begin(Secrecy::Strict, ReviewState::Closed).node_state());
+    press(&mut window, "Next");
+    type_into(&mut window, "Title", "2027 H1");
+    press(&mut window, "Step 4 Check");
+    press(&mut window, "Open review");
+    assert!(fake_node.requested()[0].contains("secrecy: Strict"));
 }
 
 #[test]

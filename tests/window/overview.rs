@@ -421,7 +421,7 @@ fn members_who_submitted_are_not_reminded_of_unanswered_questions() {
 fn the_confirmation_of_closing_names_unfinished_tasks() {
     let (mut window, _) = open_page(TestReview::with_disagreements().node_state());
     press(&mut window, "Close review");
-    assert!(shows(&window, "This can't be changed after closing."));
+    assert!(shows_text(&window, "can't be changed after closing"));
     assert!(shows_text(&window, "nothing is agreed"));
 }
 

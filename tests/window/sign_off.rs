@@ -15,7 +15,7 @@ use muster_window::{app::App, command::Effect};
 
 use super::{
     SMALL_SIZES, assert_fits, go_to, open_new_workspace, open_sized, open_workspace_on, press,
-    press_anywhere, shows,
+    press_anywhere, shows, shows_text,
     test_review::{MARA, TestReview, level},
     type_into, wait_until,
 };
@@ -82,7 +82,10 @@ fn a_signature_stays_valid_for_the_signed_result_after_an_edit() {
     press_anywhere(&mut window, "Sign off this review");
     let signed_fingerprint = review(&window).unwrap().fingerprint.clone();
     assert!(shows(&window, "Sign off this review?"));
-    assert!(shows(&window, "You can still sign"), "the dialog shows the X-ray's findings");
+    assert!(
+        shows_text(&window, "to look at before you sign"),
+        "the dialog shows the X-ray's findings"
+    );
     type_into(&mut window, "A note with your signature", "all read");
     press(&mut window, "Sign now");
     wait_until(&mut window, |it| sign_off(it).is_some_and(|it| !it.signatures.is_empty()));

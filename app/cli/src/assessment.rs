@@ -4,17 +4,22 @@ mod destroy;
 mod migrate;
 mod set;
 
+use std::sync::Arc;
+
 use clap::Subcommand;
 use muster_model::{
     control::fold::{ReviewRecord, SignatureRecord},
-    edit::Edit,
     ids::AssessmentId,
+    intent::CreateAssessment,
+    rights::Permission,
 };
 use muster_system::local_time;
 use muster_view::text::labels;
 use serde_json::{Value, json};
 
-use super::{correct, failure::Failure, framework, out::CliOutput, session::CliSession};
+use super::{
+    UserConsent, correct, failure::Failure, framework, out::CliOutput, session::CliSession,
+};
 
 #[derive(Debug, Subcommand)]
 pub(super) enum AssessmentCommand {
@@ -88,12 +93,19 @@ impl AssessmentCommand {
         match self {
             Self::Create { framework, title, scope } => {
                 let synced = session.synced_workspace()?;
+                synced.workspace.may(Permission::CreateAssessment)?;
                 let framework = framework::find_framework(Some(session), &framework)?;
-                let pack = framework.canonical_bytes();
                 let name = framework.pack().in_english(&framework.pack().title);
                 let title = title.unwrap_or_else(|| name.to_owned());
-                let edit = Edit::CreateAssessment { pack, title: title.clone(), scope };
-                let saved = session.edit(synced.workspace.id, edit).await?;
+                let create = CreateAssessment {
+                    framework: Arc::clone(&framework),
+                    title: title.clone(),
+                    scope,
+                };
+                let saved = session
+                    .commit(&synced.workspace, &create, UserConsent::Missing)
+                    .await?
+                    .envelopes;
                 let synced = session.synced_workspace()?;
                 // An assessment has the id of the operation that created it, which is one of the saved ones.
                 let mut created = saved.into_iter().map(AssessmentId::of_op);

@@ -1,19 +1,15 @@
 //! Subcommands that correct earlier input, from several command groups: `rename`, `review due`, `review remove` and
 //! `review restore`, `answers clear`.
 
-use muster_model::intent::SetDue;
 use muster_model::{
     answer::Answer,
     control::op::RenameTarget,
-    edit::Edit,
-    ids::{NodeId, WorkspaceId},
+    ids::NodeId,
+    intent::{Corrections, RemoveReview, Rename, RestoreReview, SetDue},
     time::Date,
     workspace::{LaneView, Review, ReviewState, Workspace},
 };
-use muster_view::{
-    review::participation::{self, AnswerCount},
-    text::labels,
-};
+use muster_view::text::labels;
 use serde_json::json;
 
 use super::{
@@ -24,30 +20,15 @@ use super::{
     session::{CliSession, ReviewContext},
 };
 
-/// Saves a new name, and returns it as members see it: without characters that can't be shown on a line.
-async fn write_name(
+/// Saves a new name, and returns it as it is stored.
+async fn write_name<'a>(
     session: &CliSession,
-    workspace: WorkspaceId,
-    target: RenameTarget,
-    to: &str,
-) -> Result<String, Failure> {
-    session.edit(workspace, Edit::Rename { of: target, to: to.to_owned() }).await?;
-    let node_state = session.node_state();
-    let stored =
-        node_state.workspaces.get(&workspace).and_then(|it| name_of(&it.workspace, target));
-    Ok(stored.unwrap_or(to.trim()).to_owned())
-}
-
-fn name_of(workspace: &Workspace, target: RenameTarget) -> Option<&str> {
-    let mut devices = workspace.members.values().flat_map(|it| &it.devices);
-    Some(match target {
-        RenameTarget::Workspace => &workspace.name,
-        RenameTarget::Member(id) => &workspace.members.get(&id)?.name,
-        RenameTarget::Device(id) => &devices.find(|it| it.device == id)?.name,
-        RenameTarget::Assessment(id) => &workspace.assessments.get(&id)?.title,
-        RenameTarget::Scope(id) => &workspace.assessments.get(&id)?.scope,
-        RenameTarget::Review(id) => &workspace.reviews.get(&id)?.title,
-    })
+    workspace: &Workspace,
+    of: RenameTarget,
+    to: &'a str,
+) -> Result<&'a str, Failure> {
+    session.commit(workspace, &Rename { of, to: to.to_owned() }, UserConsent::Missing).await?;
+    Ok(to.trim())
 }
 
 /// Renames a workspace for all members.
@@ -59,7 +40,7 @@ pub(super) async fn rename_workspace(
 ) -> Result<(), Failure> {
     let synced = session.find_workspace(which)?;
     let (id, old_name) = (synced.workspace.id, &synced.workspace.name);
-    let name = write_name(session, id, RenameTarget::Workspace, name).await?;
+    let name = write_name(session, &synced.workspace, RenameTarget::Workspace, name).await?;
     out.line(format!("Renamed the workspace “{old_name}” to “{name}”"))?;
     out.json(json!({ "workspace": id, "name": name, "before": old_name }))
 }
@@ -74,7 +55,7 @@ pub(super) async fn rename_member(
     let synced = session.synced_workspace()?;
     let member = find::member(&synced.workspace, who)?;
     let (id, old_name) = (member.id, &member.name);
-    let name = write_name(session, synced.workspace.id, RenameTarget::Member(id), name).await?;
+    let name = write_name(session, &synced.workspace, RenameTarget::Member(id), name).await?;
     out.line(format!("Renamed {old_name} to {name}"))?;
     if synced.workspace.reviews.values().any(|it| !it.can_be_amended()) {
         out.note("Reviews that are signed or closed keep the names that they had then.")?;
@@ -96,7 +77,7 @@ pub(super) async fn rename_device(
     let this_device = workspace.device.to_string();
     let (_, card) = find::device(workspace, which.unwrap_or(&this_device))?;
     let (id, old_name) = (card.device, &card.name);
-    let name = write_name(session, workspace.id, RenameTarget::Device(id), name).await?;
+    let name = write_name(session, workspace, RenameTarget::Device(id), name).await?;
     out.line(format!("Renamed the device “{old_name}” to “{name}”"))?;
     out.json(json!({ "device": id, "name": name, "before": old_name }))
 }
@@ -113,20 +94,17 @@ pub(super) async fn rename_assessment(
     let workspace = &synced.workspace;
     let assessment = find::assessment(workspace, which)?;
     let id = assessment.id;
-    let (mut new_title, mut new_scope) = (assessment.title.clone(), assessment.scope.clone());
-    // A refused command must change nothing. A title that is already taken is refused only when it is saved below, so
-    // in that case the scope must not be saved first.
-    let is_title_free =
-        title.is_none_or(|it| !workspace.is_taken(RenameTarget::Assessment(id), it));
-    if let (Some(scope), true) = (scope, is_title_free) {
-        new_scope = write_name(session, workspace.id, RenameTarget::Scope(id), scope).await?;
-    }
-    if let Some(title) = title {
-        new_title = write_name(session, workspace.id, RenameTarget::Assessment(id), title).await?;
+    let names = [(RenameTarget::Assessment(id), title), (RenameTarget::Scope(id), scope)];
+    let names = names.into_iter().filter_map(|(of, to)| Some(Rename { of, to: to?.to_owned() }));
+    let corrections = Corrections { names: names.collect(), due: None };
+    session.commit(workspace, &corrections, UserConsent::Missing).await?;
+    let new_title = title.unwrap_or(&assessment.title).trim();
+    let new_scope = scope.unwrap_or(&assessment.scope).trim();
+    if title.is_some() {
         out.line(format!("Renamed the assessment “{}” to “{new_title}”", assessment.title))?;
     }
     if scope.is_some() {
-        out.line(match new_scope.as_str() {
+        out.line(match new_scope {
             "" => format!("“{new_title}” has no scope any more"),
             scope => format!("The scope of “{new_title}” is “{scope}”"),
         })?;
@@ -147,7 +125,7 @@ pub(super) async fn rename_review(
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let review = find::review(workspace, which.or(session.review_name()))?;
-    let title = write_name(session, workspace.id, RenameTarget::Review(review.id), title).await?;
+    let title = write_name(session, workspace, RenameTarget::Review(review.id), title).await?;
     out.line(format!("Renamed the review “{}” to “{title}”", review.title))?;
     if workspace.sign_offs.get(&review.id).is_some_and(|it| !it.signatures.is_empty()) {
         out.note("Signatures still hold: they cover the result, not the title.")?;
@@ -208,41 +186,12 @@ pub(super) async fn remove_review(
             "Name the review to remove: `muster review remove TITLE`",
         ));
     }
-    let signatures = workspace.sign_offs.get(&review.id).map_or(0, |it| it.signatures.len());
-    if signatures > 0 {
-        let headline = format!("“{}” is signed off: it can't be removed", review.title);
-        return Err(Failure::failed(headline, "`muster review rename` corrects its title"));
-    }
-    let respondents = participation::respondents(&review);
-    let has_other_answers = respondents.iter().any(|it| Some(it.member) != workspace.me);
-    let needs_consent = has_other_answers || review.state != ReviewState::Open;
-    if consent == UserConsent::Missing && needs_consent {
-        return Err(ask_to_remove(workspace, &review, &respondents));
-    }
-    session.edit(workspace.id, Edit::RemoveReview(review.id)).await?;
+    session.commit(workspace, &RemoveReview { review: review.id }, consent).await?;
     out.line(format!("Removed the review {}", labels::review_title(workspace, &review)))?;
     out.note("`muster review restore` brings it back. Targets and actions stay.")?;
     out.json(json!({
-        "removed": review.id, "title": review.title, "respondents": respondents.len(),
+        "removed": review.id, "title": review.title, "respondents": review.respondents().len(),
     }))
-}
-
-/// Asks whether to remove a review, and names the consequences.
-fn ask_to_remove(workspace: &Workspace, review: &Review, respondents: &[AnswerCount]) -> Failure {
-    let describe = |it: &AnswerCount| {
-        let answers = it.answers.map(|n| labels::count(n, "answer", "answers"));
-        let answers = answers.unwrap_or_else(|| "sealed".to_owned());
-        format!("{} ({answers})", labels::member_name(workspace, it.member))
-    };
-    let names: Vec<String> = respondents.iter().map(describe).collect();
-    let mut headline = format!("“{}” is {}", review.title, labels::review_state(review.state));
-    let consequence = if names.is_empty() {
-        "Later reviews would be compared with the one before it"
-    } else {
-        headline = format!("{headline}, with answers of {}", names.join(", "));
-        "Removing it hides these answers on every device, with what was agreed and said about them"
-    };
-    Failure::decision(headline, format!("{consequence}. To go on, use --yes"))
 }
 
 /// Brings a removed review back.
@@ -254,7 +203,7 @@ pub(super) async fn restore_review(
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
     let (id, review) = find::removed_review(workspace, which.or(session.review_name()))?;
-    session.edit(workspace.id, Edit::RestoreReview(id)).await?;
+    session.commit(workspace, &RestoreReview { review: id }, UserConsent::Missing).await?;
     out.line(format!("Restored the review “{}”", review.title))?;
     out.json(json!({ "restored": id, "title": review.title }))
 }

@@ -166,7 +166,7 @@ const EXAMPLES: &CommandExamples = &[
         "review open",
         &[(
             "Open a blind review in which everybody answers everything",
-            "muster review open \"2026 H2\" --blind --assign me=all --assign Ben=all",
+            "muster review open \"2026 H2\" --assign me=all --assign Ben=all",
         )],
     ),
     (

@@ -13,7 +13,6 @@ mod ask;
 mod assessment;
 mod board;
 mod bundle;
-mod clock_check;
 mod conflicts;
 mod correct;
 mod demo;

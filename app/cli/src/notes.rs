@@ -6,20 +6,14 @@ use muster_model::{
     framework::{Framework, Node},
     ids::{DeviceId, WorkspaceId},
     time::Date,
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{Review, ReviewState, Workspace, participation::AnswerCount},
 };
 use muster_sync::{
     node::state::{NodeEvent, NodeState, SyncedWorkspace},
     ticket,
 };
 use muster_system::local_time;
-use muster_view::{
-    review::{
-        participation::{self, AnswerCount},
-        questions_below,
-    },
-    text::{i18n::tr, labels},
-};
+use muster_view::{review::questions_below, text::labels};
 
 use super::{failure::Failure, out::CliOutput};
 
@@ -35,21 +29,10 @@ pub(super) fn destruction_progress(synced: &SyncedWorkspace) -> Option<String> {
     Some(format!("The order to destroy has reached {reached} of {others} {devices}"))
 }
 
-/// Names the members whose answers count but can only be decrypted by a device that hasn't synced yet; `None` if there
-/// are none.
-pub(super) fn absent_answers(workspace: &Workspace, review: &Review) -> Option<String> {
-    let members = participation::members_with_unavailable_answers(workspace, review);
-    let names: Vec<String> =
-        members.into_iter().map(|it| labels::member_name(workspace, it)).collect();
-    (!names.is_empty()).then(|| tr!("overview-absent", names = names.join(", ")))
-}
-
 /// Names the people with answers that count although nothing is assigned to them; `None` if there are none.
 pub(super) fn unassigned(workspace: &Workspace, review: &Review) -> Option<String> {
     let (own, others): (Vec<AnswerCount>, Vec<AnswerCount>) =
-        participation::unassigned_respondents(review)
-            .into_iter()
-            .partition(|it| workspace.me == Some(it.member));
+        review.unassigned_respondents().into_iter().partition(|it| workspace.me == Some(it.member));
     let (guests, members): (Vec<AnswerCount>, Vec<AnswerCount>) =
         others.into_iter().partition(|it| workspace.is_guest(it.member));
     let mut sentences = Vec::new();

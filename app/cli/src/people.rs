@@ -5,9 +5,8 @@ mod access;
 
 use clap::Subcommand;
 use muster_model::{
-    edit::Edit,
     ids::NodeId,
-    intent::{AddGuest, DecideRequest, RemoveMember, SetTeam},
+    intent::{AddGuest, Assign, DecideRequest, RemoveMember, SetTeam},
     names::is_same_name,
     rights::Permission,
     time::Timestamp,
@@ -494,6 +493,7 @@ impl AssignCommand {
             Some(member) if !self.list => member,
             only => return list_assignments(&context, only, out),
         };
+        context.workspace().may(Permission::Assign(context.review.id))?;
         let mut nodes: Vec<NodeId> = Vec::new();
         for wanted in &self.places {
             nodes.extend(find::answered_parts(&context.framework, wanted, find::place)?);
@@ -502,8 +502,9 @@ impl AssignCommand {
         nodes.dedup();
         let n = nodes.len();
         let (add, remove) = if self.remove { (Vec::new(), nodes) } else { (nodes, Vec::new()) };
-        let edit = Edit::Assign { review: context.review.id, member: member.id, add, remove };
-        let saved = session.edit(context.workspace().id, edit).await?;
+        let assign = Assign { review: context.review.id, member: member.id, add, remove };
+        let saved =
+            session.commit(context.workspace(), &assign, UserConsent::Missing).await?.envelopes;
         let verb = if self.remove { "no longer answers" } else { "answers" };
         let what = labels::count(n, "part", "parts");
         let title = labels::review_title(context.workspace(), &context.review);

@@ -1,7 +1,8 @@
 //! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
 
 use muster_model::{
-    framework::settings::SettingError, intent::Caution, refusal::Refusal, rights::Permission,
+    control::fold::RejectReason, framework::settings::SettingError, intent::Caution,
+    refusal::Refusal, rights::Permission,
 };
 
 /// Returns the command that helps with `refusal`, if there is one.
@@ -10,6 +11,17 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
     Some(match refusal {
         Refusal::ReviewClosed => "`muster review open TITLE` opens the next one",
         // Assessments and reviews.
+        Refusal::RoleTooLow(Permission::SignOff(_)) => {
+            "A facilitator asks with `muster sign --ask NAME`"
+        }
+        Refusal::NotRevealed => "Reveal it first with `muster review reveal`",
+        Refusal::NotClosed { .. } => "Close its reviews with `muster review close` first",
+        Refusal::LateNotSubmitted => "Run `muster submit` on their device, and sync",
+        Refusal::SameVersion => "Name another with --to",
+        Refusal::OtherFramework => {
+            "No more than half of the questions are the same. Create another assessment with `muster assessment create`"
+        }
+        Refusal::Void(RejectReason::SignedOff) => "`muster review rename` corrects its title",
 
         // Answers and agreed answers.
 
@@ -45,6 +57,15 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
     Some(match caution {
         Caution::Clock(_) => "`muster doctor` compares the clock with the records.",
         // Assessments and reviews.
+        Caution::StaysSecret => "`muster review reveal` does that.",
+        Caution::UndecidedAnswers(_) | Caution::ConflictingAgreements(..) => {
+            "`muster conflicts` shows both."
+        }
+        Caution::LostAnswers(_) => "`muster members reinvite` lets another device in.",
+        Caution::LateSubmissions(_) => "`muster review accept-late MEMBER` lets them count.",
+        Caution::FindingsAtClosing(..) | Caution::FindingsAtSigning(..) => {
+            "`muster xray` says why each matters."
+        }
 
         // Answers and agreed answers.
 

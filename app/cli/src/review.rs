@@ -10,9 +10,11 @@ use muster_model::{
     answer::AnswerRoute,
     compare::succession::NextReview,
     control::op::{Role, Secrecy},
-    edit::Edit,
     framework::Framework,
     ids::{MemberId, NodeId, ReviewId},
+    intent::{OpenReview, ReviewedAssessment},
+    refusal::Refusal,
+    rights::Permission,
     time::Date,
     workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
@@ -35,7 +37,7 @@ use super::{
 
 #[derive(Debug, Subcommand)]
 pub(super) enum ReviewCommand {
-    Open(OpenReview),
+    Open(OpenCommand),
     /// Show each member's progress and who has submitted
     Status,
     /// Let all members read all answers
@@ -57,7 +59,7 @@ pub(super) enum ReviewCommand {
     },
     /// Close the review and freeze its result. You can still add comments, targets and actions
     Close {
-        /// Close even if something is unfinished, or the clock looks wrong
+        /// Close even if something is unfinished, the X-ray has findings, or the clock looks wrong
         #[arg(long)]
         yes: bool,
     },
@@ -91,7 +93,7 @@ pub(super) enum ReviewCommand {
         /// Title or id [default: the latest one that is not closed]
         #[arg(value_name = "REVIEW")]
         which: Option<String>,
-        /// Remove it even if it has other people's answers or has ended
+        /// Remove it even if it has answers or has ended
         #[arg(long)]
         yes: bool,
     },
@@ -109,18 +111,14 @@ pub(super) enum ReviewCommand {
 
 /// Open a review: one pass in time, like “2026 H2”
 ///
-/// Without --blind or --strict all members see answers as they come. People and assignments are those of the last
-/// review, or of the one that --like names. Targets belong to the assessment: the current ones always carry over.
+/// Secrecy, people and assignments are those of the last review, or of the one that --like names. The first review is
+/// blind. Targets belong to the assessment: the current ones always carry over.
 #[derive(Debug, clap::Args)]
-pub(super) struct OpenReview {
+pub(super) struct OpenCommand {
     /// Title
     title: String,
-    /// Respondents can't see each other's answers before the reveal. Facilitators and owners can
-    #[arg(long, conflicts_with = "strict")]
-    blind: bool,
-    /// No member, not even a facilitator or owner, can see other people's answers before the reveal
-    #[arg(long)]
-    strict: bool,
+    #[command(flatten)]
+    secrecy: SecrecyArguments,
     /// Due date of the answers
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_day)]
     due: Option<Date>,
@@ -131,9 +129,39 @@ pub(super) struct OpenReview {
     /// member [default: as last time]
     #[arg(long, value_name = "MEMBER=DIM,…")]
     assign: Vec<String>,
-    /// Review whose assessment, people and assignments are used; also its secrecy, without --blind or --strict
+    /// Review whose assessment, secrecy, people and assignments are used
     #[arg(long, value_name = "REVIEW", conflicts_with = "assign")]
     like: Option<String>,
+    /// Open it even if the due date has passed
+    #[arg(long)]
+    yes: bool,
+}
+
+#[derive(Debug, clap::Args)]
+#[group(id = "secrecy", multiple = false)]
+pub(super) struct SecrecyArguments {
+    /// Respondents can't see each other's answers before the reveal. Facilitators and owners can
+    #[arg(long)]
+    blind: bool,
+    /// No member, not even a facilitator or owner, can see other people's answers before the reveal
+    #[arg(long)]
+    strict: bool,
+    /// All members see answers as they come
+    #[arg(long = "open")]
+    not_blind: bool,
+}
+
+impl SecrecyArguments {
+    /// Returns `suggested` with the secrecy that the arguments name, if they name one.
+    pub(super) fn apply(&self, workspace: &Workspace, suggested: OpenReview) -> OpenReview {
+        let secrecy = match (self.blind, self.strict, self.not_blind) {
+            (true, _, _) => Secrecy::Blind,
+            (_, true, _) => Secrecy::Strict,
+            (_, _, true) => Secrecy::Open,
+            (false, false, false) => return suggested,
+        };
+        suggested.with_secrecy(workspace, secrecy)
+    }
 }
 
 impl ReviewCommand {
@@ -166,7 +194,7 @@ impl ReviewCommand {
     }
 }
 
-impl OpenReview {
+impl OpenCommand {
     /// Returns the assessment that the arguments name, or else the latest version of that of the review `like`.
     fn find_assessment<'a>(
         &self,
@@ -182,35 +210,28 @@ impl OpenReview {
     async fn run(self, session: &CliSession, out: &mut CliOutput) -> Result<(), Failure> {
         let synced = session.synced_workspace()?;
         let workspace = &synced.workspace;
+        workspace.may(Permission::OpenReview)?;
         let like = self.like.as_deref().map(|it| find::review(workspace, Some(it))).transpose()?;
         let assessment = self.find_assessment(workspace, like.as_deref())?;
-        let framework = workspace.frameworks.get(&assessment.framework).ok_or_else(|| {
-            Failure::failed("The framework of this assessment is not here yet", "Sync first")
-        })?;
-        let secrecy = match (self.blind, self.strict) {
-            (_, true) => Secrecy::Strict,
-            (true, false) => Secrecy::Blind,
-            (false, false) => like.as_ref().map_or(Secrecy::Open, |it| it.secrecy),
-        };
-        let last = workspace.last_review(assessment).filter(|_| self.assign.is_empty());
-        let last = like.as_deref().or(last);
-        let mut assignments = match last {
-            Some(last) => workspace.next_assignments(last, framework, secrecy),
-            None => BTreeSet::new(),
-        };
-        for wanted in self.assign.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
-            assignments.extend(parse_assignments(workspace, framework, wanted)?);
+        let framework =
+            workspace.frameworks.get(&assessment.framework).ok_or(Refusal::PackNotHere)?;
+        let mut open =
+            OpenReview::suggested(workspace, ReviewedAssessment::Existing(assessment.id));
+        if let Some(like) = &like {
+            open = open.like(workspace, like);
         }
-        let people = assignments.iter().map(|(member, _)| member).collect::<BTreeSet<_>>().len();
-        let assignments = assignments.into_iter().collect();
-        let edit = Edit::OpenReview {
-            assessment: assessment.id,
-            title: self.title.clone(),
-            secrecy,
-            due: self.due,
-            assignments,
-        };
-        let saved = session.edit(workspace.id, edit).await?;
+        open =
+            OpenReview { title: self.title, due: self.due, ..self.secrecy.apply(workspace, open) };
+        let mut last = like.as_deref().or_else(|| workspace.last_review(assessment));
+        if !self.assign.is_empty() {
+            (open.assignments, last) = (BTreeSet::new(), None);
+        }
+        for wanted in self.assign.iter().filter(|it| !it.eq_ignore_ascii_case("none")) {
+            open.assignments.extend(parse_assignments(workspace, framework, wanted)?);
+        }
+        let saved = session.commit(workspace, &open, self.yes.into()).await?.envelopes;
+        let people =
+            open.assignments.iter().map(|(member, _)| member).collect::<BTreeSet<_>>().len();
         let synced = session.synced_workspace()?;
         let mut created = saved.into_iter().map(ReviewId::of_op);
         let created = created.rfind(|it| synced.workspace.reviews.contains_key(it));
@@ -223,16 +244,15 @@ impl OpenReview {
             ),
             (n, None) => format!("{} assigned.", labels::count(n, "person is", "people are")),
         };
-        let access = labels::secrecy_means(secrecy);
+        let access = labels::secrecy_means(open.secrecy);
         let opened = created.and_then(|it| synced.workspace.reviews.get(&it));
         let title = opened.map(|it| labels::review_title(&synced.workspace, it));
-        let title = title.unwrap_or_else(|| format!("“{}”", self.title));
+        let title = title.unwrap_or_else(|| format!("“{}”", open.title));
         out.line(format!("Opened {title}. {access} {assigned}"))?;
         if let Some(opened) = opened {
             notes::note_unassigned(framework, opened, out)?;
         }
-        notes::note_past_due(self.due, out)?;
-        out.json(json!({ "review": created, "title": self.title, "secrecy": secrecy }))
+        out.json(json!({ "review": created, "title": open.title, "secrecy": open.secrecy }))
     }
 }
 

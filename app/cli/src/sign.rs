@@ -1,18 +1,21 @@
 //! `muster sign`: requests signatures for a review, lists them, and signs.
 
-use muster_model::{control::op::Role, edit::Edit, ids::MemberId, workspace::Member};
+use muster_model::{
+    ids::{EnvelopeId, MemberId},
+    intent::{AskToSign, SignOff},
+    refusal::Refusal,
+    rights::Permission,
+    workspace::Member,
+};
 use muster_system::local_time;
 use muster_view::text::{
-    i18n::tr,
     labels, recording, remarks,
     sign_off::{self, SignOffRow},
-    xray,
 };
 use serde_json::{Value, json};
 
 use super::{
     UserConsent,
-    clock_check::check_clock,
     failure::Failure,
     find,
     out::CliOutput,
@@ -56,19 +59,18 @@ impl SignCommand {
             return list_signatures(&context, out);
         }
         if self.ask.is_empty() && self.unask.is_empty() {
-            check_revealed(&context)?;
-            check_asked(&context)?;
-            let edit = signature_edit(&context, self.note.as_deref());
-            let findings = check_xray(&context, self.yes.into(), out);
-            check_clock(context.workspace(), &edit, self.yes.into(), findings, out)?;
-            return sign_review(session, &context, edit, out).await;
+            let suggested = SignOff::suggested(context.workspace(), &context.review);
+            let sign_off = SignOff { note: self.note.unwrap_or(suggested.note), ..suggested };
+            let saved = session.commit(context.workspace(), &sign_off, self.yes.into()).await?;
+            return print_signed(&context, &session.context()?, &saved.envelopes, out);
         }
+        context.workspace().may(Permission::AskToSign(context.review.id))?;
         let (add, remove) =
             (find_members(&context, &self.ask)?, find_members(&context, &self.unask)?);
         let ids = |all: &[&Member]| all.iter().map(|it| it.id).collect::<Vec<MemberId>>();
-        let edit =
-            Edit::AskToSign { review: context.review.id, add: ids(&add), remove: ids(&remove) };
-        let saved = session.edit(context.workspace().id, edit).await?;
+        let ask = AskToSign { review: context.review.id, add: ids(&add), remove: ids(&remove) };
+        let saved =
+            session.commit(context.workspace(), &ask, UserConsent::Missing).await?.envelopes;
         for it in &add {
             out.line(format!("{} is asked to sign {} off", it.name, context.review.title))?;
         }
@@ -136,73 +138,15 @@ fn sign_off_json(context: &ReviewContext) -> Value {
     json!({ "headline": sign_off::describe_progress(sign_off), "people": people })
 }
 
-/// Checks that the member was asked to sign, or is a facilitator or owner, who can always sign.
-fn check_asked(context: &ReviewContext) -> Result<(), Failure> {
-    let workspace = context.workspace();
-    let sign_off = workspace.sign_offs.get(&context.review.id).zip(workspace.me);
-    let is_asked = sign_off.is_some_and(|(it, me)| it.asked.contains_key(&me));
-    if is_asked || workspace.my_role() >= Some(Role::Facilitator) {
-        return Ok(());
-    }
-    Err(Failure::failed(
-        format!("You aren't asked to sign “{}” off", context.review.title),
-        "A facilitator asks with `muster sign --ask NAME`",
-    ))
-}
-
-/// Refuses a signature under answers that others can't read yet.
-fn check_revealed(context: &ReviewContext) -> Result<(), Failure> {
-    if !context.review.is_secret() {
-        return Ok(());
-    }
-    Err(Failure::failed(
-        labels::capitalize(tr!("explain-refusal-not-revealed")),
-        "Reveal it first with `muster review reveal`",
-    ))
-}
-
-/// Prints the findings of the X-ray and asks for a decision, unless there are none or the user gave `--yes`.
-fn check_xray(
+/// Prints the result that was signed. `updated` is the context after the signature, and `saved` are its envelopes.
+fn print_signed(
     context: &ReviewContext,
-    consent: UserConsent,
-    out: &mut CliOutput,
-) -> Result<(), Failure> {
-    let today = local_time::local_day(muster_sync::node::clock::now());
-    let findings =
-        xray::run_checks(context.workspace(), &context.framework, &context.review, today);
-    if findings.is_empty() || consent == UserConsent::Given {
-        return Ok(());
-    }
-    for it in &findings {
-        let places = xray::finding_places(context.workspace(), &context.framework, it);
-        out.note(format!("{} ({}): {places}", xray::check_title(it.check), it.place_count()))?;
-    }
-    let n = labels::count(findings.len(), "finding", "findings");
-    Err(Failure::decision(
-        format!("The X-ray shows {n} to look at before you sign"),
-        "`muster xray` says why each matters. To sign anyway, use --yes",
-    ))
-}
-
-/// Returns the edit that signs the review. Without a `note`, it keeps that of the user's last signature.
-fn signature_edit(context: &ReviewContext, note: Option<&str>) -> Edit {
-    let review = &context.review;
-    let sign_off = context.workspace().sign_offs.get(&review.id);
-    let earlier = sign_off.zip(context.workspace().me).and_then(|(it, me)| it.signature_of(me));
-    let note = note.or_else(|| Some(earlier?.note.as_str())).unwrap_or_default().to_owned();
-    Edit::SignOff { review: review.id, fingerprint: review.fingerprint.clone(), note }
-}
-
-async fn sign_review(
-    session: &CliSession,
-    context: &ReviewContext,
-    edit: Edit,
+    updated: &ReviewContext,
+    saved: &[EnvelopeId],
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let review = &context.review;
-    let result = review.result.as_ref().ok_or_else(|| {
-        Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
-    })?;
+    let result = review.result.as_ref().ok_or(Refusal::NothingToSign)?;
     let (tier, coverage) = (labels::tier(result.tier.as_ref()), &result.coverage);
     out.line(format!("{}: {tier}", review.title))?;
     out.line(format!("Evidence judged as of {}", local_time::judged_on(review)))?;
@@ -213,12 +157,10 @@ async fn sign_review(
         out.line(guests)?;
     }
     remarks::review_remarks(context.workspace(), review).iter().try_for_each(|it| out.line(it))?;
-    let saved = session.edit(context.workspace().id, edit).await?;
     out.line(format!("Signed: {}", review.fingerprint))?;
-    let updated = session.context()?;
     out.line(sign_off::describe_progress(updated.workspace().sign_offs.get(&review.id)))?;
     out.json(json!({
         "review": review.id, "fingerprint": review.fingerprint, "tier": tier,
-        "sign_off": sign_off_json(&updated), "saved": saved,
+        "sign_off": sign_off_json(updated), "saved": saved,
     }))
 }

@@ -6,14 +6,14 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::intent::EditPlan;
 use muster_model::{
     edit::Edit,
     ids::{EnvelopeId, WorkspaceId},
+    intent::{EditPlan, Intent, IntentContext},
     workspace::{Review, Workspace},
 };
 use muster_sync::node::{
-    self, NodeHandle,
+    self, NodeHandle, clock,
     command::{CommandError, DeviceAddress, NetworkMode, NodeOptions, SyncSummary},
     state::SyncedWorkspace,
 };
@@ -83,6 +83,19 @@ impl DemoDevice {
     ) -> Result<Vec<EnvelopeId>, DemoError> {
         let plan = EditPlan::unchecked(vec![edit]);
         Ok(self.run(async |node| node.commit(workspace, plan).await).await?.envelopes)
+    }
+
+    /// Carries out an intent, and accepts its cautions.
+    pub(super) async fn commit(
+        &self,
+        id: WorkspaceId,
+        intent: impl Intent,
+    ) -> Result<(), DemoError> {
+        let (workspace, now) = (self.workspace(id)?, clock::now());
+        let failed = |err| DemoError::Command(self.person.name.to_owned(), err);
+        let plan = intent.plan(&IntentContext { workspace: &workspace, now, today: now.date() });
+        let plan = plan.map_err(|it| failed(CommandError::Refused(it)))?;
+        self.node.commit(id, plan).await.map(drop).map_err(failed)
     }
 
     /// Returns the address at which other devices reach this one.

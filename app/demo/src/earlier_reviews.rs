@@ -11,6 +11,7 @@ use muster_model::{
     edit::{Agreement, Decision, Edit},
     framework::Framework,
     ids::{NodeId, WorkspaceId},
+    intent::{CloseReview, Reveal},
 };
 use muster_sync::node::clock;
 
@@ -54,17 +55,7 @@ pub(super) async fn play_review(
     other_devices: &[DemoDevice],
     framework: &Arc<Framework>,
 ) -> Result<(), DemoError> {
-    let snapshot = facilitator.workspace(workspace)?;
-    let assessment = snapshot.assessments.keys().next().copied();
-    let assessment = assessment.ok_or_else(|| DemoError::Missing("the assessment".to_owned()))?;
-    let edit = Edit::OpenReview {
-        assessment,
-        title: past.title.to_owned(),
-        secrecy: Secrecy::Open,
-        due: None,
-        assignments: play::assignments(&snapshot)?,
-    };
-    facilitator.edit(workspace, edit).await?;
+    play::open_review(facilitator, workspace, past.title, Secrecy::Open).await?;
     save_answers(past, workspace, facilitator, framework).await?;
     for other in other_devices {
         exchange_all(facilitator, other, workspace).await?;
@@ -76,9 +67,9 @@ pub(super) async fn play_review(
     if missing > 0 || review.lanes.len() < PEOPLE.len() {
         return Err(DemoError::Missing(format!("what {missing} people submitted before")));
     }
-    facilitator.edit(workspace, Edit::Reveal(review.id)).await?;
+    facilitator.commit(workspace, Reveal { review: review.id }).await?;
     save_agreement(workspace, facilitator, framework).await?;
-    facilitator.edit(workspace, Edit::CloseReview(review.id)).await?;
+    facilitator.commit(workspace, CloseReview { review: review.id }).await?;
     for other in other_devices {
         exchange_all(facilitator, other, workspace).await?;
     }

@@ -1,6 +1,10 @@
 //! The steps of the example: create, invite, answer offline, synchronise in pairs, reveal, synchronise again.
 
-use std::{collections::BTreeMap, path::Path, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+    sync::Arc,
+};
 
 use muster_formats::sheet;
 use muster_model::{
@@ -9,7 +13,10 @@ use muster_model::{
     edit::Edit,
     framework::{self, Framework},
     ids::{MemberId, NodeId, WorkspaceId},
-    intent::{CreateTicket, IntentContext, Invitee},
+    intent::{
+        CreateAssessment, CreateTicket, IntentContext, Invitee, OpenReview, Reveal,
+        ReviewedAssessment,
+    },
     time::Timestamp,
     workspace::Workspace,
 };
@@ -146,10 +153,9 @@ async fn set_up_workspace(
     let workspace = created.await?.workspace;
     facilitator.run(async |node| node.set_mode(workspace, NetworkMode::Loopback).await).await?;
     let framework = default_framework()?;
-    let pack = framework.canonical_bytes();
-    let edit =
-        Edit::CreateAssessment { pack, title: ASSESSMENT.to_owned(), scope: SCOPE.to_owned() };
-    facilitator.edit(workspace, edit).await?;
+    let (title, scope) = (ASSESSMENT.to_owned(), SCOPE.to_owned());
+    let create = CreateAssessment { framework: Arc::clone(&framework), title, scope };
+    facilitator.commit(workspace, create).await?;
     report_step(&format!("{} ({}) begins the workspace “{name}”", founder.name, founder.post));
     let mut joined = Vec::new();
     for person in others {
@@ -167,7 +173,7 @@ async fn set_up_workspace(
         "{} devices made, each with its own keys and data directory",
         PEOPLE.len()
     ));
-    open_review(&facilitator, workspace).await?;
+    open_review(&facilitator, workspace, REVIEW, Secrecy::Blind).await?;
     report_step(&format!("{} opens “{REVIEW}”: blind, until she reveals it", founder.name));
     let address = facilitator.address(workspace).await?;
     for device in &joined {
@@ -214,29 +220,23 @@ async fn join_workspace(device: &DemoDevice, ticket: Ticket) -> Result<(), DemoE
     }
 }
 
-async fn open_review(facilitator: &DemoDevice, workspace: WorkspaceId) -> Result<(), DemoError> {
+/// Opens a review of the example's assessment. All reviews have the same assignments.
+pub(super) async fn open_review(
+    facilitator: &DemoDevice,
+    workspace: WorkspaceId,
+    title: &str,
+    secrecy: Secrecy,
+) -> Result<(), DemoError> {
     let snapshot = facilitator.workspace(workspace)?;
-    let assessment = snapshot.assessments.keys().next().copied();
+    let assessment = snapshot.assessments.keys().next().copied().map(ReviewedAssessment::Existing);
     let assessment = assessment.ok_or_else(|| DemoError::Missing("the assessment".to_owned()))?;
-    let edit = Edit::OpenReview {
-        assessment,
-        title: REVIEW.to_owned(),
-        secrecy: Secrecy::Blind,
-        due: None,
-        assignments: assignments(&snapshot)?,
-    };
-    facilitator.edit(workspace, edit).await?;
-    Ok(())
-}
-
-/// Returns the assignments, the same in every review of the example.
-pub(super) fn assignments(snapshot: &Workspace) -> Result<Vec<(MemberId, NodeId)>, DemoError> {
-    let mut assignments: Vec<(MemberId, NodeId)> = Vec::new();
+    let mut assignments = BTreeSet::new();
     for person in &PEOPLE {
-        let member = find_member(snapshot, person)?;
+        let member = find_member(&snapshot, person)?;
         assignments.extend(find_nodes(person)?.into_iter().map(|it| (member, it)));
     }
-    Ok(assignments)
+    let open = OpenReview { assessment, title: title.to_owned(), secrecy, due: None, assignments };
+    facilitator.commit(workspace, open).await
 }
 
 fn find_member(workspace: &Workspace, person: &DemoPerson) -> Result<MemberId, DemoError> {
@@ -325,7 +325,7 @@ async fn exchange_in_pairs(
     if missing > 0 {
         return Err(DemoError::Missing(format!("what {missing} people submitted")));
     }
-    device.edit(workspace, Edit::Reveal(review.id)).await?;
+    device.commit(workspace, Reveal { review: review.id }).await?;
     device.stop().await;
     report_step(&format!("{} has what everybody submitted, and reveals the review", mara.name));
     for (from, to) in [(mara, priya), (priya, tomasz), (tomasz, jonas)] {

@@ -21,7 +21,20 @@ use muster_model::{
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
+use muster_system::local_time;
+use muster_view::{
+    review::{self, comparison, results},
+    text::{
+        explain,
+        i18n::{in_english, tr},
+        labels,
+        late::DecisionFormatter,
+        remarks, result_json,
+    },
+};
 use serde::{Serialize, Serializer};
+
+use super::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
 
 pub(super) use self::{
     actions::{ActionChange, ActionFacts, FieldValue, gather_actions},
@@ -33,19 +46,6 @@ pub(super) use self::{
     settings::{SettingFact, SettingFacts, StatedSetting},
     sign_off::{ApprovalFacts, SignOffFacts},
 };
-use muster_system::local_time;
-use muster_view::{
-    review::{self, comparison, early_access, results},
-    text::{
-        explain,
-        i18n::{in_english, tr},
-        labels,
-        late::DecisionFormatter,
-        remarks, result_json,
-    },
-};
-
-use super::{ReportSource, options::PeopleNaming, pseudonyms::Pseudonyms};
 
 /// Name of the JSON format.
 pub const FORMAT: &str = "muster report";
@@ -270,7 +270,7 @@ fn review_remarks(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonym
 /// Describes the members who could read other people's answers before the reveal, by name unless the report
 /// is anonymous.
 fn secrecy_text(workspace: &Workspace, review: &Review, pseudonyms: &Pseudonyms) -> String {
-    let readers = early_access::early_readers(workspace, review);
+    let readers = workspace.early_readers(review);
     let names: Vec<String> = readers.iter().map(|it| pseudonyms.name_or_empty(it.id)).collect();
     match review.secrecy {
         Secrecy::Open => tr!("reports-secrecy-open").to_owned(),

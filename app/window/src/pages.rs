@@ -147,6 +147,11 @@ impl<'a> PageContext<'a> {
             return Err(reason.to_owned());
         }
         let workspace = self.workspace().ok_or(tr!("command-why-workspace-first"))?;
+        self.plan_in(workspace, intent)
+    }
+
+    /// Plans an intent in `workspace`, which needn't be the one shown.
+    pub fn plan_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<EditPlan, String> {
         let context =
             IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) };
         intent.plan(&context).map_err(|it| refusal::headline(&it))

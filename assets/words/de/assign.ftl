@@ -19,5 +19,3 @@ assign-all-for = Alles für { $name }
 assign-nobody = Noch ist niemand zugeteilt.
 assign-nobody-for = Niemand beantwortet { $titles }.
 assign-one = { $titles }: nur eine Person antwortet, keine Abweichung kann sich zeigen.
-assign-closed = Dieser Durchgang ist abgeschlossen
-assign-why-not = Moderation und Leitung teilen Dimensionen zu

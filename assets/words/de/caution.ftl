@@ -6,6 +6,49 @@ caution-past-due = Der { $day } liegt in der Vergangenheit
 
 ## Assessments and reviews
 
+caution-destroys = { $n ->
+    [one] „{ $title }“ mit { $n } Durchgang würde auf jedem Gerät vernichtet
+   *[other] „{ $title }“ mit { $n } Durchgängen würde auf jedem Gerät vernichtet
+}
+caution-destroys-means =
+    Antworten, vereinbarte Antworten, Kommentare, Ziele, Maßnahmen und Nachweise werden auf jedem Gerät gelöscht, das
+    davon erfährt. Das lässt sich nicht zurücknehmen. Sicherungen und andere Kopien bleiben bestehen.
+caution-unsubmitted = Nicht abgegeben: { $names }
+caution-unsubmitted-count =
+    Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Änderungen bleiben erhalten, zählen aber nicht.
+caution-unsubmitted-sealed = Diese Antworten zählen nur, wenn sie vorher abgegeben werden: Sonst kann sie niemand lesen.
+caution-unsubmitted-closing = Was bis jetzt nicht gesendet ist, zählt nicht.
+caution-undecided = Zwei Antworten auf dieselbe Frage: { $names }
+caution-undecided-means =
+    Sie stammen von zwei Geräten, und noch lässt sich eine davon wählen. Sonst bleibt es bei der Antwort, die jetzt zählt.
+caution-lost = Antworten, die mit einem Gerät verloren gingen: { $names }
+caution-lost-means = Noch lässt sich auf einem anderen Gerät erneut antworten. Sonst fehlen diese Antworten endgültig.
+caution-absent = Antworten, die nur ein anderes Gerät öffnen kann: { $names }
+caution-absent-means = Zuerst dieses Gerät abgleichen. Sonst fehlen die Antworten im Ergebnis, bis es abgleicht.
+caution-secret = Dieser Durchgang wurde nicht aufgedeckt
+caution-secret-means =
+    Die Antworten bleiben versiegelt, bis ihn jemand aufdeckt. Am besten zuerst aufdecken, damit alle dasselbe Ergebnis sehen.
+caution-late-means = Nach dem Abschließen lassen sie sich nicht mehr annehmen.
+caution-two-agreed = Vereinbarte Antworten mit zwei Werten: { $questions }
+caution-two-agreed-means = Zuerst einen wählen. Sonst bleibt es bei dem Wert, der jetzt zählt.
+caution-findings-closing = { $n ->
+    [one] Das Röntgenbild zeigt { $n } Befund, der sich nach dem Abschließen nicht mehr ändern lässt
+   *[other] Das Röntgenbild zeigt { $n } Befunde, die sich nach dem Abschließen nicht mehr ändern lassen
+}
+caution-findings-signing = { $n ->
+    [one] Das Röntgenbild zeigt { $n } Befund, den Sie vor der Freigabe ansehen sollten
+   *[other] Das Röntgenbild zeigt { $n } Befunde, die Sie vor der Freigabe ansehen sollten
+}
+caution-hides-answers = Der Durchgang enthält Antworten: { $who }
+caution-hides-answers-means = Sie werden auf allen Geräten ausgeblendet, mit den vereinbarten Antworten und Kommentaren.
+caution-answers-of = { $n ->
+    [one] { $name } ({ $n } Antwort)
+   *[other] { $name } ({ $n } Antworten)
+}
+caution-answers-sealed = { $name } (versiegelt)
+caution-ended = Die Antwortzeit dieses Durchgangs ist vorbei
+caution-ended-means = Spätere Durchgänge würden mit dem davor verglichen.
+
 ## Answers and agreed answers
 
 ## Members, devices and invitations

@@ -3,7 +3,6 @@ destroyed-title = Aufbewahrung
 destroyed-what-it-does =
     Alle Durchgänge sind hier geschlossen. Was geantwortet, vereinbart, kommentiert und geplant wurde, lässt sich auf jedem
     Gerät vernichten; wer wann was getan und wer welches Ergebnis freigegeben hat, bleibt.
-destroyed-owners-only = Nur die Leitung vernichtet, was gesagt wurde
 destroyed-button = Inhalt von „{ $title }“ vernichten
 destroyed-by =
     { $n ->
@@ -14,10 +13,6 @@ destroyed-signed = { $review } wurde von { $who } am { $day } freigegeben ({ $ti
 destroyed-signed-untold = { $review } wurde von { $who } am { $day } freigegeben
 destroyed-dialog = Inhalt vernichten
 destroyed-dialog-title = Inhalt von „{ $title }“ vernichten?
-destroyed-dialog-text =
-    Antworten, vereinbarte Antworten, Kommentare, Ziele, Maßnahmen und Nachweise aller Durchgänge werden auf jedem Gerät
-    gelöscht, das davon erfährt. Das lässt sich nicht zurücknehmen. Kopien an anderen Orten, auch Sicherungen, sind
-    außer Reichweite.
 destroyed-dialog-type = Zum Fortfahren den Titel eingeben
 destroyed-type-first = Zuerst den Titel eingeben
 destroyed-do = Endgültig vernichten

@@ -15,7 +15,6 @@ frameworks-from-workspace = Aus einem Arbeitsbereich
 frameworks-look = Fragen ansehen
 frameworks-look-of = Fragen ansehen: { $title }
 frameworks-why-workspace = Zuerst einen Arbeitsbereich öffnen
-frameworks-why-empty = Es fragt nichts
 frameworks-use = Verwenden
 frameworks-use-what = Verwenden: { $title }
 frameworks-use-hint = Eröffnet damit einen neuen Durchgang

@@ -38,9 +38,6 @@ overview-end-means =
     Spätere Antworten bleiben erhalten, zählen aber nicht. Das Ergebnis lässt sich freigeben. Das lässt sich nicht
     zurücknehmen.
 overview-close-means = Nichts darin lässt sich mehr beantworten oder vereinbaren. Das lässt sich nicht zurücknehmen.
-overview-close-sealed =
-    Er wurde nicht aufgedeckt: Die Antworten bleiben versiegelt, bis ihn jemand aufdeckt. Am besten zuerst aufdecken,
-    damit alle dasselbe Ergebnis sehen.
 overview-not-yet = Abbrechen
 overview-have-submitted = { $n ->
     [one] { $n } Person hat abgegeben.
@@ -49,19 +46,6 @@ overview-have-submitted = { $n ->
 overview-enough = Dieses Rahmenwerk zählt eine Frage ab { $n } Stimmen. Das genügt.
 overview-not-enough = Dieses Rahmenwerk zählt eine Frage ab { $n } Stimmen. Das genügt noch nicht.
 overview-nobody-missing = Niemand fehlt.
-overview-missing = Nicht abgegeben: { $names }
-overview-missing-close = Was bis jetzt nicht gesendet ist, zählt nicht.
-overview-missing-strict = Diese Antworten zählen nur, wenn sie vorher abgegeben werden: Sonst kann sie niemand lesen.
-overview-missing-blind =
-    Was bisher beantwortet ist, zählt, soweit es hier angekommen ist. Spätere Änderungen bleiben erhalten, zählen aber nicht.
-overview-absent = Antworten, die nur ein anderes Gerät öffnen kann: { $names }
-overview-absent-means = Zuerst dieses Gerät abgleichen. Sonst fehlen die Antworten im Ergebnis, bis es abgleicht.
-overview-lost-answers = Antworten, die mit einem Gerät verloren gingen: { $names }
-overview-lost-answers-means = Bis zum Aufdecken lässt sich auf einem anderen Gerät erneut antworten. Sonst fehlen diese Antworten endgültig.
-overview-undecided = Zwei Antworten auf dieselbe Frage: { $names }
-overview-undecided-means =
-    Sie stammen von zwei Geräten. Bis zum Aufdecken lässt sich dort unter „Konflikte“ eine davon wählen; danach bleibt es
-    bei der Antwort, die jetzt zählt.
 
 overview-alarm-mine = Alarm zum eigenen Eintrag: { $alarm }
 overview-alarm-other = Alarm zum Eintrag von { $name }: { $alarm }
@@ -93,7 +77,6 @@ overview-lost-means = Als das Gerät gesperrt oder die Rolle geändert wurde, wa
 overview-lost-about = Es ging um { $names }.
 overview-lost-about-more = Es ging um { $names } und { $n } weitere.
 
-overview-not-mine = Nur Moderation und Leitung können aufdecken oder abschließen
 overview-state-open = läuft
 overview-state-answered = Antwortzeit vorbei
 overview-state-revealed = aufgedeckt
@@ -193,4 +176,3 @@ overview-mine = Eigene Antworten
 overview-all-dimensions = Alle Dimensionen
 overview-parts = { $n } Teile
 
-overview-open-ends = Nach dem Abschließen bleibt es so.

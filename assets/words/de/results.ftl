@@ -165,8 +165,6 @@ results-dialog-about =
 results-dialog-head = Diesen Durchgang freigeben?
 results-dialog-same = Derselbe Code heißt: dasselbe freigegeben.
 results-dialog-xray-none = Das Röntgenbild zeigt nichts Auffälliges.
-results-dialog-all-the-same = Freigeben geht trotzdem
-results-dialog-more = und { $n } weitere unter Röntgenbild
 results-dialog-note = Notiz zur Freigabe
 results-dialog-note-hint = Darf leer bleiben
 results-dialog-yes = Jetzt freigeben
@@ -174,11 +172,6 @@ results-dialog-no = Abbrechen
 
 results-no-tier = keine Stufe bestimmt
 results-subject = { $review }, Nachweise beurteilt zum { $day }: { $tier }, { $n } von { $of } Fragen beantwortet
-results-sign-not-revealed = Noch nicht aufgedeckt: niemand sonst könnte die Freigabe prüfen
-results-sign-sealed = Einige zählende Antworten sind auf diesem Gerät nicht lesbar
-results-sign-no-result = Es gibt noch kein Ergebnis
-results-sign-not-asked = Hier hat niemand um Freigabe gebeten
-results-sign-signed = Dieses Ergebnis ist schon freigegeben
 
 results-xray-more = { $places } und { $n } weitere
 results-xray-nothing = Nichts Auffälliges

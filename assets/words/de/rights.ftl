@@ -8,6 +8,25 @@ rights-set-due = die Frist ändern können nur Moderation und Leitung
 
 ## Assessments and reviews
 
+rights-create-assessment = nur Moderation und Leitung können Bewertungen anlegen oder umstellen
+rights-destroy = nur die Leitung kann Inhalte vernichten
+rights-open-review = nur Moderation und Leitung können Durchgänge eröffnen
+rights-assign = nur Moderation und Leitung können Dimensionen zuteilen
+rights-end-review = nur Moderation und Leitung können aufdecken oder abschließen
+rights-accept-late = nur Moderation und Leitung können verspätete Antworten annehmen
+rights-remove-review = nur Moderation und Leitung können Durchgänge entfernen oder wiederherstellen
+rights-ended-review = nur die Leitung kann aufgedeckte oder abgeschlossene Durchgänge entfernen oder wiederherstellen
+rights-rename-workspace = nur die Leitung kann den Arbeitsbereich umbenennen
+rights-rename-member = nur Moderation und Leitung können andere Mitglieder umbenennen
+rights-rename-review = nur Moderation und Leitung können Bewertungen und Durchgänge umbenennen
+rights-ask-to-sign = nur Moderation und Leitung können um eine Freigabe bitten
+rights-sign = Sie wurden nicht um die Freigabe dieses Durchgangs gebeten
+rights-no-questions = dieses Rahmenwerk hat keine Fragen
+rights-same-version = die Bewertung verwendet diese Version bereits
+rights-not-closed = „{ $title }“ ist nicht abgeschlossen, und nur eine beendete Bewertung lässt sich vernichten
+rights-late-not-submitted = dieses Mitglied hat verspätete Antworten, hat sie aber nicht abgegeben
+rights-signed-already = Sie haben dieses Ergebnis mit dieser Notiz schon freigegeben
+
 ## Answers and agreed answers
 
 ## Members, devices and invitations

@@ -93,7 +93,6 @@ shell-find-read-as = Lesen als NIST CSF, ISO 27001 und andere
 shell-find-read-as-synonyms = Zuordnungstabelle, Mapping, Crosswalk, read as
 shell-find-edit-review-synonyms = Durchgang umbenennen, Bewertung umbenennen, Titel, Geltungsbereich, Termin
 shell-find-remove-review-synonyms = Durchgang löschen
-shell-find-not-allowed = Die eigene Rolle erlaubt das nicht
 shell-find-question = Frage
 shell-find-action = Maßnahme
 shell-find-review = Durchgang

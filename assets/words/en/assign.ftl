@@ -19,5 +19,3 @@ assign-all-for = All for { $name }
 assign-nobody = Nobody is assigned yet.
 assign-nobody-for = Nobody is assigned to { $titles }.
 assign-one = { $titles }: only one respondent, so nothing to compare.
-assign-closed = This review is closed
-assign-why-not = Only facilitators and owners can assign dimensions

@@ -6,6 +6,48 @@ caution-past-due = { $day } is in the past
 
 ## Assessments and reviews
 
+caution-destroys = { $n ->
+    [one] “{ $title }” with { $n } review would be destroyed on every device
+   *[other] “{ $title }” with { $n } reviews would be destroyed on every device
+}
+caution-destroys-means =
+    Answers, agreed answers, comments, targets, actions and evidence are wiped from every device that receives the
+    order. This can't be undone. Backups and other copies are not affected.
+caution-unsubmitted = Not submitted: { $names }
+caution-unsubmitted-count = Their answers count if they have reached this device. Later changes are kept but not counted.
+caution-unsubmitted-sealed = Their answers don’t count unless they submit first: nobody else can read them.
+caution-unsubmitted-closing = Answers they have not sent yet won't count.
+caution-undecided = Two answers to the same question: { $names }
+caution-undecided-means =
+    The answers were given on two devices, and one of them can still be chosen. Otherwise, the answer that counts now is
+    final.
+caution-lost = Answers that were lost with a device: { $names }
+caution-lost-means = They can still answer again on another device. Otherwise, these answers are lost permanently.
+caution-absent = Answers that only another device can open: { $names }
+caution-absent-means = Sync that device first. Otherwise, the result lacks these answers until it syncs.
+caution-secret = This review has not been revealed
+caution-secret-means = Its answers stay sealed until it is. Reveal it first, so that all members see the same result.
+caution-late-means = They can't be accepted after closing.
+caution-two-agreed = Agreed answers with two values: { $questions }
+caution-two-agreed-means = Choose one first. Otherwise, the value that counts now is final.
+caution-findings-closing = { $n ->
+    [one] The X-ray shows { $n } finding that can't be changed after closing
+   *[other] The X-ray shows { $n } findings that can't be changed after closing
+}
+caution-findings-signing = { $n ->
+    [one] The X-ray shows { $n } finding to look at before you sign
+   *[other] The X-ray shows { $n } findings to look at before you sign
+}
+caution-hides-answers = The review has answers: { $who }
+caution-hides-answers-means = They are hidden on every device, with the agreed answers and comments.
+caution-answers-of = { $n ->
+    [one] { $name } ({ $n } answer)
+   *[other] { $name } ({ $n } answers)
+}
+caution-answers-sealed = { $name } (sealed)
+caution-ended = Answering in this review has ended
+caution-ended-means = Later reviews would be compared with the one before it.
+
 ## Answers and agreed answers
 
 ## Members, devices and invitations

@@ -3,7 +3,6 @@ destroyed-title = Retention
 destroyed-what-it-does =
     All reviews of these assessments are closed. You can destroy an assessment's answers, agreed answers, comments and
     plan on every device. The record of who did what and when, and who signed which result, is kept.
-destroyed-owners-only = Only an owner can destroy content
 destroyed-button = Destroy the content of “{ $title }”
 destroyed-by =
     { $n ->
@@ -14,9 +13,6 @@ destroyed-signed = { $review } was signed by { $who } on { $day } ({ $tier })
 destroyed-signed-untold = { $review } was signed by { $who } on { $day }
 destroyed-dialog = Destroy content
 destroyed-dialog-title = Destroy the content of “{ $title }”?
-destroyed-dialog-text =
-    Answers, agreed answers, comments, targets, actions and evidence of all its reviews are wiped from every device that
-    receives the order. This can't be undone. Backups and other copies are not affected.
 destroyed-dialog-type = Type its title to confirm
 destroyed-type-first = Type the title first
 destroyed-do = Destroy forever

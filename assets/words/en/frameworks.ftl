@@ -15,7 +15,6 @@ frameworks-from-workspace = From a workspace
 frameworks-look = View questions
 frameworks-look-of = View questions of { $title }
 frameworks-why-workspace = Open a workspace first
-frameworks-why-empty = It has no questions
 frameworks-use = Use
 frameworks-use-what = Use { $title }
 frameworks-use-hint = Opens a new review with it

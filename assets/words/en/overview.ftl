@@ -36,9 +36,6 @@ overview-close-now = Close now
 overview-reveal-means = All members will see each other's answers. This can't be undone.
 overview-end-means = Later answers are kept, but do not count. The result can then be signed. This can't be undone.
 overview-close-means = No more answers or agreements can be recorded. This can't be undone.
-overview-close-sealed =
-    This review has not been revealed, so its answers stay sealed. Reveal it first, so that all members see the same
-    result.
 overview-not-yet = Cancel
 overview-have-submitted = { $n ->
     [one] { $n } person submitted.
@@ -47,19 +44,6 @@ overview-have-submitted = { $n ->
 overview-enough = This framework needs { $n } answers per question. That is enough.
 overview-not-enough = This framework needs { $n } answers per question. That is not enough yet.
 overview-nobody-missing = Nobody is missing.
-overview-missing = Not submitted: { $names }
-overview-missing-close = Answers they have not sent yet won't count.
-overview-missing-strict = Their answers don’t count unless they submit first: nobody else can read them.
-overview-missing-blind = Their answers count if they have reached this device. Later changes are kept but not counted.
-overview-absent = Answers that only another device can open: { $names }
-overview-absent-means = Sync that device first. Otherwise, the result lacks these answers until it syncs.
-overview-lost-answers = Answers that were lost with a device: { $names }
-overview-lost-answers-means =
-    They can answer again on another device until the reveal. Otherwise, these answers are lost permanently.
-overview-undecided = Two answers to the same question: { $names }
-overview-undecided-means =
-    They answered on two devices and can choose one answer under Conflicts until the reveal. After that, the answer that
-    currently counts is final.
 
 overview-alarm-mine = Alarm about your own entry: { $alarm }
 overview-alarm-other = Alarm about the entry of { $name }: { $alarm }
@@ -91,7 +75,6 @@ overview-lost-means = They had not synced when your device was revoked or your r
 overview-lost-about = This affects { $names }.
 overview-lost-about-more = This affects { $names } and { $n } more.
 
-overview-not-mine = Only facilitators and owners can reveal or close a review
 overview-state-open = in progress
 overview-state-answered = answering has ended
 overview-state-revealed = revealed
@@ -191,4 +174,3 @@ overview-mine = My answers
 overview-all-dimensions = All dimensions
 overview-parts = { $n } parts
 
-overview-open-ends = This can't be changed after closing.

@@ -160,8 +160,6 @@ results-dialog-about =
 results-dialog-head = Sign off this review?
 results-dialog-same = The same code means the same signed content.
 results-dialog-xray-none = The X-ray found nothing to look at.
-results-dialog-all-the-same = You can still sign
-results-dialog-more = and { $n } more under X-ray
 results-dialog-note = A note with your signature
 results-dialog-note-hint = Optional
 results-dialog-yes = Sign now
@@ -169,11 +167,6 @@ results-dialog-no = Cancel
 
 results-no-tier = no tier determined
 results-subject = { $review }, evidence judged as of { $day }: { $tier }, { $n } of { $of } questions answered
-results-sign-not-revealed = The review is not revealed yet, so others can't check what you sign
-results-sign-sealed = Some answers that count can't be read on this device
-results-sign-no-result = There is no result yet
-results-sign-not-asked = You haven't been asked to sign
-results-sign-signed = You signed this result
 
 results-xray-more = { $places } and { $n } more
 results-xray-nothing = Nothing to look at

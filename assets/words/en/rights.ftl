@@ -8,6 +8,25 @@ rights-set-due = only facilitators and owners can change the due date
 
 ## Assessments and reviews
 
+rights-create-assessment = only facilitators and owners can create or migrate assessments
+rights-destroy = only an owner can destroy content
+rights-open-review = only facilitators and owners can open reviews
+rights-assign = only facilitators and owners can assign dimensions
+rights-end-review = only facilitators and owners can reveal or close a review
+rights-accept-late = only facilitators and owners can accept late answers
+rights-remove-review = only facilitators and owners can remove or restore a review
+rights-ended-review = only an owner can remove or restore a review that has been revealed or closed
+rights-rename-workspace = only an owner can rename the workspace
+rights-rename-member = only facilitators and owners can rename other members
+rights-rename-review = only facilitators and owners can rename assessments and reviews
+rights-ask-to-sign = only facilitators and owners can ask members to sign
+rights-sign = you aren't asked to sign this review off
+rights-no-questions = this framework has no questions
+rights-same-version = the assessment already uses this version
+rights-not-closed = “{ $title }” is not closed, and only an assessment that is over can be destroyed
+rights-late-not-submitted = this member has late answers, but hasn't submitted them
+rights-signed-already = you have already signed this result with this note
+
 ## Answers and agreed answers
 
 ## Members, devices and invitations

@@ -91,7 +91,6 @@ shell-find-read-as = Read as NIST CSF, ISO 27001 and others
 shell-find-read-as-synonyms = crosswalk, mapping
 shell-find-edit-review-synonyms = rename review, rename assessment, title, scope, due date
 shell-find-remove-review-synonyms = delete review
-shell-find-not-allowed = Your role doesn't allow this
 shell-find-question = Question
 shell-find-action = Action
 shell-find-review = Review

@@ -12,11 +12,11 @@ use super::{
 };
 use crate::{
     answer::Answer,
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     framework::Framework,
     ids::{MemberId, NodeId},
     time::Date,
-    workspace::{Assessment, Member, Review, ReviewState, Workspace},
+    workspace::{Assessment, Review, ReviewState, Workspace},
 };
 
 /// Answer of a member in the previous review.
@@ -138,11 +138,7 @@ impl Workspace {
     ) -> BTreeSet<(MemberId, NodeId)> {
         let Some(from) = self.framework_of(last) else { return BTreeSet::new() };
         let mut assigned = migrate_assignments(from, to, &last.assignments).assigned;
-        let may_answer = |it: &Member| {
-            let is_allowed = !it.guest || secrecy != Secrecy::Strict;
-            is_allowed && it.removed.is_none() && it.role >= Role::Respondent
-        };
-        assigned.retain(|(member, _)| self.members.get(member).is_some_and(may_answer));
+        assigned.retain(|(member, _)| self.may_be_assigned(*member, secrecy).is_ok());
         assigned
     }
 

@@ -2,8 +2,10 @@
 
 use crate::{
     clock_check::ClockDoubt,
-    ids::{DeviceId, MemberId, ReviewId},
+    ids::{DeviceId, MemberId, NodeId, ReviewId},
     time::Date,
+    workspace::participation::AnswerCount,
+    xray::XrayFinding,
 };
 
 /// A consequence that the user may not expect. It is a line in a dialog of the window, and exit code 3 of a command
@@ -15,7 +17,39 @@ pub enum Caution {
     /// The due date has passed.
     PastDue(Date),
     // Assessments and reviews.
-
+    /// The content of an assessment is destroyed on every device.
+    Destroys {
+        /// Title of the assessment.
+        title: String,
+        /// Number of its reviews, without removed ones.
+        reviews: usize,
+    },
+    /// These members haven't submitted. The reveal lets their answers count as far as they have arrived.
+    UnsubmittedCount(Vec<MemberId>),
+    /// These members haven't submitted in a strict review, so the reveal leaves their answers out.
+    UnsubmittedStaySealed(Vec<MemberId>),
+    /// These members haven't submitted, and their further answers won't count after the closing.
+    UnsubmittedAtClosing(Vec<MemberId>),
+    /// These members have two answers to one question. The one that counts now stays.
+    UndecidedAnswers(Vec<MemberId>),
+    /// The submitted answers of these members were lost with a device, and can't be given again afterwards.
+    LostAnswers(Vec<MemberId>),
+    /// The answers of these members can't be read until another device syncs.
+    UnavailableAnswers(Vec<MemberId>),
+    /// The review is closed without a reveal.
+    StaysSecret,
+    /// The late submissions of these members can't be accepted after the closing.
+    LateSubmissions(Vec<MemberId>),
+    /// These questions have two agreed answers. The one that counts now stays.
+    ConflictingAgreements(ReviewId, Vec<NodeId>),
+    /// Findings of the X-ray that can't be fixed after the closing.
+    FindingsAtClosing(ReviewId, Vec<XrayFinding>),
+    /// Findings of the X-ray in the result to sign.
+    FindingsAtSigning(ReviewId, Vec<XrayFinding>),
+    /// Removing the review hides these answers.
+    HidesAnswers(Vec<AnswerCount>),
+    /// The review to remove is revealed or closed, so later ones are compared with another.
+    RemovesEndedReview,
     // Answers and agreed answers.
 
     // Members, devices and invitations.

@@ -6,10 +6,38 @@ use super::{Assessment, Member, Review, Workspace};
 use crate::{
     control::op::RenameTarget,
     ids::{AssessmentId, ReviewId},
-    names::{is_same_name, look_alike},
+    names::{checked_name, is_same_name, look_alike},
+    refusal::{NamedItem, Refusal},
 };
 
 impl Workspace {
+    /// Returns the current name of `target`; `None` if there is no such item.
+    pub fn name_of(&self, target: RenameTarget) -> Option<&str> {
+        let mut devices = self.members.values().flat_map(|it| &it.devices);
+        Some(match target {
+            RenameTarget::Workspace => &self.name,
+            RenameTarget::Member(id) => &self.members.get(&id)?.name,
+            RenameTarget::Device(id) => &devices.find(|it| it.device == id)?.name,
+            RenameTarget::Assessment(id) => &self.assessments.get(&id)?.title,
+            RenameTarget::Scope(id) => &self.assessments.get(&id)?.scope,
+            RenameTarget::Review(id) => &self.reviews.get(&id)?.title,
+        })
+    }
+
+    /// Returns `name` as it is stored for `target`, or refuses it because it is invalid or taken.
+    pub fn checked_new_name(&self, target: RenameTarget, name: &str) -> Result<String, Refusal> {
+        let what = match target {
+            RenameTarget::Workspace => NamedItem::Workspace,
+            RenameTarget::Member(_) => NamedItem::Member,
+            RenameTarget::Device(_) => NamedItem::Device,
+            RenameTarget::Assessment(_) => NamedItem::Assessment,
+            RenameTarget::Scope(_) => NamedItem::Scope,
+            RenameTarget::Review(_) => NamedItem::Review,
+        };
+        let name = checked_name(name, what)?;
+        if self.is_taken(target, &name) { Err(Refusal::name_taken(what, &name)) } else { Ok(name) }
+    }
+
     /// Returns whether `target` can't be renamed to `name`, because another item of its kind has that name or one that
     /// looks the same.
     pub fn is_taken(&self, target: RenameTarget, name: &str) -> bool {

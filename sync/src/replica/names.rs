@@ -23,23 +23,8 @@ impl Replica {
         to: &str,
         now: Timestamp,
     ) -> WriteResult {
-        let what = match of {
-            RenameTarget::Workspace => NamedItem::Workspace,
-            RenameTarget::Member(_) => NamedItem::Member,
-            RenameTarget::Device(_) => NamedItem::Device,
-            RenameTarget::Assessment(_) => NamedItem::Assessment,
-            RenameTarget::Scope(_) => NamedItem::Scope,
-            RenameTarget::Review(_) => NamedItem::Review,
-        };
-        let to = if what == NamedItem::Scope && to.trim().is_empty() {
-            String::new()
-        } else {
-            checked_name(to, what)?
-        };
         let workspace = self.snapshot();
-        if workspace.is_taken(of, &to) {
-            return refuse_edit(Refusal::name_taken(what, &to));
-        }
+        let to = workspace.checked_new_name(of, to)?;
         let targets: Vec<RenameTarget> = match of {
             RenameTarget::Assessment(id) => {
                 workspace.versions_of(id).into_iter().map(RenameTarget::Assessment).collect()
@@ -72,10 +57,7 @@ impl Replica {
         now: Timestamp,
     ) -> WriteResult {
         let title = checked_name(title, NamedItem::Assessment)?;
-        let scope = match scope.trim() {
-            "" => String::new(),
-            scope => checked_name(scope, NamedItem::Scope)?,
-        };
+        let scope = checked_name(scope, NamedItem::Scope)?;
         if self.snapshot().has_assessment(&title) {
             return refuse_edit(Refusal::name_taken(NamedItem::Assessment, &title));
         }

@@ -15,12 +15,13 @@ use muster_model::{
     edit::Edit,
     framework::{Framework, answer_check::AnswerError},
     ids::{
-        AssessmentId, DeviceId, EnvelopeId, FrameworkHash, KeyId, MemberId, NodeId, ReviewId,
+        AssessmentId, DeviceId, EnvelopeId, FrameworkHash, KeyId, MemberId, Name, NodeId, ReviewId,
         StreamId,
     },
     names::checked_name,
     plan,
     refusal::{LONGEST_NAME, LimitedText, NamedItem, Refusal},
+    setting::Setting,
     time::{Date, Timestamp},
     workspace::ReviewState,
 };
@@ -168,6 +169,11 @@ impl Replica {
             Edit::Migrate { from, pack } => self.migrate_assessment(from, &pack, now),
             Edit::OpenReview { assessment, title, secrecy, due, assignments } => self
                 .open_review(Op::OpenReview { assessment, title, secrecy, due, assignments }, now),
+            Edit::OpenFirstReview { create, baselines, title, secrecy, due, assignments } => {
+                let open =
+                    |assessment| Op::OpenReview { assessment, title, secrecy, due, assignments };
+                self.open_first_review(*create, open, baselines, now)
+            }
             Edit::Assign { review, member, add, remove } => {
                 self.write_assignment(Op::Assign { review, member, add, remove }, now)
             }
@@ -464,6 +470,31 @@ impl Replica {
             }
         }
         self.write_one(op, now)
+    }
+
+    /// Writes the edit `create`, and then the review that `open` describes for the new assessment, with its baselines.
+    fn open_first_review(
+        &mut self,
+        create: Edit,
+        open: impl FnOnce(AssessmentId) -> Op,
+        baselines: BTreeSet<Name>,
+        now: Timestamp,
+    ) -> WriteResult {
+        let mut ids = self.write_edit(create, now)?;
+        let mut created = ids.iter().copied().map(AssessmentId::of_op);
+        let assessment = created.find(|it| self.control().assessments.contains_key(it));
+        let assessment = assessment.ok_or(Refusal::NoAssessment)?;
+        ids.extend(self.open_review(open(assessment), now)?);
+        if !baselines.is_empty() {
+            let review = ids.last().copied().map(ReviewId::of_op);
+            ids.extend(self.write_settings(
+                assessment,
+                review,
+                &[Setting::Baselines(baselines)],
+                now,
+            )?);
+        }
+        Ok(ids)
     }
 
     /// Writes the reveal. It names each lane's heads that count, and publishes the lane keys that this device has.

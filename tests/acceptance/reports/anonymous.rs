@@ -11,7 +11,7 @@ fn names_in_texts_are_replaced_and_ordinary_words_stay() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Will Lang", "--device", "quayside"]);
     ana.ok(&["assessment", "create", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["members", "add", "Ben", "--dimensions", "staffing"]);
     let note = "Will the rota work? This will work, says Will. ask ben: zu lang";
     ana.ok(&["answer", "S2", "2", "--note", note]);
@@ -39,7 +39,7 @@ fn former_names_and_short_forms_are_replaced_and_other_hints_are_listed() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Eva Müller"]);
     ana.ok(&["assessment", "create", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     for guest in ["Daniel O'Brien", "Katarzyna Nowak"] {
         ana.ok(&["members", "add", guest, "--dimensions", "staffing"]);
     }

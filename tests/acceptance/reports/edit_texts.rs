@@ -43,7 +43,8 @@ pub(super) fn texts_in(edit: &Edit) -> Vec<String> {
             [note.clone(), expires.0.to_string()].into_iter().chain(dimensions).collect()
         }
         Edit::CreateAssessment { pack: _, title, scope } => vec![title.clone(), scope.clone()],
-        Edit::OpenReview { assessment: _, title, secrecy: _, due, assignments } => {
+        Edit::OpenReview { assessment: _, title, secrecy: _, due, assignments }
+        | Edit::OpenFirstReview { create: _, baselines: _, title, secrecy: _, due, assignments } => {
             let mut out = vec![title.clone()];
             out.extend(due.iter().map(ToString::to_string));
             out.extend(assignments.iter().map(|it| it.1.to_string()));

@@ -135,7 +135,7 @@ fn notes_of_anonymous_slides_have_one_line_for_each_level() {
     let ana = Device::new(temp_dir.path().join("ana"));
     ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
     ana.ok(&["assessment", "create", "--title", "Security"]);
-    ana.ok(&["review", "open", "2026 H2", "--assign", "me=all"]);
+    ana.ok(&["review", "open", "2026 H2", "--open", "--assign", "me=all"]);
     ana.ok(&["answer", "S2", "2", "--note", "two vacancies"]);
     for (name, level) in [("Ben", "2"), ("Cem", "4")] {
         ana.ok(&["members", "add", name, "--dimensions", "staffing"]);

@@ -3,22 +3,18 @@
 use std::path::PathBuf;
 
 use clap::ArgGroup;
-use muster_model::{
-    edit::Edit,
-    ids::AssessmentId,
-    workspace::{Review, ReviewState, Workspace},
-};
+use muster_model::intent::DestroyAssessment;
 use muster_report::final_export::{FinalExport, FinalExportError, secret_reviews_warning};
 use muster_view::text::labels;
 use serde_json::json;
 
-use super::{
-    super::{
-        clock_check::check_clock, failure::Failure, find, out::CliOutput, session::CliSession,
-    },
-    AssessmentArgument,
+use super::AssessmentArgument;
+use crate::{
+    failure::Failure,
+    find, notes,
+    out::CliOutput,
+    session::{self, CliSession},
 };
-use crate::notes;
 
 /// Destroy the answers, decisions and plan of a finished assessment, on every device
 ///
@@ -56,23 +52,13 @@ impl DestroyCommand {
         if let Some(wanted) = self.assessment.name() {
             find::check_full_name("assessment", wanted, &assessment.title, &assessment.id.short())?;
         }
-        let reviews = closed_reviews(workspace, assessment.id)?;
+        let plan = session::plan(workspace, &DestroyAssessment { assessment: assessment.id })?;
         if let (Some(warning), Some(_)) =
             (secret_reviews_warning(workspace, assessment.id), &self.export)
         {
             out.note(warning)?;
         }
-        let n = labels::count(reviews.len(), "review", "reviews");
-        let confirmation = if self.yes {
-            Ok(())
-        } else {
-            Err(Failure::decision(
-                format!("“{}” with {n} would be destroyed on every device", assessment.title),
-                "Use --yes to do it. It can't be undone",
-            ))
-        };
-        let edit = Edit::Destroy(assessment.id);
-        check_clock(workspace, &edit, self.yes.into(), confirmation, out)?;
+        session::confirm_cautions(workspace, plan.cautions(), self.yes.into())?;
         let written = match &self.export {
             Some(folder) => {
                 let mut paths: Vec<PathBuf> = Vec::new();
@@ -86,7 +72,8 @@ impl DestroyCommand {
             }
             None => 0,
         };
-        session.edit(workspace.id, edit).await?;
+        session.commit_confirmed(workspace.id, plan).await?;
+        let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
         let synced = session.synced_workspace()?;
         out.line(format!(
             "What was in “{}” is destroyed here. Every other device does the same when it next syncs",
@@ -96,26 +83,9 @@ impl DestroyCommand {
             out.line(format!("{progress}. `muster sync` passes it on."))?;
         }
         out.json(json!({
-            "assessment": assessment.id, "title": assessment.title, "reviews": reviews.len(), "files": written,
+            "assessment": assessment.id, "title": assessment.title, "reviews": reviews.count(), "files": written,
         }))
     }
-}
-
-/// Returns the reviews of `assessment`. Fails if one of them isn't closed.
-fn closed_reviews(
-    workspace: &Workspace,
-    assessment: AssessmentId,
-) -> Result<Vec<&Review>, Failure> {
-    let all = workspace.reviews.values().map(AsRef::as_ref);
-    let mut reviews: Vec<&Review> = all.filter(|it| it.assessment == assessment).collect();
-    reviews.sort_by_key(|it| it.ordinal);
-    if let Some(open) = reviews.iter().find(|it| it.state != ReviewState::Closed) {
-        return Err(Failure::failed(
-            format!("“{}” is not closed", open.title),
-            "Only an assessment that is over can be destroyed: close its reviews with `muster review close` first",
-        ));
-    }
-    Ok(reviews)
 }
 
 /// Returns the error for an incomplete export. Nothing was deleted.

@@ -12,10 +12,11 @@ use muster_model::{
         succession::{MigratedAssignments, migrate_assignments},
         versions::{self, AnswerMigration, MigrationRow, QuestionChange, SkippedAnswer},
     },
-    control::op::Secrecy,
-    edit::Edit,
     framework::Framework,
-    ids::{AssessmentId, MemberId, ReviewId},
+    ids::ReviewId,
+    intent::{Migrate, OpenReview, ReviewedAssessment},
+    refusal::Refusal,
+    rights::Permission,
     scoring::ScoringInputs,
     setting::Setting,
     time::Date,
@@ -37,8 +38,8 @@ use crate::{
         self,
         diff::{self, MatchCounts},
     },
-    notes,
     out::CliOutput,
+    review::SecrecyArguments,
     session::CliSession,
 };
 
@@ -47,6 +48,8 @@ use crate::{
 /// Earlier reviews keep their answers and their version of the framework. The next review offers each person's last
 /// answers, to be confirmed with `muster answer QUESTION --confirm`.
 #[derive(Debug, clap::Args)]
+// `--open` takes the title here, so the flag for a review without secrecy needs another name.
+#[command(mut_arg("not_blind", |it| it.long("not-blind")), mut_group("secrecy", |it| it.requires("open")))]
 pub(crate) struct MigrateCommand {
     #[command(flatten)]
     assessment: AssessmentArgument,
@@ -56,18 +59,17 @@ pub(crate) struct MigrateCommand {
     /// Only print how questions and answers would be affected
     #[arg(long)]
     dry_run: bool,
-    /// Also open the next review, with the assignments of the last one
+    /// Also open the next review, with the secrecy and the assignments of the last one
     #[arg(long, value_name = "TITLE")]
     open: Option<String>,
-    /// Next review: only facilitators and owners see other people's answers before the reveal
-    #[arg(long, conflicts_with = "strict", requires = "open")]
-    blind: bool,
-    /// Next review: no member, not even a facilitator or owner, sees other people's answers before the reveal
-    #[arg(long, requires = "open")]
-    strict: bool,
+    #[command(flatten)]
+    secrecy: SecrecyArguments,
     /// Next review: due date of the answers
     #[arg(long, value_name = "DAY", value_parser = arguments::parse_day, requires = "open")]
     due: Option<Date>,
+    /// Open the next review even if its due date has passed
+    #[arg(long, requires = "open")]
+    yes: bool,
 }
 
 /// Assessment to migrate, and the new version.
@@ -79,6 +81,8 @@ struct MigrationPlan<'a> {
     /// Framework version to migrate to.
     after: Arc<Framework>,
     last_review: Option<&'a Review>,
+    /// The assessment that continues this one with the other version, if it exists already.
+    successor: Option<&'a Assessment>,
 }
 
 impl MigrateCommand {
@@ -89,24 +93,38 @@ impl MigrateCommand {
     ) -> Result<(), Failure> {
         let synced = session.synced_workspace()?;
         let workspace = synced.workspace.as_ref();
+        if !self.dry_run {
+            workspace.may(Permission::CreateAssessment)?;
+        }
         let assessment = find::assessment(workspace, self.assessment.name())?;
-        let plan = MigrationPlan::new(
-            workspace,
-            assessment,
-            framework::find_framework(Some(session), &self.to)?,
-        )?;
-        if let Some(title) = &self.open {
-            check_title(workspace, assessment, title)?;
+        let to = framework::find_framework(Some(session), &self.to)?;
+        let migrate = Migrate { from: assessment.id, to };
+        let plan = MigrationPlan::new(workspace, assessment, &migrate)?;
+        let suggested =
+            OpenReview::suggested(workspace, ReviewedAssessment::Migrated(migrate.clone()));
+        let title = self.open.clone().unwrap_or_default();
+        let open = OpenReview { title, due: self.due, ..self.secrecy.apply(workspace, suggested) };
+        if self.open.is_some() {
+            open.check_names(workspace)?;
         }
         let answers = plan.answer_migration();
-        let assignments = plan.assignments(self.secrecy());
+        let assignments = plan.assignments(&open);
         let carried_over = plan.carried_over();
         plan.print_plan(&answers, &assignments, out)?;
         let mut created = json!({ "assessment": null, "review": null });
         if self.dry_run {
             out.note(tr!("bundles-nothing-changed"))?;
         } else {
-            created = self.migrate(session, &plan, &assignments, out).await?;
+            let saved = match self.open {
+                Some(_) => session.commit(workspace, &open, self.yes.into()).await?,
+                None => session.commit(workspace, &migrate, self.yes.into()).await?,
+            };
+            let after = session.synced_workspace()?;
+            let next = migrate.successor(&after.workspace)?.ok_or(Refusal::NoAssessment)?;
+            let mut saved = saved.envelopes.into_iter().map(ReviewId::of_op);
+            let review = saved.find_map(|it| after.workspace.reviews.get(&it)).map(AsRef::as_ref);
+            plan.print_outcome(&after.workspace, next, review, out)?;
+            created = json!({ "assessment": next.id, "review": review.map(|it| it.id) });
         }
         out.json(json!({
             "from": framework::framework_json(plan.before), "to": framework::framework_json(&plan.after),
@@ -120,127 +138,58 @@ impl MigrateCommand {
             "sealed": plan.last_review.is_some_and(|it| it.sealed), "dry_run": self.dry_run, "created": created,
         }))
     }
-
-    /// Returns the secrecy of the next review.
-    fn secrecy(&self) -> Secrecy {
-        match (self.blind, self.strict) {
-            (_, true) => Secrecy::Strict,
-            (true, false) => Secrecy::Blind,
-            (false, false) => Secrecy::Open,
-        }
-    }
-
-    /// Creates the assessment with the other version, unless it exists, and opens its review.
-    async fn migrate(
-        &self,
-        session: &CliSession,
-        plan: &MigrationPlan<'_>,
-        assignments: &MigratedAssignments,
-        out: &mut CliOutput,
-    ) -> Result<Value, Failure> {
-        let next = match plan.successor() {
-            Some(existing) => Some(existing.id),
-            None => plan.create_successor(session).await?,
-        };
-        let Some(next) = next else {
-            let headline = "The assessment was written, but does not count";
-            return Err(Failure::failed(
-                headline,
-                "Only facilitators and owners can create assessments",
-            ));
-        };
-        let (title, pack) = (&plan.assessment.title, plan.after.pack());
-        if plan.before.pack().id == pack.id {
-            out.line(format!("“{title}” continues with version {}", pack.version))?;
-        } else {
-            out.line(format!("“{title}” continues with {} {}", pack.id, pack.version))?;
-        }
-        let mut review = None;
-        if let Some(title) = &self.open {
-            let secrecy = self.secrecy();
-            let edit = Edit::OpenReview {
-                assessment: next,
-                title: title.clone(),
-                secrecy,
-                due: self.due,
-                assignments: assignments.assigned.iter().cloned().collect(),
-            };
-            let saved = session.edit(plan.workspace.id, edit).await?;
-            review = saved.last().copied().map(ReviewId::of_op);
-            let n = labels::count(assignments.assigned.len(), "assignment", "assignments");
-            let secrecy = labels::secrecy_within(secrecy);
-            out.line(format!("Opened “{title}” ({secrecy}), {n} taken over"))?;
-            out.note("Previous answers count once they are confirmed.")?;
-            notes::note_past_due(self.due, out)?;
-        } else {
-            let synced = session.synced_workspace()?;
-            let next_assessment = synced.workspace.assessments.get(&next);
-            let is_latest =
-                next_assessment.is_some_and(|it| synced.workspace.successor(it).is_none());
-            let option =
-                if is_latest { String::new() } else { format!(" --assessment {}", next.short()) };
-            out.note(format!("`muster review open TITLE{option}` opens its next review."))?;
-        }
-        Ok(json!({ "assessment": next, "review": review }))
-    }
-}
-
-/// Refuses the title of a review that could not be opened, before anything is written.
-fn check_title(workspace: &Workspace, assessment: &Assessment, title: &str) -> Result<(), Failure> {
-    if title.trim().is_empty() {
-        return Err(Failure::usage("A review needs a title", "Give one with --open"));
-    }
-    if workspace.has_review(assessment.id, title) {
-        let headline = labels::capitalize(&tr!("explain-taken-review", name = title.trim()));
-        return Err(Failure::failed(headline, "Nothing was changed; choose another title"));
-    }
-    Ok(())
 }
 
 impl<'a> MigrationPlan<'a> {
     fn new(
         workspace: &'a Workspace,
         assessment: &'a Assessment,
-        after: Arc<Framework>,
-    ) -> Result<Self, Failure> {
-        let before = workspace.frameworks.get(&assessment.framework).ok_or_else(|| {
-            Failure::failed("The framework of this assessment is not here yet", "Sync first")
-        })?;
-        let (old_pack, new_pack) = (before.pack(), after.pack());
-        if before.hash() == after.hash() {
-            let headline = format!("“{}” already uses this version", assessment.title);
-            return Err(Failure::usage(headline, "Name another with --to"));
-        }
-        if !versions::is_version_of(before, &after) {
-            let headline = format!(
-                "{} asks other questions than {}: no more than half are the same",
-                new_pack.id, old_pack.id
-            );
-            let remedy = "Create another assessment with `muster assessment create`";
-            return Err(Failure::usage(headline, remedy));
-        }
+        migrate: &Migrate,
+    ) -> Result<Self, Refusal> {
+        let successor = migrate.successor(workspace)?;
+        let before = workspace.frameworks.get(&assessment.framework).ok_or(Refusal::PackNotHere)?;
         let reviews = workspace.reviews.values().filter(|it| it.assessment == assessment.id);
         let last_review = reviews.max_by_key(|it| it.ordinal).map(AsRef::as_ref);
-        Ok(Self { workspace, assessment, before, after, last_review })
+        Ok(Self {
+            workspace,
+            assessment,
+            before,
+            after: Arc::clone(&migrate.to),
+            last_review,
+            successor,
+        })
     }
 
-    /// Returns the assessment that continues this one with the other version, if it exists already.
-    fn successor(&self) -> Option<&'a Assessment> {
-        let hash = self.after.hash();
-        let all = self.workspace.assessments.values();
-        let mut series = all.filter(|it| self.workspace.is_same_series(self.assessment, it));
-        series.find(|it| it.framework == hash)
-    }
-
-    async fn create_successor(
+    /// Prints that the assessment continues as `next`, and the `review` that was opened, or how to open one. `updated` is
+    /// the snapshot after the migration.
+    fn print_outcome(
         &self,
-        session: &CliSession,
-    ) -> Result<Option<AssessmentId>, Failure> {
-        let edit = Edit::Migrate { from: self.assessment.id, pack: self.after.canonical_bytes() };
-        let saved = session.edit(self.workspace.id, edit).await?;
-        let synced = session.synced_workspace()?;
-        let mut created = saved.into_iter().map(AssessmentId::of_op);
-        Ok(created.rfind(|it| synced.workspace.assessments.contains_key(it)))
+        updated: &Workspace,
+        next: &Assessment,
+        review: Option<&Review>,
+        out: &mut CliOutput,
+    ) -> Result<(), Failure> {
+        let (title, pack) = (&self.assessment.title, self.after.pack());
+        if self.before.pack().id == pack.id {
+            out.line(format!("“{title}” continues with version {}", pack.version))?;
+        } else {
+            out.line(format!("“{title}” continues with {} {}", pack.id, pack.version))?;
+        }
+        let Some(review) = review else {
+            let option = match updated.successor(next) {
+                None => String::new(),
+                Some(_) => format!(" --assessment {}", next.id.short()),
+            };
+            return out.note(format!("`muster review open TITLE{option}` opens its next review."));
+        };
+        let n = labels::count(
+            review.assignments.values().flatten().count(),
+            "assignment",
+            "assignments",
+        );
+        let secrecy = labels::secrecy_within(review.secrecy);
+        out.line(format!("Opened “{}” ({secrecy}), {n} taken over", review.title))?;
+        out.note("Previous answers count once they are confirmed.")
     }
 
     /// Returns the questions of both versions with their matches, and what becomes of the answers of the last review.
@@ -254,7 +203,7 @@ impl<'a> MigrationPlan<'a> {
     /// Returns the targets, the baseline and the actions that the next assessment takes over; none if it
     /// exists already.
     fn carried_over(&self) -> CarryOver {
-        if self.successor().is_some() {
+        if self.successor.is_some() {
             return CarryOver::default();
         }
         let settings = self.workspace.settings.get(&self.assessment.id).cloned();
@@ -285,19 +234,14 @@ impl<'a> MigrationPlan<'a> {
         }
     }
 
-    /// Returns the assignments of the next review. A strict review has no guests.
-    fn assignments(&self, secrecy: Secrecy) -> MigratedAssignments {
+    /// Returns the assignments of the review `next`, and those of its respondents whose questions are gone.
+    fn assignments(&self, next: &OpenReview) -> MigratedAssignments {
         let migrated = self
             .last_review
             .map(|it| migrate_assignments(self.before, &self.after, &it.assignments));
-        let mut migrated = migrated.unwrap_or_default();
-        let may_answer = |it: &MemberId| {
-            let member = self.workspace.members.get(it).filter(|it| it.removed.is_none());
-            member.is_some_and(|it| !it.guest || secrecy != Secrecy::Strict)
-        };
-        migrated.assigned.retain(|(member, _)| may_answer(member));
-        migrated.gone.retain(|(member, _)| may_answer(member));
-        migrated
+        let mut gone = migrated.unwrap_or_default().gone;
+        gone.retain(|(member, _)| self.workspace.may_be_assigned(*member, next.secrecy).is_ok());
+        MigratedAssignments { assigned: next.assignments.clone(), gone }
     }
 
     /// Prints what becomes of questions, answers, assignments, settings and actions.

@@ -1,8 +1,9 @@
 //! `muster review accept-late`, and the advice that leads to it.
 
 use muster_model::{
-    edit::Edit,
     ids::MemberId,
+    intent::AcceptLate,
+    rights::Permission,
     workspace::{ReviewState, amendments::LateRemedy},
 };
 use muster_view::text::{labels, late, remarks};
@@ -10,7 +11,6 @@ use serde_json::json;
 
 use crate::{
     UserConsent,
-    clock_check::check_clock,
     failure::Failure,
     find,
     out::CliOutput,
@@ -26,16 +26,9 @@ pub(super) async fn accept_late(
 ) -> Result<(), Failure> {
     let context = session.selected_review_preferring(|it| it.state == ReviewState::Revealed)?;
     let (workspace, review) = (context.workspace(), &context.review);
-    let member = find::member(workspace, who)?;
-    if let Some(LateRemedy::Submit | LateRemedy::AwaitSubmission) =
-        workspace.late_remedy(review, member.id)
-    {
-        let headline = format!("{} has late answers, but hasn't submitted them", member.name);
-        return Err(Failure::failed(headline, "Run `muster submit` on their device, and sync"));
-    }
-    let edit = Edit::AcceptLate { review: review.id, member: member.id };
-    check_clock(workspace, &edit, consent, Ok(()), out)?;
-    session.edit(workspace.id, edit).await?;
+    workspace.may(Permission::AcceptLate(review.id))?;
+    let member = find::member(workspace, who)?.id;
+    session.commit(workspace, &AcceptLate { review: review.id, member }, consent).await?;
     let synced = session.synced_workspace()?;
     let amendment = synced.workspace.reviews.get(&review.id).and_then(|it| it.amendments.last());
     let name = |it| labels::member_name(workspace, it);

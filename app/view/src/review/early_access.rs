@@ -1,27 +1,9 @@
 //! Access to other people's answers before a review is revealed.
 
 use muster_model::{
-    control::op::{Role, Secrecy},
     rights::Visibility,
-    workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
+    workspace::{LaneAccess, Review, ReviewState, Workspace},
 };
-
-/// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`: its
-/// facilitators and owners, also those who lost that role after it was opened. Empty for open and strict reviews.
-pub fn early_readers<'a>(workspace: &'a Workspace, review: &Review) -> Vec<&'a Member> {
-    if review.secrecy != Secrecy::Blind {
-        return Vec::new();
-    }
-    let had_access = |it: &&Member| {
-        let came_later = review.revealed.is_some_and(|revealed| it.joined > revealed);
-        let had_left = it.removed.as_ref().is_some_and(|removed| removed.at < review.opened);
-        let was_demoted_since = it.demoted.is_some_and(|at| at >= review.opened);
-        (it.role >= Role::Facilitator || was_demoted_since) && !came_later && !had_left
-    };
-    let mut readers: Vec<&Member> = workspace.members.values().filter(had_access).collect();
-    readers.sort_by_key(|it| it.seniority);
-    readers
-}
 
 /// Returns whether reading `review` early would show this device's member other people's answers before they
 /// submitted their own.

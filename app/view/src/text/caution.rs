@@ -2,9 +2,15 @@
 
 mod members;
 
-use muster_model::{intent::Caution, workspace::Workspace};
+use muster_model::{
+    framework::Framework,
+    ids::{MemberId, NodeId, ReviewId},
+    intent::Caution,
+    workspace::{Workspace, participation::AnswerCount},
+    xray::XrayFinding,
+};
 
-use super::{advice::Advice, i18n::tr, labels, remarks};
+use super::{advice::Advice, i18n::tr, labels, remarks, xray};
 
 /// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
 /// that fit both front ends, and may be empty.
@@ -16,7 +22,55 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::PastDue(day) => {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")
         } // Assessments and reviews.
-
+        Caution::Destroys { title, reviews } => Advice::new(
+            tr!("caution-destroys", title = title, n = *reviews),
+            tr!("caution-destroys-means"),
+        ),
+        Caution::UnsubmittedCount(it) => {
+            unsubmitted(workspace, it, tr!("caution-unsubmitted-count"))
+        }
+        Caution::UnsubmittedStaySealed(it) => {
+            unsubmitted(workspace, it, tr!("caution-unsubmitted-sealed"))
+        }
+        Caution::UnsubmittedAtClosing(it) => {
+            unsubmitted(workspace, it, tr!("caution-unsubmitted-closing"))
+        }
+        Caution::UndecidedAnswers(it) => Advice::new(
+            tr!("caution-undecided", names = list_members(workspace, it)),
+            tr!("caution-undecided-means"),
+        ),
+        Caution::LostAnswers(it) => Advice::new(
+            tr!("caution-lost", names = list_members(workspace, it)),
+            tr!("caution-lost-means"),
+        ),
+        Caution::UnavailableAnswers(it) => Advice::new(
+            tr!("caution-absent", names = list_members(workspace, it)),
+            tr!("caution-absent-means"),
+        ),
+        Caution::StaysSecret => Advice::new(tr!("caution-secret"), tr!("caution-secret-means")),
+        Caution::LateSubmissions(it) => Advice::new(
+            format!("{}: {}", tr!("results-xray-late-submission"), list_members(workspace, it)),
+            tr!("caution-late-means"),
+        ),
+        Caution::ConflictingAgreements(review, questions) => Advice::new(
+            tr!("caution-two-agreed", questions = list_questions(workspace, *review, questions)),
+            tr!("caution-two-agreed-means"),
+        ),
+        Caution::FindingsAtClosing(review, findings) => Advice::new(
+            tr!("caution-findings-closing", n = findings.len()),
+            list_findings(workspace, *review, findings),
+        ),
+        Caution::FindingsAtSigning(review, findings) => Advice::new(
+            tr!("caution-findings-signing", n = findings.len()),
+            list_findings(workspace, *review, findings),
+        ),
+        Caution::HidesAnswers(it) => Advice::new(
+            tr!("caution-hides-answers", who = list_answer_counts(workspace, it)),
+            tr!("caution-hides-answers-means"),
+        ),
+        Caution::RemovesEndedReview => {
+            Advice::new(tr!("caution-ended"), tr!("caution-ended-means"))
+        }
         // Answers and agreed answers.
 
         // Members, devices and invitations.
@@ -38,4 +92,51 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::UnverifiedDevice(device) => members::unverified_device(workspace, *device),
         // Targets, actions and exercises.
     }
+}
+
+fn unsubmitted(workspace: &Workspace, members: &[MemberId], consequence: &str) -> Advice {
+    Advice::new(tr!("caution-unsubmitted", names = list_members(workspace, members)), consequence)
+}
+
+/// Names members in the order in which they joined.
+fn list_members(workspace: &Workspace, members: &[MemberId]) -> String {
+    let mut people: Vec<_> =
+        members.iter().map(|it| labels::member_label(workspace, *it)).collect();
+    people.sort_by_key(|it| it.seniority);
+    labels::join_names(&people.iter().map(|it| it.name.as_str()).collect::<Vec<_>>())
+}
+
+fn list_answer_counts(workspace: &Workspace, counts: &[AnswerCount]) -> String {
+    let describe = |it: &AnswerCount| {
+        let name = labels::member_label(workspace, it.member).name;
+        match it.answers {
+            Some(n) => tr!("caution-answers-of", name = name, n = n),
+            None => tr!("caution-answers-sealed", name = name),
+        }
+    };
+    counts.iter().map(describe).collect::<Vec<_>>().join(", ")
+}
+
+fn framework_of(workspace: &Workspace, review: ReviewId) -> Option<&Framework> {
+    workspace.framework_of(workspace.reviews.get(&review)?).map(AsRef::as_ref)
+}
+
+fn list_questions(workspace: &Workspace, review: ReviewId, questions: &[NodeId]) -> String {
+    let framework = framework_of(workspace, review);
+    let name =
+        |id: &NodeId| framework.map_or_else(|| id.to_string(), |it| xray::question_name(it, id));
+    questions.iter().map(name).collect::<Vec<_>>().join(", ")
+}
+
+/// Describes each finding on a line of its own.
+fn list_findings(workspace: &Workspace, review: ReviewId, findings: &[XrayFinding]) -> String {
+    let Some(framework) = framework_of(workspace, review) else { return String::new() };
+    let describe = |it: &XrayFinding| {
+        format!(
+            "{}: {}.",
+            xray::check_title(it.check),
+            xray::finding_places(workspace, framework, it)
+        )
+    };
+    findings.iter().map(describe).collect::<Vec<_>>().join("\n")
 }

@@ -1,7 +1,7 @@
 //! Sentences about refused edits.
 
 use muster_model::{
-    control::op::Role,
+    control::op::{RenameTarget, Role},
     document::InvalidEdit,
     framework::{
         answer_check::{AcceptedInput, AnswerError, AnswerPart, MAX_EVIDENCE, MAX_TEXT_KIB},
@@ -76,6 +76,12 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::Envelope(flaw) => return describe_flaw(flaw),
         Refusal::RoleTooLow(permission) => describe_role_needed(*permission),
         // Assessments and reviews.
+        Refusal::NoQuestions => tr!("rights-no-questions"),
+        Refusal::SameVersion => tr!("rights-same-version"),
+        Refusal::NotClosed { title } => return tr!("rights-not-closed", title = title),
+        Refusal::EndedReviewNeedsOwner => tr!("rights-ended-review"),
+        Refusal::LateNotSubmitted => tr!("rights-late-not-submitted"),
+        Refusal::SignedAlready => tr!("rights-signed-already"),
 
         // Answers and agreed answers.
 
@@ -113,7 +119,21 @@ fn describe_role_needed(permission: Permission) -> &'static str {
     match permission {
         Permission::SetDue(_) => tr!("rights-set-due"),
         // Assessments and reviews.
-
+        Permission::CreateAssessment => tr!("rights-create-assessment"),
+        Permission::DestroyAssessment(_) => tr!("rights-destroy"),
+        Permission::OpenReview => tr!("rights-open-review"),
+        Permission::Assign(_) => tr!("rights-assign"),
+        Permission::Reveal(_) | Permission::CloseReview(_) => tr!("rights-end-review"),
+        Permission::AcceptLate(_) => tr!("rights-accept-late"),
+        Permission::RemoveReview(_) | Permission::RestoreReview(_) => tr!("rights-remove-review"),
+        Permission::Rename(RenameTarget::Workspace) => tr!("rights-rename-workspace"),
+        Permission::Rename(RenameTarget::Member(_)) => tr!("rights-rename-member"),
+        Permission::Rename(RenameTarget::Device(_)) => tr!("explain-rejected-not-their-device"),
+        Permission::Rename(
+            RenameTarget::Assessment(_) | RenameTarget::Scope(_) | RenameTarget::Review(_),
+        ) => tr!("rights-rename-review"),
+        Permission::AskToSign(_) => tr!("rights-ask-to-sign"),
+        Permission::SignOff(_) => tr!("rights-sign"),
         // Answers and agreed answers.
 
         // Members, devices and invitations.

@@ -6,8 +6,9 @@ use std::collections::BTreeMap;
 
 use egui::{Align, Layout, ScrollArea, Ui, Vec2};
 use muster_model::{
-    edit::Edit,
     ids::{MemberId, NodeId},
+    intent::Assign,
+    rights::Permission,
 };
 use muster_view::text::{i18n::tr, labels::PersonLabel, screen::Screen};
 
@@ -84,8 +85,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             assigned.remove(assignment);
         }
     }
-    let grid = AssignmentGrid::new(workspace, framework, assigned, &review.settings.baselines());
-    let why_not = cx.read_only().or_else(|| data::why_not(workspace, review));
+    let grid = AssignmentGrid::new(
+        workspace,
+        framework,
+        assigned,
+        &review.settings.baselines(),
+        review.secrecy,
+    );
+    let why_not = cx.why_not(Permission::Assign(review.id));
     let review = review.id;
     let mut changes = Vec::new();
     let mut order = cx.drafts.assign.order;
@@ -95,7 +102,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         opens_invite = button.ui(ui).clicked();
     };
     layout::page(ui, theme::WIDE, &head, actions, |ui| {
-        if let Some(reason) = why_not {
+        if let Some(reason) = &why_not {
             feedback::note_card(ui, tr!("assign-look"), reason);
             ui.add_space(theme::M);
         }
@@ -113,7 +120,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         draft.pending.extend(dimensions.iter().map(|it| ((member, it.clone()), is_assigned)));
         let (add, remove) =
             if is_assigned { (dimensions, Vec::new()) } else { (Vec::new(), dimensions) };
-        cx.edit(Edit::Assign { review, member, add, remove });
+        cx.commit(&Assign { review, member, add, remove });
     }
 }
 

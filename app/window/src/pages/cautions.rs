@@ -2,7 +2,7 @@
 
 use egui::Ui;
 use muster_model::{
-    intent::{Caution, EditPlan},
+    intent::{Caution, EditPlan, Intent},
     workspace::Workspace,
 };
 use muster_view::text::{caution::describe_caution, i18n::tr};
@@ -11,7 +11,7 @@ use super::PageContext;
 use crate::widgets::{
     Button,
     dialog::{self, DialogResult},
-    text,
+    feedback, text,
 };
 
 /// A plan that waits until the user has accepted its cautions.
@@ -22,11 +22,44 @@ pub struct CautionsDraft(pub(super) Option<EditPlan>);
 pub(super) fn draw_lines(ui: &mut Ui, workspace: &Workspace, cautions: &[Caution]) {
     for caution in cautions {
         let advice = describe_caution(workspace, caution);
-        text::strong(ui, &advice.headline);
-        if !advice.remedy.is_empty() {
-            text::body(ui, &advice.remedy);
-        }
+        feedback::warning_card(ui, &advice.headline, &advice.remedy);
     }
+}
+
+/// Texts of a dialog that confirms an intent.
+pub(super) struct Confirmation<'a> {
+    pub(super) title: &'a str,
+    /// Effect of the intent, below the title.
+    pub(super) meaning: &'a str,
+    /// The button that carries it out.
+    pub(super) button: Button<'a>,
+}
+
+/// Draws a dialog with `details` and the cautions or the refusal of `intent`, and commits it once the user confirms.
+/// Returns whether the dialog stays open.
+pub(super) fn confirm(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    confirmation: Confirmation<'_>,
+    intent: &dyn Intent,
+    details: impl FnOnce(&mut Ui),
+) -> bool {
+    let Some(workspace) = cx.workspace() else { return false };
+    let (Confirmation { title, meaning, button }, plan) = (confirmation, cx.plan(intent));
+    let result = dialog::show(ui, title, 500.0, |ui| {
+        dialog::head(ui, title, meaning);
+        details(ui);
+        match &plan {
+            Ok(plan) => draw_lines(ui, workspace, plan.cautions()),
+            Err(reason) => drop(text::small(ui, reason)),
+        }
+        let button = button.why_not(plan.as_ref().err().map(String::as_str));
+        dialog::choice(ui, Button::secondary(tr!("correct-cancel")), button)
+    });
+    if let (DialogResult::With(true), Ok(plan)) = (&result, plan) {
+        cx.commit_confirmed(plan);
+    }
+    result == DialogResult::Open
 }
 
 /// Draws the dialog while a plan waits.

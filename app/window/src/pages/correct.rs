@@ -3,17 +3,23 @@
 pub mod data;
 
 use egui::{Key, Response, Ui};
-use muster_model::intent::EditPlan;
 use muster_model::{
     control::op::RenameTarget,
     edit::{Edit, GuestEdit},
     ids::{MemberId, ReviewId, WorkspaceId},
+    intent::{EditPlan, RemoveReview},
+    names::is_same_name,
+    refusal::{NamedItem, Refusal},
+    rights::Permission,
 };
-use muster_model::{intent::SetDue, rights::Permission};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{i18n::tr, labels, refusal};
 
-use super::{PageContext, day_field};
+use super::{
+    PageContext,
+    cautions::{self, Confirmation},
+    day_field,
+};
 use crate::{
     command::Effect,
     theme::{self, icon},
@@ -23,7 +29,7 @@ use crate::{
         field, text,
     },
 };
-use data::{NameForm, ReviewForm, ReviewRemoval, clearing_edit};
+use data::{NameForm, ReviewForm, clearing_edit};
 
 /// The dialog that is open, if one is.
 #[derive(Debug, Default)]
@@ -94,50 +100,46 @@ fn draw_name_dialog(
             tr!("correct-review")
         }
     };
-    // `NameForm::problem` sees only one workspace, so the names of the other workspaces are checked here.
-    let others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
-    let mut others = others.map(|it| it.workspace.name.as_str());
+    // An intent sees only one workspace, so the names of the other workspaces are checked here, as the node does.
+    let mut others = cx.node_state.workspaces.values().filter(|it| it.workspace.id != id);
     let is_taken = form.target == RenameTarget::Workspace
-        && others.any(|it| muster_model::names::is_same_name(it, &form.typed));
-    let name_taken = is_taken.then_some(tr!("correct-taken"));
-    let read_only = cx.read_only();
+        && others.any(|it| is_same_name(&it.workspace.name, &form.typed));
+    let mut plan = Ok(EditPlan::default());
     let result = dialog::show(ui, title, 440.0, |ui| {
         dialog::head(ui, title, "");
         let typed = field::field(ui, tr!("correct-name"), "", &mut form.typed);
-        let problem = form.problem(&synced.workspace).or(name_taken);
-        text::small(ui, problem.unwrap_or(tr!("correct-means")));
-        save_or_cancel(ui, read_only.or(problem), &[typed])
-    });
-    match result {
-        DialogResult::Open => return CorrectionDialog::Name(id, form),
-        DialogResult::With(CorrectionAction::Save) => {
-            if let Some(edit) = form.edit() {
-                request_edit(cx, id, edit);
-            }
+        if is_taken {
+            plan = Err(refusal::headline(&Refusal::name_taken(NamedItem::Workspace, &form.typed)));
+        } else if let Some(rename) = form.rename() {
+            plan = cx.plan_in(&synced.workspace, &rename);
         }
-        DialogResult::With(CorrectionAction::Cancel | CorrectionAction::Remove)
-        | DialogResult::Dismissed => {}
+        let problem = plan.as_ref().err().map(String::as_str);
+        text::small(ui, problem.unwrap_or(tr!("correct-means")));
+        save_or_cancel(ui, cx.read_only().or(problem), &[typed])
+    });
+    if result == DialogResult::Open {
+        return CorrectionDialog::Name(id, form);
+    }
+    if let (DialogResult::With(CorrectionAction::Save), Ok(plan)) = (result, plan)
+        && !plan.is_empty()
+    {
+        remember_names(cx, &form);
+        if cx.state.workspace == Some(id) {
+            cx.commit_confirmed(plan);
+        } else {
+            cx.push_effect(Effect::CommitIn(id, plan));
+        }
     }
     CorrectionDialog::Closed
 }
 
-/// Sends an edit of `workspace`, which needn't be the workspace shown.
-fn request_edit(cx: &mut PageContext<'_>, workspace: WorkspaceId, edit: Edit) {
-    remember_names(cx, &edit);
-    if cx.state.workspace == Some(workspace) {
-        cx.edit(edit);
-    } else {
-        cx.push_effect(Effect::CommitIn(workspace, EditPlan::unchecked(vec![edit])));
-    }
-}
-
 /// Remembers a corrected name of the user or this device, to suggest it in the next workspace.
-fn remember_names(cx: &mut PageContext<'_>, edit: &Edit) {
-    let (Some(workspace), Edit::Rename { of: target, to }) = (cx.workspace(), edit) else { return };
+fn remember_names(cx: &mut PageContext<'_>, form: &NameForm) {
+    let (Some(workspace), to) = (cx.workspace(), form.typed.trim()) else { return };
     let (mut me, mut device) = (cx.state.settings.me.clone(), cx.state.settings.device.clone());
-    match target {
-        RenameTarget::Member(id) if Some(*id) == workspace.me => to.clone_into(&mut me),
-        RenameTarget::Device(id) if *id == workspace.device => to.clone_into(&mut device),
+    match form.target {
+        RenameTarget::Member(id) if Some(id) == workspace.me => to.clone_into(&mut me),
+        RenameTarget::Device(id) if id == workspace.device => to.clone_into(&mut device),
         RenameTarget::Workspace
         | RenameTarget::Member(_)
         | RenameTarget::Device(_)
@@ -176,7 +178,7 @@ fn draw_review_dialog(
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
     let Some(review) = workspace.reviews.get(&form.review) else { return CorrectionDialog::Closed };
     let may_set_due = cx.why_not(Permission::SetDue(review.id)).is_none();
-    let (title, read_only) = (tr!("correct-review"), cx.read_only());
+    let (title, mut plan) = (tr!("correct-review"), Ok(EditPlan::default()));
     let result = dialog::show(ui, title, 480.0, |ui| {
         dialog::head(ui, title, "");
         let mut fields = vec![field::field(ui, tr!("correct-title"), "", &mut form.title.typed)];
@@ -188,22 +190,22 @@ fn draw_review_dialog(
         let label = tr!("correct-assessment-title");
         fields.push(field::field(ui, label, "", &mut form.assessment.typed));
         fields.push(field::field(ui, tr!("correct-scope"), "", &mut form.scope.typed));
-        let problem = form.problem(workspace);
+        let corrections = form.corrections().ok_or_else(|| tr!("correct-due-wrong").to_owned());
+        plan = corrections.and_then(|it| cx.plan(&it));
+        if let Ok(plan) = &plan {
+            cautions::draw_lines(ui, workspace, plan.cautions());
+        }
+        let problem = plan.as_ref().err().map(String::as_str);
         text::small(ui, problem.unwrap_or(tr!("correct-means")));
         let remove = Button::ghost(tr!("correct-remove")).icon(icon::TRASH_2).ui(ui).clicked();
-        let choice = save_or_cancel(ui, read_only.or(problem), &fields);
+        let choice = save_or_cancel(ui, problem, &fields);
         if remove { Some(CorrectionAction::Remove) } else { choice }
     });
     match result {
         DialogResult::Open => CorrectionDialog::Review(form),
         DialogResult::With(CorrectionAction::Remove) => CorrectionDialog::Remove(form.review),
         DialogResult::With(CorrectionAction::Save) => {
-            for edit in form.edits() {
-                cx.edit(edit);
-            }
-            if let (Ok(due), true) = (form.due(), may_set_due) {
-                cx.commit(&SetDue { review: form.review, due });
-            }
+            cx.commit_confirmed(plan.unwrap_or_default());
             CorrectionDialog::Closed
         }
         DialogResult::With(CorrectionAction::Cancel) | DialogResult::Dismissed => {
@@ -213,18 +215,16 @@ fn draw_review_dialog(
 }
 
 fn draw_removal_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, id: ReviewId) -> CorrectionDialog {
-    let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
-    let Some(review) = workspace.reviews.get(&id) else { return CorrectionDialog::Closed };
-    let removal = ReviewRemoval::new(workspace, review);
-    let why_not = cx.read_only().or(removal.why_not);
-    let confirmation = ConfirmQuestion {
-        title: &removal.title,
-        sentences: &[&removal.answers, tr!("correct-remove-means")],
-        button: tr!("correct-remove-now"),
-        why_not,
+    let Some(review) = cx.workspace().and_then(|it| it.reviews.get(&id)) else {
+        return CorrectionDialog::Closed;
     };
-    draw_confirmation(ui, cx, &confirmation, vec![Edit::RemoveReview(id)])
-        .unwrap_or(CorrectionDialog::Remove(id))
+    let confirmation = Confirmation {
+        title: &tr!("correct-remove-title", title = &review.title),
+        meaning: tr!("correct-remove-means"),
+        button: Button::danger(tr!("correct-remove-now")),
+    };
+    let stays_open = cautions::confirm(ui, cx, confirmation, &RemoveReview { review: id }, |_| {});
+    if stays_open { CorrectionDialog::Remove(id) } else { CorrectionDialog::Closed }
 }
 
 /// Opens the dialog that clears all answers of `member` in the review shown.

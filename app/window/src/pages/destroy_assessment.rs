@@ -4,12 +4,10 @@ use std::path::{Path, PathBuf};
 
 use egui::Ui;
 use muster_model::{
-    control::{
-        fold::{DestroyedAssessment, SignatureRecord},
-        op::Role,
-    },
-    edit::Edit,
+    control::fold::{DestroyedAssessment, SignatureRecord},
     ids::AssessmentId,
+    intent::{DestroyAssessment, EditPlan},
+    rights::Permission,
     workspace::{Assessment, ReviewState, Workspace},
 };
 use muster_report::final_export;
@@ -17,7 +15,7 @@ use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels};
 
 use super::{
-    PageContext,
+    PageContext, cautions,
     files::{self, BackgroundTask},
 };
 use crate::{
@@ -56,6 +54,8 @@ struct DestroyDialog {
     export: Task<()>,
     /// The file that is being written.
     progress: Progress,
+    /// The plan that the user confirmed, while the export is being written.
+    confirmed: EditPlan,
 }
 
 impl DestroyDialog {
@@ -68,6 +68,7 @@ impl DestroyDialog {
             choosing: None,
             export: Task::Idle,
             progress: Progress::default(),
+            confirmed: EditPlan::default(),
         }
     }
 
@@ -105,10 +106,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
                 text::muted(ui, tr!("destroyed-what-it-does"));
             }
             for assessment in finished {
-                let why_not = (workspace.my_role() != Some(Role::Owner))
-                    .then_some(tr!("destroyed-owners-only"));
+                let why_not = cx.why_not(Permission::DestroyAssessment(assessment.id));
                 let button = tr!("destroyed-button", title = &assessment.title);
-                if Button::ghost(&button).icon(icon::TRASH_2).why_not(why_not).ui(ui).clicked() {
+                if Button::ghost(&button)
+                    .icon(icon::TRASH_2)
+                    .why_not(why_not.as_deref())
+                    .ui(ui)
+                    .clicked()
+                {
                     cx.drafts.destroy_assessment.dialog = Some(DestroyDialog::new(assessment.id));
                 }
             }
@@ -177,9 +182,11 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
     if finish_export(cx, &mut dialog) {
         return;
     }
+    let Ok(plan) = cx.plan(&DestroyAssessment { assessment: assessment.id }) else { return };
     let result = dialog::show(ui, tr!("destroyed-dialog"), 480.0, |ui| {
         let title = tr!("destroyed-dialog-title", title = &assessment.title);
-        dialog::head(ui, &title, tr!("destroyed-dialog-text"));
+        dialog::head(ui, &title, "");
+        cautions::draw_lines(ui, workspace, plan.cautions());
         ui.add_enabled_ui(!dialog.export.is_running(), |ui| draw_export_choice(ui, &mut dialog));
         if let Some(warning) = final_export::secret_reviews_warning(workspace, assessment.id) {
             feedback::warning_card(ui, &warning, "");
@@ -198,12 +205,11 @@ fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, workspace: &Workspace) {
     });
     match result {
         DialogResult::Open => cx.drafts.destroy_assessment.dialog = Some(dialog),
-        DialogResult::With(true) if dialog.skips_export => {
-            cx.edit(Edit::Destroy(dialog.assessment));
-        }
+        DialogResult::With(true) if dialog.skips_export => cx.commit_confirmed(plan),
         DialogResult::With(true) => {
             let folder = PathBuf::from(dialog.folder.trim());
             let (assessment, progress) = (dialog.assessment, Progress::default());
+            dialog.confirmed = plan;
             dialog.progress = progress.clone();
             dialog.export =
                 cx.call(ExportAssessment { workspace: workspace.id, assessment, folder, progress });
@@ -247,6 +253,6 @@ fn finish_export(cx: &mut PageContext<'_>, dialog: &mut DestroyDialog) -> bool {
     let headline = tr!("destroyed-written", folder = dialog.folder.trim());
     let folder = PathBuf::from(dialog.folder.trim());
     cx.push_effect(Effect::ShowSavedFile(folder, headline, String::new()));
-    cx.edit(Edit::Destroy(dialog.assessment));
+    cx.commit_confirmed(std::mem::take(&mut dialog.confirmed));
     true
 }

@@ -8,9 +8,12 @@ pub mod reading;
 use std::{collections::BTreeSet, sync::Arc};
 
 use egui::{Align, Layout, Ui};
-use muster_model::{framework::Framework, ids::NodeId};
+use muster_model::{
+    framework::Framework, ids::NodeId, intent::CreateAssessment, rights::Permission,
+};
 use muster_view::text::{
     i18n::{self, Locale, tr},
+    refusal,
     screen::Screen,
 };
 
@@ -156,7 +159,7 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
         }
         ui.add_space(theme::XS);
         ui.horizontal(|ui| {
-            if draw_use_button(ui, &card.title, why_not(cx, &card.framework)) {
+            if draw_use_button(ui, &card.title, why_not(cx, &card.framework).as_deref()) {
                 begin_review(cx, &card.framework);
             }
             let name = tr!("frameworks-look-of", title = &card.title);
@@ -173,13 +176,12 @@ fn draw_card(ui: &mut Ui, cx: &mut PageContext<'_>, card: &FrameworkCard) {
 }
 
 /// Returns the reason why no review can be opened with `framework`, if there is one.
-fn why_not<'a>(cx: &PageContext<'a>, framework: &Framework) -> Option<&'a str> {
-    let not_allowed = match cx.workspace() {
-        None => Some(tr!("frameworks-why-workspace")),
-        Some(it) => super::new_review::data::why_not(it),
-    };
-    let empty = framework.questions().is_empty().then_some(tr!("frameworks-why-empty"));
-    not_allowed.or(cx.read_only()).or(empty)
+fn why_not(cx: &PageContext<'_>, framework: &Framework) -> Option<String> {
+    if cx.workspace().is_none() {
+        return Some(tr!("frameworks-why-workspace").to_owned());
+    }
+    let unfit = CreateAssessment::check_framework(framework).err().map(|it| refusal::headline(&it));
+    cx.why_not(Permission::OpenReview).or(unfit)
 }
 
 /// Draws the button that begins a review with a framework. Returns whether it was pressed.
@@ -207,7 +209,7 @@ fn draw_preview(ui: &mut Ui, cx: &mut PageContext<'_>, preview: &FrameworkPrevie
     let head = PageHead { title: &preview.title, subtitle: &size };
     let why_not = why_not(cx, &preview.framework);
     let actions = |ui: &mut Ui| {
-        begins_review = draw_use_button(ui, &preview.title, why_not);
+        begins_review = draw_use_button(ui, &preview.title, why_not.as_deref());
         let button = Button::ghost(tr!("frameworks-all")).icon(icon::ARROW_LEFT);
         goes_back = button.ui(ui).clicked();
     };

@@ -1,7 +1,4 @@
 //! New review: a form in four steps (framework, scope, people, check) that opens a review.
-//!
-//! Opening takes two edits if the review belongs to a new or migrated assessment: the first creates the assessment, and
-//! the second opens the review once the node has confirmed the first ([`continue_opening`]).
 
 pub mod data;
 mod migration;
@@ -11,20 +8,19 @@ mod scope;
 use std::{collections::BTreeMap, sync::Arc, thread};
 
 use egui::{Ui, UiBuilder};
-use muster_model::intent::EditPlan;
 use muster_model::{
-    edit::Edit,
     framework::{Framework, shipped_frameworks},
     ids::{ReviewId, WorkspaceId},
+    intent::EditPlan,
+    rights::Permission,
     workspace::Workspace,
 };
 use muster_sync::node::command::Committed;
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::PageContext;
+use super::{PageContext, cautions};
 use crate::{
-    bridge::requests::Commit,
     command::Effect,
     state::toasts::ToastKind,
     task::Task,
@@ -35,7 +31,7 @@ use crate::{
         status, text,
     },
 };
-use data::{FrameworkChoice, NewReviewPage, NewReviewStep, OpeningProgress};
+use data::{FrameworkChoice, NewReviewPage, NewReviewStep};
 
 /// Input on New review, and the frameworks on this device.
 #[derive(Debug, Default)]
@@ -47,7 +43,7 @@ pub struct NewReviewDraft {
     /// Shipped and imported frameworks.
     available: Vec<Arc<Framework>>,
     /// Time of the frame in which the last edit was requested, in seconds of the window's clock. Until the next frame,
-    /// The edit that is being saved to open the review.
+    /// The commit that opens the review.
     saving: Task<Committed>,
     /// Number of times “Next” was refused. It is part of the form's id: with a new id the first field gets the focus
     /// again.
@@ -113,7 +109,11 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     draft.form.suggest(workspace, &draft.available);
     draft.form.preview_migration(workspace, &draft.available);
     let page = NewReviewPage::new(workspace, &draft.available, &draft.form, cx.now);
-    let why_not = cx.read_only().or_else(|| data::why_not(workspace));
+    let why_not = cx.why_not(Permission::OpenReview);
+    let plan = page
+        .intent
+        .as_ref()
+        .map_or_else(|| Err(tr!("new-review-incomplete").to_owned()), |it| cx.plan(it));
     let head = PageHead { title: tr!("new-review-title"), subtitle: tr!("new-review-subtitle") };
     let area = ui.available_rect_before_wrap();
     let footer_height = if why_not.is_none() { FOOTER_HEIGHT } else { 0.0 };
@@ -125,7 +125,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             &head,
             |_| {},
             |ui| {
-                if let Some(reason) = why_not {
+                if let Some(reason) = &why_not {
                     feedback::note_card(ui, tr!("new-review-cant"), reason);
                     return;
                 }
@@ -144,7 +144,14 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                         let form = &mut cx.drafts.new_review.form;
                         people::ui(ui, workspace, form, &page, order);
                     }
-                    NewReviewStep::Check => draw_summary(ui, &page),
+                    NewReviewStep::Check => {
+                        draw_summary(ui, &page);
+                        cautions::draw_lines(
+                            ui,
+                            workspace,
+                            plan.as_ref().map_or(&[], EditPlan::cautions),
+                        );
+                    }
                 }
             },
         );
@@ -153,17 +160,17 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         let width = (footer.width() - 2.0 * theme::XL).min(theme::PAGE);
         let row = egui::Rect::from_center_size(footer.center(), egui::vec2(width, theme::FIELD));
         ui.scope_builder(UiBuilder::new().max_rect(row), |ui| {
-            draw_footer(ui, workspace, cx, &page);
+            draw_footer(ui, cx, &page, plan);
         });
     }
 }
 
-/// Opens the review once its assessment was created, and reports when the review is open. Called in every frame.
+/// Reports when the review is open. Called in every frame.
 pub fn continue_opening(cx: &mut PageContext<'_>) {
     let node_state = cx.node_state;
     let draft = &mut cx.drafts.new_review;
-    let (opening, Some(id)) = (draft.form.opening, draft.form.workspace) else { return };
-    if opening == OpeningProgress::Idle {
+    let Some(id) = draft.form.workspace else { return };
+    if !draft.form.is_opening {
         return;
     }
     let Some(workspace) = node_state.workspaces.get(&id).map(|it| it.workspace.as_ref()) else {
@@ -171,49 +178,21 @@ pub fn continue_opening(cx: &mut PageContext<'_>) {
         return;
     };
     let Some(committed) = draft.saving.take_value() else {
-        if !draft.saving.is_running() {
-            draft.form.opening = OpeningProgress::Idle;
-        }
+        draft.form.is_opening = draft.saving.is_running();
         return;
     };
-    let envelopes = &committed.envelopes;
-    if opening == OpeningProgress::Review {
-        finish_opening(cx, workspace, data::opened_review(workspace, envelopes));
-        return;
-    }
-    let assessment = data::created_assessment(workspace, envelopes);
-    match assessment.and_then(|it| draft.form.open_review_edit(it)) {
-        Some(edit) => send_edit(cx, id, OpeningProgress::Review, edit),
-        None => draft.form.opening = OpeningProgress::Idle,
-    }
+    finish_opening(cx, workspace, data::opened_review(workspace, &committed.envelopes));
 }
 
-/// Limits the opened review to the chosen baseline, clears the form, and shows the review if this page is still shown.
+/// Clears the form, and shows the review if this page is still shown.
 fn finish_opening(cx: &mut PageContext<'_>, workspace: &Workspace, review_id: Option<ReviewId>) {
     let form = std::mem::take(&mut cx.drafts.new_review.form);
-    let review = review_id.and_then(|it| workspace.reviews.get(&it));
-    if let Some(edit) = review.and_then(|it| form.baseline_edit(it)) {
-        cx.push_effect(Effect::CommitIn(workspace.id, EditPlan::unchecked(vec![edit])));
-    }
     if cx.state.workspace == Some(workspace.id) && cx.state.screen == Screen::NewReview {
         cx.effects.extend(review_id.map(Effect::ShowReview));
         cx.push_effect(Effect::Go(Screen::Overview));
     }
     let headline = tr!("new-review-is-open", title = form.title.trim());
     cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline, String::new()));
-}
-
-/// Sends one of the edits that open the review. `opening` is the state until the node has confirmed it.
-fn send_edit(
-    cx: &mut PageContext<'_>,
-    workspace: WorkspaceId,
-    opening: OpeningProgress,
-    edit: Edit,
-) {
-    let draft = &mut cx.drafts.new_review;
-    draft.form.opening = opening;
-    cx.drafts.new_review.saving =
-        cx.call(Commit { workspace, plan: EditPlan::unchecked(vec![edit]) });
 }
 
 /// Draws the four steps. The user can go to every step that was reached before.
@@ -375,11 +354,16 @@ fn draw_refusal(ui: &mut Ui, cx: &PageContext<'_>) {
 }
 
 /// Draws the buttons for the previous and the next step, or for opening the review.
-fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, page: &NewReviewPage) {
+fn draw_footer(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    page: &NewReviewPage,
+    plan: Result<EditPlan, String>,
+) {
     let mut next_step = None;
     let (mut opens, mut is_refused) = (false, false);
     let form = &mut cx.drafts.new_review.form;
-    let is_opening = form.opening != OpeningProgress::Idle;
+    let is_opening = form.is_opening;
     ui.horizontal(|ui| {
         ui.set_min_height(theme::FIELD);
         let busy = is_opening.then_some(tr!("new-review-being-opened"));
@@ -403,7 +387,10 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
         } else {
             let incomplete = page.first_incomplete_step().map(|_| tr!("new-review-incomplete"));
             let button = Button::primary(tr!("new-review-open")).icon(icon::CLIPBOARD_LIST);
-            opens = button.why_not(busy.or(incomplete)).ui(ui).clicked();
+            opens = button
+                .why_not(busy.or(incomplete).or(plan.as_ref().err().map(String::as_str)))
+                .ui(ui)
+                .clicked();
         }
         if is_opening {
             feedback::waiting(ui, tr!("new-review-being-opened"));
@@ -413,7 +400,7 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
         let ink = theme::colors(ui).bad.ink;
         for problem in problems {
             text::icon_in(ui, icon::CIRCLE_ALERT, 16.0, ink);
-            ui.label(egui::RichText::new(*problem).color(ink));
+            ui.label(egui::RichText::new(problem).color(ink));
         }
     });
     if let Some(step) = next_step {
@@ -421,10 +408,8 @@ fn draw_footer(ui: &mut Ui, workspace: &Workspace, cx: &mut PageContext<'_>, pag
         form.shows_problems = false;
     }
     cx.drafts.new_review.refusals += usize::from(is_refused);
-    if opens {
-        let draft = &cx.drafts.new_review;
-        if let Some((opening, edit)) = draft.form.next_edit(workspace, &draft.available) {
-            send_edit(cx, workspace.id, opening, edit);
-        }
+    if opens && let Ok(plan) = plan {
+        cx.drafts.new_review.form.is_opening = true;
+        cx.drafts.new_review.saving = cx.commit_task(plan);
     }
 }

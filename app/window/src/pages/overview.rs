@@ -8,21 +8,25 @@ use std::cell::Cell;
 
 use egui::{Align, Layout, Ui};
 use muster_model::{
-    edit::Edit,
     ids::{MemberId, ReviewId},
+    intent::{AcceptLate, CloseReview, Reveal},
     time::Date,
 };
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, screen::Screen};
+use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::{PageContext, correct, page_memo::PageMemo, results};
+use super::{
+    PageContext,
+    cautions::{self, Confirmation},
+    correct,
+    page_memo::PageMemo,
+    results,
+};
 use crate::{
     command::{Effect, WindowCommand},
     theme::{self, icon},
     widgets::{
-        Button, card,
-        dialog::{self, DialogResult},
-        feedback,
+        Button, card, feedback,
         layout::{self, PageHead, section},
         people::{self, PersonBadge},
         progress, status, text,
@@ -34,8 +38,6 @@ use people_progress::{PersonProgress, RespondentProgress};
 
 /// Width of the page.
 const PAGE_WIDTH: f32 = 960.0;
-/// Width of the dialogs that confirm the reveal and the end of the review.
-const CONFIRMATION_WIDTH: f32 = 500.0;
 /// Width below which a row shows fewer people.
 const NARROW_ROW: f32 = 480.0;
 /// Number of questions that are listed at first, of those whose activity or evidence has to be repeated.
@@ -103,7 +105,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             }
         }
         draw_next_review(ui, page.next_review.as_deref());
-        draw_responsible_role(ui, page.why_not_facilitator);
+        draw_responsible_role(ui, page.why_not_run.as_deref());
         draw_answer_check(ui, &page.answer_check, read_only, &dialog);
         draw_lost_changes(ui, &page.lost, &mut effects);
         draw_open_tasks(ui, &page, &mut effects);
@@ -435,98 +437,85 @@ fn draw_person(ui: &mut Ui, person: &PersonProgress, dialog: &Cell<OverviewDialo
 fn draw_dialogs(ui: &mut Ui, cx: &mut PageContext<'_>, page: &OverviewPage) {
     let controls = &page.controls;
     let Some(review) = cx.review().map(|it| it.id) else { return };
-    let dialog = cx.drafts.overview.dialog;
-    let result = match dialog {
+    let stays_open = match cx.drafts.overview.dialog {
         OverviewDialog::Closed => return,
         // These two continue in dialogs of their own.
         OverviewDialog::Correct => {
             correct::open_review_dialog(cx);
-            DialogResult::Dismissed
+            false
         }
         OverviewDialog::Clear(member) => {
             correct::open_clearing_dialog(cx, member);
-            DialogResult::Dismissed
+            false
         }
-        // Another facilitator has revealed or closed the review meanwhile, or another review is shown.
-        OverviewDialog::Reveal if !controls.can_reveal => DialogResult::Dismissed,
-        OverviewDialog::Close if !controls.can_close => DialogResult::Dismissed,
-        OverviewDialog::Reveal => draw_reveal_dialog(ui, controls),
-        OverviewDialog::Close => draw_close_dialog(ui, cx, controls),
-        OverviewDialog::AcceptLate(member) => draw_accept_dialog(ui, &page.answer_check, member),
+        // These two close if another facilitator was quicker, or another review is shown.
+        OverviewDialog::Reveal => {
+            controls.can_reveal && draw_reveal_dialog(ui, cx, controls, review)
+        }
+        OverviewDialog::Close => controls.can_close && draw_close_dialog(ui, cx, controls, review),
+        OverviewDialog::AcceptLate(member) => {
+            draw_accept_dialog(ui, cx, &page.answer_check, AcceptLate { review, member })
+        }
     };
-    if result == DialogResult::With(true) {
-        cx.edit(if let OverviewDialog::AcceptLate(member) = dialog {
-            Edit::AcceptLate { review, member }
-        } else if dialog == OverviewDialog::Close {
-            Edit::CloseReview(review)
-        } else {
-            Edit::Reveal(review)
-        });
-    }
-    if result != DialogResult::Open {
+    if !stays_open {
         cx.drafts.overview.dialog = OverviewDialog::Closed;
     }
 }
 
-/// Draws the dialog that confirms accepting the late answers of `member`. It closes once that is no longer possible.
-fn draw_accept_dialog(ui: &mut Ui, check: &AnswerCheck, member: MemberId) -> DialogResult<bool> {
-    let Some((_, name)) = check.acceptable.iter().find(|it| it.0 == member) else {
-        return DialogResult::Dismissed;
+/// Draws the dialog that confirms accepting late answers. Returns whether it stays open.
+fn draw_accept_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    check: &AnswerCheck,
+    accept: AcceptLate,
+) -> bool {
+    let Some((_, name)) = check.acceptable.iter().find(|it| it.0 == accept.member) else {
+        return false;
     };
-    let title = tr!("overview-accept-late", name = name);
-    dialog::show(ui, &title, CONFIRMATION_WIDTH, |ui| {
-        dialog::head(ui, &title, tr!("overview-accept-late-means"));
-        let confirm = Button::danger(tr!("overview-accept-late-now"));
-        dialog::choice(ui, Button::secondary(tr!("overview-not-yet")), confirm)
-    })
+    let confirmation = Confirmation {
+        title: &tr!("overview-accept-late", name = name),
+        meaning: tr!("overview-accept-late-means"),
+        button: Button::danger(tr!("overview-accept-late-now")),
+    };
+    cautions::confirm(ui, cx, confirmation, &accept, |_| {})
 }
 
-/// Draws the dialog that confirms the reveal. Returns whether the user confirms it.
-fn draw_reveal_dialog(ui: &mut Ui, controls: &ReviewControls) -> DialogResult<bool> {
+/// Draws the dialog that confirms the reveal. Returns whether it stays open.
+fn draw_reveal_dialog(
+    ui: &mut Ui,
+    cx: &mut PageContext<'_>,
+    controls: &ReviewControls,
+    review: ReviewId,
+) -> bool {
     let [title, meaning, confirm] = if controls.has_visible_answers {
         [tr!("overview-end-title"), tr!("overview-end-means"), tr!("overview-end-now")]
     } else {
         [tr!("overview-reveal-title"), tr!("overview-reveal-means"), tr!("overview-reveal-now")]
     };
-    dialog::show(ui, title, CONFIRMATION_WIDTH, |ui| {
-        dialog::head(ui, title, meaning);
-        draw_missing_respondents(ui, controls, OverviewDialog::Reveal);
-        let confirm = Button::danger(confirm).icon(icon::EYE);
-        dialog::choice(ui, Button::secondary(tr!("overview-not-yet")), confirm)
-    })
+    let confirmation =
+        Confirmation { title, meaning, button: Button::danger(confirm).icon(icon::EYE) };
+    cautions::confirm(ui, cx, confirmation, &Reveal { review }, |ui| draw_submissions(ui, controls))
 }
 
-/// Draws the dialog that confirms closing the review, with missing respondents and unresolved findings of the X-ray.
-/// Returns whether the user confirms.
+/// Draws the dialog that confirms closing the review. Returns whether it stays open.
 fn draw_close_dialog(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
     controls: &ReviewControls,
-) -> DialogResult<bool> {
-    let findings = results::open_findings(cx);
-    let title = tr!("overview-close-title");
-    dialog::show(ui, title, CONFIRMATION_WIDTH, |ui| {
-        dialog::head(ui, title, tr!("overview-close-means"));
-        if controls.is_sealed {
-            layout::callout(ui, theme::colors(ui).warn, icon::EYE_OFF, |ui| {
-                text::body(ui, tr!("overview-close-sealed"));
-            });
-        }
-        draw_missing_respondents(ui, controls, OverviewDialog::Close);
-        if let (false, Some(workspace), Some(framework)) =
-            (findings.is_empty(), cx.workspace(), cx.framework())
-        {
-            ui.add_space(theme::XS);
-            let sentence = tr!("overview-open-ends");
-            results::sign_off::draw_open_findings(ui, workspace, framework, &findings, sentence);
-        }
-        let confirm = Button::danger(tr!("overview-close-now")).icon(icon::LOCK);
-        dialog::choice(ui, Button::secondary(tr!("overview-not-yet")), confirm)
+    review: ReviewId,
+) -> bool {
+    let confirmation = Confirmation {
+        title: tr!("overview-close-title"),
+        meaning: tr!("overview-close-means"),
+        button: Button::danger(tr!("overview-close-now")).icon(icon::LOCK),
+    };
+    cautions::confirm(ui, cx, confirmation, &CloseReview { review }, |ui| {
+        draw_submissions(ui, controls)
     })
 }
 
-/// Draws how many people have submitted, and who hasn't. `dialog` is the confirmation that shows them.
-fn draw_missing_respondents(ui: &mut Ui, controls: &ReviewControls, dialog: OverviewDialog) {
+/// Draws how many people have submitted.
+fn draw_submissions(ui: &mut Ui, controls: &ReviewControls) {
     text::body(ui, &tr!("overview-have-submitted", n = controls.submitted));
     if let Some(quorum) = controls.quorum {
         let sentence = if controls.submitted >= quorum {
@@ -536,47 +525,7 @@ fn draw_missing_respondents(ui: &mut Ui, controls: &ReviewControls, dialog: Over
         };
         text::body(ui, &sentence);
     }
-    draw_warning(ui, &controls.unavailable, tr!("overview-absent-means"), |names| {
-        tr!("overview-absent", names = names)
-    });
-    draw_warning(ui, &controls.lost, tr!("overview-lost-answers-means"), |names| {
-        tr!("overview-lost-answers", names = names)
-    });
-    if dialog == OverviewDialog::Reveal {
-        draw_warning(ui, &controls.with_conflicts, tr!("overview-undecided-means"), |names| {
-            tr!("overview-undecided", names = names)
-        });
-    }
     if controls.missing.is_empty() {
         text::body(ui, tr!("overview-nobody-missing"));
-        return;
     }
-    let names: Vec<&str> = controls.missing.iter().map(String::as_str).collect();
-    layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
-        text::strong(ui, &tr!("overview-missing", names = labels::join_names(&names)));
-        if dialog == OverviewDialog::Close {
-            text::body(ui, tr!("overview-missing-close"));
-        } else if controls.is_strict {
-            text::body(ui, tr!("overview-missing-strict"));
-        } else {
-            text::body(ui, tr!("overview-missing-blind"));
-        }
-    });
-}
-
-/// Draws a warning about people, if there are any: a headline with their names, and its meaning.
-fn draw_warning(
-    ui: &mut Ui,
-    names: &[String],
-    meaning: &str,
-    headline: impl FnOnce(String) -> String,
-) {
-    if names.is_empty() {
-        return;
-    }
-    let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    layout::callout(ui, theme::colors(ui).warn, icon::TRIANGLE_ALERT, |ui| {
-        text::strong(ui, &headline(labels::join_names(&names)));
-        text::body(ui, meaning);
-    });
 }

@@ -17,7 +17,6 @@ use muster_model::{
     framework::Framework,
     ids::ReviewId,
     workspace::{Review, Workspace},
-    xray::{XrayCheck, XrayFinding},
 };
 use muster_system::local_time;
 use muster_view::{
@@ -165,22 +164,6 @@ fn draw_benchmarks(ui: &mut Ui, benchmarks: &[PeerFigure]) {
     );
 }
 
-/// Returns the findings of the X-ray that can't be fixed once the review is closed. Missing respondents are left out.
-pub fn open_findings(cx: &mut PageContext<'_>) -> Vec<XrayFinding> {
-    let (Some(workspace), Some(review), Some(framework)) =
-        (cx.workspace(), cx.review(), cx.framework())
-    else {
-        return Vec::new();
-    };
-    let today = local_time::local_day(cx.now);
-    let findings = cx.drafts.results.xray.update(workspace, framework, review, today);
-    // Gaps and overdue items can still be fixed in a closed review. The dialog lists missing respondents separately.
-    let is_permanent = |it: &&XrayFinding| {
-        !matches!(it.check, XrayCheck::NotSubmitted | XrayCheck::BelowTarget | XrayCheck::Overdue)
-    };
-    findings.iter().filter(is_permanent).cloned().collect()
-}
-
 /// The review shown, with its workspace and framework.
 #[derive(Debug, Clone, Copy)]
 struct ShownReview<'a> {
@@ -212,7 +195,7 @@ fn draw_result(
     dimensions::ui(ui, result, &mut cx.drafts.results.order);
     let today = local_time::local_day(cx.now);
     let findings = cx.drafts.results.xray.update(workspace, framework, review, today);
-    sign_off::ui(ui, cx, shown, &findings);
+    sign_off::ui(ui, cx, shown);
     draw_trend(ui, cx, review);
     ladders::draw_main_ladder(ui, &result.rungs);
     ladders::draw_side_ladders(ui, cx, &result.ladders);

@@ -1,7 +1,7 @@
 //! Reasons why the user's role doesn't allow something. Pages show them beside the disabled control.
 
-use muster_model::{control::op::Role, workspace::Workspace};
-use muster_view::text::i18n::tr;
+use muster_model::{control::op::Role, refusal::Refusal, rights::Permission, workspace::Workspace};
+use muster_view::text::{i18n::tr, refusal};
 
 /// Returns the reason if the user isn't a member of the workspace: not yet, or no longer.
 pub fn why_outside(workspace: &Workspace) -> Option<&'static str> {
@@ -22,8 +22,10 @@ pub fn why_not_facilitator(workspace: &Workspace, reason: &'static str) -> Optio
 
 /// Returns the text of a page without a review, and the button that opens one, if the user may.
 pub fn no_review(workspace: Option<&Workspace>, sentence: &str) -> (String, Option<&'static str>) {
-    match workspace.and_then(|it| why_not_facilitator(it, tr!("rights-review-opens"))) {
-        None => (sentence.to_owned(), Some(tr!("rights-review-open"))),
-        Some(why_not) => (format!("{sentence} {why_not}."), None),
-    }
+    let why_not = match workspace.map(|it| it.may(Permission::OpenReview)) {
+        None | Some(Ok(())) => return (sentence.to_owned(), Some(tr!("rights-review-open"))),
+        Some(Err(Refusal::RoleTooLow(_))) => tr!("rights-review-opens").to_owned(),
+        Some(Err(other)) => refusal::headline(&other),
+    };
+    (format!("{sentence} {why_not}."), None)
 }

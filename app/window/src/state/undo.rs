@@ -205,6 +205,7 @@ impl UndoHistory {
             | Edit::CreateAssessment { .. }
             | Edit::Migrate { .. }
             | Edit::OpenReview { .. }
+            | Edit::OpenFirstReview { .. }
             | Edit::Submit(_)
             | Edit::Reveal(_)
             | Edit::AcceptLate { .. }

@@ -206,7 +206,7 @@ fn removed_reviews(control: &ControlState) -> BTreeMap<ReviewId, RemovedReview> 
     let removed = control.reviews.values().filter_map(|record| {
         let AuthoredOperation { at, by, .. } = record.removed?;
         let (assessment, title) = (record.assessment, record.title.clone());
-        Some((record.id, RemovedReview { assessment, title, at, by }))
+        Some((record.id, RemovedReview { assessment, title, state: record.state, at, by }))
     });
     removed.collect()
 }

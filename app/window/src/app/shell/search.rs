@@ -4,6 +4,7 @@ use egui::Ui;
 use muster_model::{
     control::op::RenameTarget,
     ids::{ActionId, NodeId, ReviewId, WorkspaceId},
+    rights::Permission,
     workspace::Workspace,
 };
 use muster_view::text::{i18n::tr, labels, screen::Screen};
@@ -12,7 +13,7 @@ use crate::{
     command::{Effect, WindowCommand},
     pages::{
         PageContext,
-        correct::{self, CorrectionDialog, data::may_rename},
+        correct::{self, CorrectionDialog},
         rights,
     },
     theme::icon::{self, Icon},
@@ -50,7 +51,7 @@ struct SearchItem {
     synonyms: String,
     /// Text at the right: the keys of a command, or the kind of result.
     hint: String,
-    why_not: Option<&'static str>,
+    why_not: Option<String>,
 }
 
 impl SearchItem {
@@ -72,7 +73,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, palette_input: &mut Pale
             title: &it.title,
             synonyms: &it.synonyms,
             hint: &it.hint,
-            why_not: it.why_not,
+            why_not: it.why_not.as_deref(),
             is_command: matches!(
                 it.target,
                 SearchTarget::Command(_)
@@ -104,6 +105,7 @@ fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
             synonyms: format!("{}, {}", command.page(), command.synonyms()),
             why_not: command
                 .why_not(cx.state, cx.node_state)
+                .map(str::to_owned)
                 .or_else(|| why_not_allowed(cx, command)),
             ..SearchItem::new(
                 SearchTarget::Command(command),
@@ -118,35 +120,48 @@ fn command_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
 
 /// Returns the reason why the user's role doesn't allow what the title of `command` offers, if so. The page itself
 /// can still be read.
-fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<&'static str> {
-    let reasons = [
-        (Screen::NewReview, tr!("new-review-not-mine")),
-        (Screen::Assign, tr!("assign-why-not")),
-        (Screen::Room, tr!("room-why-not-role")),
+fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<String> {
+    let review = cx.review().map(|it| it.id);
+    let needed = [
+        (Screen::NewReview, Some(Permission::OpenReview)),
+        (Screen::Assign, review.map(Permission::Assign)),
     ];
-    let (_, reason) = reasons.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
-    rights::why_not_facilitator(cx.workspace()?, reason)
+    if command == WindowCommand::Go(Screen::Room) {
+        return rights::why_not_facilitator(cx.workspace()?, tr!("room-why-not-role"))
+            .map(str::to_owned);
+    }
+    let (_, permission) = needed.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
+    cx.why_not(permission?)
 }
 
 /// Returns the commands that rename the workspace, and edit or remove the review shown.
-fn correction_items(cx: &PageContext<'_>, workspace: &Workspace) -> Vec<SearchItem> {
-    let item = |target, icon, title: &str, renamed| {
-        let why_not = (!may_rename(workspace, renamed)).then_some(tr!("shell-find-not-allowed"));
-        SearchItem { why_not, ..SearchItem::new(target, icon, title.to_owned(), "") }
+fn correction_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
+    let item = |target, icon, title: &str, permission| SearchItem {
+        why_not: cx.why_not(permission),
+        ..SearchItem::new(target, icon, title.to_owned(), "")
     };
     let title = tr!("correct-workspace");
-    let mut items =
-        vec![item(SearchTarget::RenameWorkspace, icon::PENCIL, title, RenameTarget::Workspace)];
+    let mut items = vec![item(
+        SearchTarget::RenameWorkspace,
+        icon::PENCIL,
+        title,
+        Permission::Rename(RenameTarget::Workspace),
+    )];
     if let Some(review) = cx.review() {
-        let renamed = RenameTarget::Review(review.id);
+        let rename = Permission::Rename(RenameTarget::Review(review.id));
         items.push(SearchItem {
             synonyms: tr!("shell-find-edit-review-synonyms").to_owned(),
-            ..item(SearchTarget::EditReview, icon::PENCIL, tr!("correct-review"), renamed)
+            ..item(SearchTarget::EditReview, icon::PENCIL, tr!("correct-review"), rename)
         });
         let target = SearchTarget::RemoveReview(review.id);
         items.push(SearchItem {
             synonyms: tr!("shell-find-remove-review-synonyms").to_owned(),
-            ..item(target, icon::TRASH_2, tr!("correct-remove"), renamed)
+            ..item(
+                target,
+                icon::TRASH_2,
+                tr!("correct-remove"),
+                Permission::RemoveReview(review.id),
+            )
         });
     }
     items
@@ -158,7 +173,7 @@ fn workspace_items(cx: &PageContext<'_>) -> Vec<SearchItem> {
     let others = others.filter(|it| Some(it.id) != cx.state.workspace);
     let mut items: Vec<SearchItem> = others.map(workspace_item).collect();
     let Some(workspace) = cx.workspace() else { return items };
-    items.extend(correction_items(cx, workspace));
+    items.extend(correction_items(cx));
     items.extend(people_items(workspace));
     if let (Some(review), Some(framework)) = (cx.review(), cx.framework()) {
         items.push(crosswalk_item());

@@ -3,17 +3,15 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::op::Role,
+    control::op::Secrecy,
     framework::Framework,
     ids::{MemberId, Name, NodeId},
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{Review, Workspace},
 };
 use muster_view::text::{
     i18n::tr,
     labels::{self, PersonLabel},
 };
-
-use crate::pages::rights;
 
 /// Members with the dimensions or questions that they answer.
 pub type AssignedQuestions = BTreeSet<(MemberId, NodeId)>;
@@ -49,16 +47,21 @@ pub struct GridDimension {
 }
 
 impl AssignmentGrid {
-    /// Computes the grid. Only questions that belong to the chosen `baselines` are counted.
+    /// Computes the grid for the members who can answer in a review with `secrecy`.
+    ///
+    /// Only questions that belong to the chosen `baselines` are counted.
     pub fn new(
         workspace: &Workspace,
         framework: &Framework,
-        assigned: AssignedQuestions,
+        mut assigned: AssignedQuestions,
         baselines: &BTreeSet<Name>,
+        secrecy: Secrecy,
     ) -> Self {
+        let can_answer = |member| workspace.may_be_assigned(member, secrecy).is_ok();
+        assigned.retain(|(member, _)| can_answer(*member));
         let people = labels::all_members(workspace).into_iter().filter_map(|label| {
             let role = workspace.members.get(&label.id)?.role;
-            (role != Role::Observer).then(|| GridPerson { label, role: labels::role(role) })
+            can_answer(label.id).then(|| GridPerson { label, role: labels::role(role) })
         });
         let people: Vec<GridPerson> = people.collect();
         let dimensions = framework.dimensions().iter().map(|dimension| {
@@ -109,15 +112,4 @@ pub fn assigned_dimensions(review: &Review, framework: &Framework) -> AssignedQu
         nodes.iter().filter(|it| dimensions.contains(it)).map(|it| (*member, it.clone()))
     });
     assigned.collect()
-}
-
-/// Returns the reason why the user can't change assignments, if there is one.
-pub fn why_not(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    match (workspace.my_role(), review.state) {
-        (Some(Role::Facilitator | Role::Owner), ReviewState::Open | ReviewState::Revealed) => None,
-        (_, ReviewState::Closed) => Some(tr!("assign-closed")),
-        (_, ReviewState::Open | ReviewState::Revealed) => {
-            rights::why_not_facilitator(workspace, tr!("assign-why-not"))
-        }
-    }
 }

@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     answer::{Answer, AnswerValue},
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     disagreement::Disagreement,
     edit::Decision,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
-    rights::Visibility,
+    rights::{Permission, Visibility},
     workspace::{LaneAccess, LaneView, Review, Workspace},
 };
 use muster_view::{
@@ -310,7 +310,7 @@ fn agreement(review: &Review, question: &Node) -> Option<Decision> {
 /// Returns the notice to show instead of answers before the reveal; `None` if they are visible.
 pub fn blind_phase_notice(workspace: &Workspace, review: &Review) -> Option<BlindPhaseNotice> {
     let is_blind = review.is_secret();
-    let can_reveal = workspace.my_role() >= Some(Role::Facilitator);
+    let can_reveal = workspace.may(Permission::Reveal(review.id)).is_ok();
     // A respondent gets the notice even if no answer is sealed yet. Otherwise the page would show only their own.
     if !is_blind || (!review.sealed && workspace.visibility(review) == Visibility::Early) {
         return None;

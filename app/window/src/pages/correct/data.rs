@@ -1,18 +1,15 @@
-//! Model of the dialogs that correct something: typed names and dates with their problems, and the edits that save,
-//! remove or clear.
+//! Model of the dialogs that correct something: typed names and dates.
 
 use muster_model::{
     answer::AnswerRoute,
-    control::op::{RenameTarget, Role},
+    control::op::RenameTarget,
     edit::{Edit, GuestEdit},
     ids::{MemberId, NodeId, ReviewId},
+    intent::{Corrections, Rename, SetDue},
     time::Date,
     workspace::{Review, ReviewState, Workspace},
 };
-use muster_view::{
-    review::participation,
-    text::{day, i18n::tr, labels},
-};
+use muster_view::text::{day, labels};
 
 /// A name being corrected.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,19 +28,10 @@ impl NameForm {
         Self { target, original: name.to_owned(), typed: name.to_owned() }
     }
 
-    /// Returns the reason why the name can't be saved, if there is one.
-    pub fn problem(&self, workspace: &Workspace) -> Option<&'static str> {
-        if self.typed.trim().is_empty() {
-            let can_be_empty = matches!(self.target, RenameTarget::Scope(_));
-            return (!can_be_empty).then_some(tr!("correct-empty"));
-        }
-        workspace.is_taken(self.target, &self.typed).then_some(tr!("correct-taken"))
-    }
-
-    /// Returns the edit, if the name changed.
-    pub fn edit(&self) -> Option<Edit> {
-        let to = self.typed.trim().to_owned();
-        (to != self.original).then_some(Edit::Rename { of: self.target, to })
+    /// Returns the correction, if the user changed the name. Another member's change since the dialog opened then stays.
+    pub fn rename(&self) -> Option<Rename> {
+        let is_changed = self.typed.trim() != self.original;
+        is_changed.then(|| Rename { of: self.target, to: self.typed.clone() })
     }
 }
 
@@ -56,6 +44,8 @@ pub struct ReviewForm {
     pub title: NameForm,
     /// Its due date as typed; empty for none.
     pub due: String,
+    /// The due date when the dialog opened.
+    pub original_due: Option<Date>,
     /// Today, for due dates such as “in two weeks”.
     pub today: Date,
     /// The title of its assessment.
@@ -72,6 +62,7 @@ impl ReviewForm {
             review: review.id,
             title: NameForm::new(RenameTarget::Review(review.id), &review.title),
             due: review.due.map(labels::format_day).unwrap_or_default(),
+            original_due: review.due,
             today,
             assessment: NameForm::new(RenameTarget::Assessment(assessment.id), &assessment.title),
             scope: NameForm::new(RenameTarget::Scope(assessment.id), &assessment.scope),
@@ -87,77 +78,14 @@ impl ReviewForm {
         day::parse_relative_day(text, self.today).map(Some).ok_or(text)
     }
 
-    /// Returns the reason why the form can't be saved, if there is one.
-    pub fn problem(&self, workspace: &Workspace) -> Option<&'static str> {
+    /// Returns the values that the user changed; `None` if the due date isn't a day.
+    pub fn corrections(&self) -> Option<Corrections> {
+        let due = self.due().ok()?;
         let names = [&self.title, &self.assessment, &self.scope];
-        let wrong_date = self.due().is_err().then_some(tr!("correct-due-wrong"));
-        names.into_iter().find_map(|it| it.problem(workspace)).or(wrong_date)
-    }
-
-    /// Returns the edits, each of which can be undone separately.
-    pub fn edits(&self) -> Vec<Edit> {
-        let names = [self.title.edit(), self.assessment.edit(), self.scope.edit()];
-        names.into_iter().flatten().collect()
-    }
-}
-
-/// Returns whether the user may rename `target`.
-pub fn may_rename(workspace: &Workspace, target: RenameTarget) -> bool {
-    let Some((me, role)) = workspace.me.zip(workspace.my_role()) else { return false };
-    match target {
-        RenameTarget::Workspace => role == Role::Owner,
-        RenameTarget::Member(id) => id == me || role >= Role::Facilitator,
-        RenameTarget::Device(id) => {
-            workspace.own_member().is_some_and(|it| it.devices.iter().any(|it| it.device == id))
-        }
-        RenameTarget::Assessment(_) | RenameTarget::Scope(_) | RenameTarget::Review(_) => {
-            role >= Role::Facilitator
-        }
-    }
-}
-
-/// Texts of the dialog that confirms the removal of a review.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReviewRemoval {
-    /// Title, such as “Remove 2026 H2?”.
-    pub title: String,
-    /// Sentence about the answers that are removed too; empty if there are none.
-    pub answers: String,
-    /// Reason why the review can't be removed, if there is one.
-    pub why_not: Option<&'static str>,
-}
-
-impl ReviewRemoval {
-    /// Describes the removal of `review`.
-    pub fn new(workspace: &Workspace, review: &Review) -> Self {
-        let sign_off = workspace.sign_offs.get(&review.id);
-        let is_signed = sign_off.is_some_and(|it| !it.signatures.is_empty());
-        let is_open = review.state == ReviewState::Open;
-        let required_role = if is_open { Role::Facilitator } else { Role::Owner };
-        let why_not = if is_signed {
-            Some(tr!("correct-remove-signed"))
-        } else if workspace.my_role() < Some(required_role) {
-            Some(tr!("correct-remove-owner"))
-        } else {
-            None
-        };
-        let answers = participation::respondents(review).into_iter().map(|it| {
-            let name = labels::member_label(workspace, it.member).name;
-            match it.answers {
-                Some(n) => tr!("correct-answers-of", name = name, n = n),
-                None => tr!("correct-answers-sealed", name = name),
-            }
-        });
-        let answers: Vec<String> = answers.collect();
-        Self {
-            title: tr!("correct-remove-title", title = &review.title),
-            answers: if answers.is_empty() {
-                String::new()
-            } else {
-                tr!("correct-remove-answers", who = answers.join(", "))
-            },
-            why_not,
-        }
+        Some(Corrections {
+            names: names.into_iter().filter_map(NameForm::rename).collect(),
+            due: (due != self.original_due).then_some(SetDue { review: self.review, due }),
+        })
     }
 }
 

@@ -5,13 +5,14 @@ use std::{cmp::Reverse, collections::BTreeSet, path::PathBuf};
 use muster_model::{
     control::op::{RenameTarget, Secrecy},
     ids::{NodeId, WorkspaceId},
+    rights::Permission,
     time::Timestamp,
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_sync::node::state::{NodeState, SyncedWorkspace};
 use muster_view::text::{i18n::tr, refusal};
 
-use crate::{pages::correct::data::may_rename, state::sync_status};
+use crate::state::sync_status;
 
 /// Content of Home.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -127,7 +128,7 @@ impl WorkspaceCard {
             sync_status: sync_status::status_line(workspace, &synced.sync, 0, now),
             changed: tr!("home-changed", ago = sync_status::format_ago(changed_at, now)),
             is_example: muster_demo::is_example(&workspace.name),
-            can_rename: may_rename(workspace, RenameTarget::Workspace)
+            can_rename: workspace.may(Permission::Rename(RenameTarget::Workspace)).is_ok()
                 && !muster_demo::is_example(&workspace.name),
             loss: describe_loss(synced),
             why_not_remove: muster_demo::may_delete(workspace)

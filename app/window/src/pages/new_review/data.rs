@@ -1,8 +1,8 @@
 //! Content of New review, without drawing: [`NewReviewForm`] is the input of the four steps, and [`NewReviewPage`] what
 //! the page shows for it, such as the choices and the missing input of each step.
 //!
-//! A new form already contains suggestions: the framework of the last review or the recommended one, a blind review,
-//! and the assessment if there is only one.
+//! A new form already contains suggestions: the framework of the last review or the recommended one, and the
+//! assessment if there is only one, with the defaults of [`OpenReview::suggested`].
 
 mod assessment_choice;
 mod check;
@@ -12,29 +12,26 @@ mod suggestion;
 
 use std::{collections::BTreeMap, sync::Arc};
 
-pub use assessment_choice::AssessmentChoice;
-use assessment_choice::{existing_assessments, migratable_assessments};
-use check::{opening_notes, review_summary, step_problems};
-use migration::MigrationPreview;
 use muster_model::{
     control::op::Secrecy,
-    edit::Edit,
     framework::{Framework, shipped_framework},
     ids::{AssessmentId, EnvelopeId, FrameworkHash, Name, ReviewId, WorkspaceId},
-    setting::Setting,
+    intent::{CreateAssessment, Migrate, OpenReview, ReviewedAssessment},
     time::{Date, Timestamp},
     workspace::{Assessment, Review, Workspace},
 };
 use muster_system::local_time;
 use muster_view::text::{day, i18n::tr};
-pub use question_selection::QuestionSelection;
 use serde::{Deserialize, Serialize};
 
-use crate::pages::{
-    assign::data::{AssignedQuestions, AssignmentGrid},
-    rights,
-};
+use crate::pages::assign::data::{AssignedQuestions, AssignmentGrid};
+use assessment_choice::{existing_assessments, migratable_assessments};
+use check::{opening_notes, review_summary, step_problems};
+use migration::MigrationPreview;
 use suggestion::describe_suggestion;
+
+pub use assessment_choice::AssessmentChoice;
+pub use question_selection::QuestionSelection;
 
 /// Step of the form.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -96,18 +93,6 @@ pub enum ReviewSubject {
     New,
 }
 
-/// Progress of opening the review.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub enum OpeningProgress {
-    /// The review isn't being opened.
-    #[default]
-    Idle,
-    /// The assessment is being created or migrated.
-    Assessment,
-    /// The review is being opened.
-    Review,
-}
-
 /// Input on New review.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -128,7 +113,7 @@ pub struct NewReviewForm {
     pub baseline: Option<Name>,
     /// Title of the review.
     pub title: String,
-    /// Visibility of answers before the reveal.
+    /// Visibility of answers before the reveal; `None` stands for that of a first review.
     pub secrecy: Option<Secrecy>,
     /// Due date, as typed; may be empty.
     pub due: String,
@@ -139,9 +124,9 @@ pub struct NewReviewForm {
     pub assigned: AssignedQuestions,
     /// Review that the assignments were copied from, if so.
     pub people_from: Option<ReviewId>,
-    /// Progress of opening the review.
+    /// Whether the review is being opened.
     #[serde(skip)]
-    pub opening: OpeningProgress,
+    pub is_opening: bool,
     /// Whether problems of the step are shown: the user has tried to continue without solving them.
     #[serde(skip)]
     pub shows_problems: bool,
@@ -153,7 +138,7 @@ pub struct NewReviewForm {
 }
 
 /// The page.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone)]
 pub struct NewReviewPage {
     /// Frameworks to choose from.
     pub frameworks: Vec<FrameworkChoice>,
@@ -172,11 +157,13 @@ pub struct NewReviewPage {
     /// Assignments by person and dimension; `None` until a framework is chosen.
     pub grid: Option<AssignmentGrid>,
     /// Problems of each step, in the order of the steps.
-    pub problems: [Vec<&'static str>; 4],
+    pub problems: [Vec<String>; 4],
     /// Notes to read before opening.
     pub notes: Vec<String>,
     /// Summary: labels with values.
     pub summary: Vec<(&'static str, String)>,
+    /// The review as entered so far; `None` until framework and assessment are chosen.
+    pub intent: Option<OpenReview>,
 }
 
 /// A framework to choose.
@@ -197,12 +184,6 @@ impl FrameworkChoice {
     /// Returns the first sentence of the purpose.
     pub fn short_purpose(&self) -> &str {
         self.purpose.split_once(". ").map_or(self.purpose.as_str(), |it| it.0)
-    }
-}
-
-impl PartialEq for FrameworkChoice {
-    fn eq(&self, other: &Self) -> bool {
-        self.framework.hash() == other.framework.hash()
     }
 }
 
@@ -227,8 +208,9 @@ impl NewReviewPage {
         let framework = form.framework.and_then(|hash| all.get(&hash));
         let grid = framework.map(|it| {
             let baselines = form.baseline.iter().cloned().collect();
-            AssignmentGrid::new(workspace, it, form.assigned.clone(), &baselines)
+            AssignmentGrid::new(workspace, it, form.assigned.clone(), &baselines, form.secrecy())
         });
+        let intent = framework.and_then(|it| form.intent(workspace, it));
         Self {
             frameworks: ordered_frameworks(&all, available)
                 .into_iter()
@@ -246,15 +228,17 @@ impl NewReviewPage {
                 .map(|it| QuestionSelection::choices(it, form))
                 .unwrap_or_default(),
             title_hint: title_hint(now),
-            problems: NewReviewStep::ALL.map(|step| step_problems(workspace, form, step, now)),
+            problems: NewReviewStep::ALL
+                .map(|step| step_problems(workspace, form, step, intent.as_ref())),
             notes: opening_notes(workspace, form, grid.as_ref()),
             summary: review_summary(workspace, form, framework, grid.as_ref()),
             grid,
+            intent,
         }
     }
 
     /// Returns the problems of `step`.
-    pub fn problems_of(&self, step: NewReviewStep) -> &[&'static str] {
+    pub fn problems_of(&self, step: NewReviewStep) -> &[String] {
         let mut problems_by_step = NewReviewStep::ALL.into_iter().zip(&self.problems);
         problems_by_step.find(|(it, _)| *it == step).map_or(&[], |(_, problems)| problems)
     }
@@ -263,11 +247,6 @@ impl NewReviewPage {
     pub fn first_incomplete_step(&self) -> Option<NewReviewStep> {
         NewReviewStep::ALL.into_iter().find(|it| !self.problems_of(*it).is_empty())
     }
-}
-
-/// Returns the reason why the user can't open a review, if so.
-pub fn why_not(workspace: &Workspace) -> Option<&'static str> {
-    rights::why_not_facilitator(workspace, tr!("new-review-not-mine"))
 }
 
 type FrameworkList = BTreeMap<FrameworkHash, Arc<Framework>>;
@@ -383,33 +362,23 @@ impl NewReviewForm {
         if self.suggested || self.framework.is_some() {
             return;
         }
-        let review = last_review(workspace);
-        let last = review.and_then(|it| workspace.assessments.get(&it.assessment));
+        let last = last_review(workspace).and_then(|it| workspace.assessments.get(&it.assessment));
         // If the assessment was migrated, the next review belongs to its successor.
         let latest = last.map(|it| workspace.latest_in_series(it));
         let used = latest.and_then(|it| workspace.frameworks.get(&it.framework));
         if let Some(framework) = used.or_else(|| available.first()) {
             self.suggested = true;
-            self.secrecy = Some(Secrecy::Blind);
             self.choose_framework(framework, workspace);
-        }
-        let suggested = latest.map(|it| ReviewSubject::Existing(it.id));
-        if let Some(review) = review
-            && suggested.is_some()
-            && self.subject == suggested
-        {
-            self.copy_people(workspace, review);
         }
     }
 
     /// Chooses a framework, and clears input that depends on another one.
-    pub fn choose_framework(&mut self, framework: &Framework, workspace: &Workspace) {
+    pub fn choose_framework(&mut self, framework: &Arc<Framework>, workspace: &Workspace) {
         if self.framework == Some(framework.hash()) {
             return;
         }
         self.framework = Some(framework.hash());
         self.baseline = None;
-        self.people_from = None;
         self.assigned.retain(|(_, node)| framework.node(node).is_some());
         self.subject = None;
         self.migration = None;
@@ -418,29 +387,38 @@ impl NewReviewForm {
             return;
         }
         let existing = workspace.assessments.values().filter(|it| it.framework == framework.hash());
-        self.subject = match existing.map(|it| it.id).collect::<Vec<_>>().as_slice() {
-            [] => Some(ReviewSubject::New),
-            [only] => Some(ReviewSubject::Existing(*only)),
-            _ => None,
-        };
+        match existing.map(|it| it.id).collect::<Vec<_>>().as_slice() {
+            [] => self.choose_subject(workspace, ReviewSubject::New, framework),
+            [only] => self.choose_subject(workspace, ReviewSubject::Existing(*only), framework),
+            _ => {}
+        }
+    }
+
+    /// Chooses the assessment, and takes over the defaults of its series. Without any, the user's own input stays.
+    pub fn choose_subject(
+        &mut self,
+        workspace: &Workspace,
+        subject: ReviewSubject,
+        framework: &Arc<Framework>,
+    ) {
+        if self.subject.replace(subject) == Some(subject) {
+            return;
+        }
+        let assessment = self.reviewed_assessment(subject, framework);
+        let last = assessment.last_review(workspace).map(|it| it.id);
+        if last.is_some() || self.people_from.is_some() {
+            let OpenReview { secrecy, assignments, .. } =
+                OpenReview::suggested(workspace, assessment);
+            (self.secrecy, self.assigned, self.people_from) = (Some(secrecy), assignments, last);
+        }
     }
 
     /// Copies the assignments of `review`, without former members and questions that the chosen framework doesn't have.
     pub fn copy_people(&mut self, workspace: &Workspace, review: &Review) {
         let Some(from) = workspace.framework_of(review) else { return };
         let to = self.framework.and_then(|it| workspace.frameworks.get(&it)).unwrap_or(from);
-        let secrecy = self.secrecy.unwrap_or(review.secrecy);
-        self.assigned = workspace.next_assignments(review, to, secrecy);
+        self.assigned = workspace.next_assignments(review, to, review.secrecy);
         self.people_from = Some(review.id);
-    }
-
-    /// Chooses to migrate an assessment to the framework `to`, and copies the assignments of its last review.
-    pub fn choose_migration(&mut self, workspace: &Workspace, id: AssessmentId, to: &Framework) {
-        self.subject = Some(ReviewSubject::Migrated(id));
-        let Some(last) = migration::last_review_of(workspace, id) else { return };
-        let secrecy = self.secrecy.unwrap_or(last.secrecy);
-        self.assigned = workspace.next_assignments(last, to, secrecy);
-        self.people_from = Some(last.id);
     }
 
     /// Computes the preview of the chosen migration, if its inputs have changed.
@@ -456,28 +434,13 @@ impl NewReviewForm {
         }
     }
 
-    /// Returns title and scope of the assessment.
-    fn title_and_scope<'a>(&'a self, workspace: &'a Workspace) -> (&'a str, &'a str) {
-        match self.subject {
-            Some(ReviewSubject::Existing(id) | ReviewSubject::Migrated(id)) => {
-                let assessment = workspace.assessments.get(&id);
-                assessment.map_or(("", ""), |it| (it.title.as_str(), it.scope.as_str()))
-            }
-            Some(ReviewSubject::New) | None => (self.name.trim(), self.scope.trim()),
-        }
-    }
-
     /// Copies assessment, people and secrecy of `review`. The user still enters title and due date.
     pub fn copy_review(&mut self, workspace: &Workspace, review: &Review) {
         let Some(assessment) = workspace.assessments.get(&review.assessment) else { return };
         let latest = workspace.latest_in_series(assessment);
-        if !workspace.frameworks.contains_key(&latest.framework) {
-            return;
-        }
-        self.framework = Some(latest.framework);
-        self.subject = Some(ReviewSubject::Existing(latest.id));
-        self.secrecy = Some(review.secrecy);
-        self.copy_people(workspace, review);
+        let Some(framework) = workspace.frameworks.get(&latest.framework) else { return };
+        (self.framework, self.subject, self.baseline) = (Some(latest.framework), None, None);
+        self.choose_subject(workspace, ReviewSubject::Existing(latest.id), framework);
         self.step = NewReviewStep::Scope;
         self.shows_problems = false;
     }
@@ -496,66 +459,44 @@ impl NewReviewForm {
         }
     }
 
-    /// Returns the assessment that the review will belong to, if it exists already.
-    pub fn assessment(&self, workspace: &Workspace) -> Option<AssessmentId> {
-        match self.subject? {
-            ReviewSubject::Existing(id) => workspace.assessments.contains_key(&id).then_some(id),
-            ReviewSubject::New | ReviewSubject::Migrated(_) => {
-                let (title, scope) = self.title_and_scope(workspace);
-                let is_same = |it: &&Assessment| {
-                    Some(it.framework) == self.framework && it.title == title && it.scope == scope
-                };
-                workspace.assessments.values().find(is_same).map(|it| it.id)
-            }
-        }
+    /// Returns the chosen secrecy, or that of a first review.
+    pub fn secrecy(&self) -> Secrecy {
+        self.secrecy.unwrap_or(OpenReview::FIRST_SECRECY)
     }
 
-    /// Returns the next edit: it creates or migrates the assessment if necessary, otherwise it opens the review.
-    pub fn next_edit(
+    fn reviewed_assessment(
         &self,
-        workspace: &Workspace,
-        available: &[Arc<Framework>],
-    ) -> Option<(OpeningProgress, Edit)> {
-        if let Some(assessment) = self.assessment(workspace) {
-            return Some((OpeningProgress::Review, self.open_review_edit(assessment)?));
-        }
-        let all = framework_list(workspace, available);
-        let pack = all.get(&self.framework?)?.canonical_bytes();
-        let edit = match self.subject? {
-            ReviewSubject::Existing(_) => return None,
-            ReviewSubject::Migrated(from) => Edit::Migrate { from, pack },
-            ReviewSubject::New => {
-                let (title, scope) = self.title_and_scope(workspace);
-                Edit::CreateAssessment { pack, title: title.to_owned(), scope: scope.to_owned() }
+        subject: ReviewSubject,
+        framework: &Arc<Framework>,
+    ) -> ReviewedAssessment {
+        let framework = Arc::clone(framework);
+        match subject {
+            ReviewSubject::Existing(id) => ReviewedAssessment::Existing(id),
+            ReviewSubject::Migrated(from) => {
+                ReviewedAssessment::Migrated(Migrate { from, to: framework })
             }
+            ReviewSubject::New => {
+                let create = CreateAssessment {
+                    framework,
+                    title: self.name.clone(),
+                    scope: self.scope.clone(),
+                };
+                ReviewedAssessment::New(create, self.baseline.iter().cloned().collect())
+            }
+        }
+    }
+
+    /// Returns the review as entered, with the chosen `framework`. A due date that isn't a day is left out.
+    fn intent(&self, workspace: &Workspace, framework: &Arc<Framework>) -> Option<OpenReview> {
+        let open = OpenReview {
+            assessment: self.reviewed_assessment(self.subject?, framework),
+            title: self.title.clone(),
+            secrecy: self.secrecy(),
+            due: self.due().unwrap_or_default(),
+            assignments: self.assigned.clone(),
         };
-        Some((OpeningProgress::Assessment, edit))
+        Some(open.with_secrecy(workspace, self.secrecy()))
     }
-
-    /// Returns the edit that limits the opened `review` to the chosen baseline, if any.
-    pub fn baseline_edit(&self, review: &Review) -> Option<Edit> {
-        let baseline =
-            self.baseline.clone().filter(|_| self.subject == Some(ReviewSubject::New))?;
-        let settings = vec![Setting::Baselines([baseline].into())];
-        Some(Edit::Set { assessment: review.assessment, review: Some(review.id), settings })
-    }
-
-    /// Returns the edit that opens a review of `assessment`, if the input is complete.
-    pub fn open_review_edit(&self, assessment: AssessmentId) -> Option<Edit> {
-        Some(Edit::OpenReview {
-            assessment,
-            title: self.title.trim().to_owned(),
-            secrecy: self.secrecy?,
-            due: self.due().ok()?,
-            assignments: self.assigned.iter().cloned().collect(),
-        })
-    }
-}
-
-/// Returns the assessment that one of `envelopes` created, once it is in `workspace`.
-pub fn created_assessment(workspace: &Workspace, envelopes: &[EnvelopeId]) -> Option<AssessmentId> {
-    let mut ids = envelopes.iter().rev().map(|it| AssessmentId::of_op(*it));
-    ids.find(|it| workspace.assessments.contains_key(it))
 }
 
 /// Returns the review that one of `envelopes` opened, once it is in `workspace`.

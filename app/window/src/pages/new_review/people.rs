@@ -66,7 +66,7 @@ pub(super) fn ui(
         |ui| {
             ui.spacing_mut().item_spacing.y = 2.0;
             for secrecy in [Secrecy::Open, Secrecy::Blind, Secrecy::Strict] {
-                let is_chosen = form.secrecy == Some(secrecy);
+                let is_chosen = form.secrecy() == secrecy;
                 let (label, means) = (labels::secrecy(secrecy), labels::secrecy_means(secrecy));
                 let pressed = draw_radio(ui, &format!("{label}: {means}"), is_chosen, |ui| {
                     ui.vertical(|ui| {

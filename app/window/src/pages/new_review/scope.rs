@@ -19,18 +19,22 @@ pub(super) fn ui(
     page: &NewReviewPage,
 ) {
     let NewReviewDraft { form, shows_all_changes, .. } = draft;
+    let mut frameworks = page.frameworks.iter().map(|it| &it.framework);
+    let Some(framework) = frameworks.find(|it| Some(it.hash()) == form.framework) else { return };
     section(
         ui,
         tr!("new-review-what"),
         |_| {},
         |ui| {
             for assessment in &page.assessments {
-                let subject = Some(ReviewSubject::Existing(assessment.id));
-                if draw_assessment(ui, assessment, form.subject == subject) {
-                    form.subject = subject;
+                let subject = ReviewSubject::Existing(assessment.id);
+                if draw_assessment(ui, assessment, form.subject == Some(subject)) {
+                    form.choose_subject(workspace, subject, framework);
                 }
             }
-            draw_migrations(ui, workspace, form, shows_all_changes, page);
+            if let Some(subject) = draw_migrations(ui, form, shows_all_changes, page) {
+                form.choose_subject(workspace, subject, framework);
+            }
             let is_new = form.subject == Some(ReviewSubject::New);
             if !page.assessments.is_empty() || !page.migratable.is_empty() {
                 let name = tr!("new-review-new-long");
@@ -39,7 +43,7 @@ pub(super) fn ui(
                     text::small(ui, tr!("new-review-new-about"));
                 });
                 if pressed {
-                    form.subject = Some(ReviewSubject::New);
+                    form.choose_subject(workspace, ReviewSubject::New, framework);
                 }
             }
             if is_new {
@@ -63,26 +67,27 @@ pub(super) fn ui(
     );
 }
 
-/// Draws the assessments that can be migrated to the chosen framework, with a preview for the selected one.
+/// Draws the assessments that can be migrated to the chosen framework, with a preview for the selected one. Returns the
+/// one that was pressed.
 fn draw_migrations(
     ui: &mut Ui,
-    workspace: &Workspace,
-    form: &mut NewReviewForm,
+    form: &NewReviewForm,
     show_all: &mut bool,
     page: &NewReviewPage,
-) {
-    let mut frameworks = page.frameworks.iter().map(|it| &it.framework);
-    let framework = frameworks.find(|it| Some(it.hash()) == form.framework);
+) -> Option<ReviewSubject> {
+    let mut pressed = None;
     for assessment in &page.migratable {
-        let is_chosen = form.subject == Some(ReviewSubject::Migrated(assessment.id));
-        let is_pressed = draw_assessment(ui, assessment, is_chosen);
-        if is_pressed && let Some(framework) = framework {
-            form.choose_migration(workspace, assessment.id, framework);
+        let subject = Some(ReviewSubject::Migrated(assessment.id));
+        if draw_assessment(ui, assessment, form.subject == subject) {
+            pressed = subject;
         }
-        if is_chosen && let Some((_, preview)) = &form.migration {
+        if form.subject == subject
+            && let Some((_, preview)) = &form.migration
+        {
             migration::ui(ui, preview, show_all);
         }
     }
+    pressed
 }
 
 /// Draws an assessment to choose. Returns whether it was pressed.

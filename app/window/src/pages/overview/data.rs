@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use muster_model::{
     control::op::{RenameTarget, Role, Secrecy},
     framework::{Framework, Node},
-    ids::{MemberId, NodeId, ReviewId},
+    ids::{NodeId, ReviewId},
+    rights::Permission,
     time::Date,
     workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
 };
@@ -13,15 +14,14 @@ use muster_sync::ticket::verification_words;
 use muster_view::{
     review::{
         discussion::{agreement_state, needs_discussion},
-        early_access,
-        participation::{members_with_lost_answers, members_with_unavailable_answers},
-        questions_below,
+        early_access, questions_below,
         results::DueQuestion,
     },
     text::{
         explain,
         i18n::tr,
         labels::{self, PersonLabel},
+        refusal,
         screen::Screen,
     },
 };
@@ -33,8 +33,6 @@ use super::{
 use crate::pages::{
     answer::data::{AnswerContext, PendingAnswers},
     compare,
-    correct::data::may_rename,
-    rights,
 };
 
 /// The page.
@@ -63,7 +61,7 @@ pub struct OverviewPage {
     /// Actions of a facilitator on the review.
     pub controls: ReviewControls,
     /// Sentence that names the roles that can run the review, if the user can't.
-    pub why_not_facilitator: Option<&'static str>,
+    pub why_not_run: Option<String>,
     /// Notes about submitted answers.
     pub answer_check: AnswerCheck,
     /// Changes of the user that no longer count.
@@ -125,19 +123,11 @@ pub struct ReviewControls {
     pub can_close: bool,
     /// Names of the people who haven't submitted.
     pub missing: Vec<String>,
-    /// Names of the people with conflicting values for an answer. They can choose one until the reveal.
-    pub with_conflicts: Vec<String>,
-    /// Names of the people whose answers can't be read here until another device syncs.
-    pub unavailable: Vec<String>,
-    /// Names of the people whose answers were lost with a device. They can answer again until the reveal.
-    pub lost: Vec<String>,
     /// Number of people who have submitted.
     pub submitted: usize,
     /// Whether the review is neither blind nor strict. The reveal then only ends answering.
     pub has_visible_answers: bool,
-    /// Whether answers are sealed, because there was no reveal yet.
-    pub is_sealed: bool,
-    /// Whether the review is strict: answers that aren't submitted stay sealed for ever.
+    /// Whether the review is strict, and so has no guests.
     pub is_strict: bool,
     /// Number of answers that a question needs, if it is more than one.
     pub quorum: Option<usize>,
@@ -185,16 +175,18 @@ impl OverviewPage {
             conflicts,
             due: context.as_ref().map(due_questions).unwrap_or_default(),
             controls,
-            why_not_facilitator: review
+            why_not_run: review
                 .filter(|it| it.state != ReviewState::Closed)
-                .and_then(|_| rights::why_not_facilitator(workspace, tr!("overview-not-mine"))),
+                .and_then(|it| workspace.may(Permission::CloseReview(it.id)).err())
+                .map(|it| refusal::headline(&it)),
             answer_check: review.map(|it| AnswerCheck::new(workspace, it)).unwrap_or_default(),
             lost: lost_changes(workspace),
             next_review: review
                 .and_then(|it| workspace.next_review(it, today))
                 .map(labels::describe_next_review),
-            can_correct: review
-                .is_some_and(|it| may_rename(workspace, RenameTarget::Review(it.id))),
+            can_correct: review.is_some_and(|it| {
+                workspace.may(Permission::Rename(RenameTarget::Review(it.id))).is_ok()
+            }),
         }
     }
 }
@@ -250,55 +242,28 @@ fn own_conflicts(context: &AnswerContext<'_>) -> Vec<(NodeId, String)> {
     conflicts.map(|it| (it.id.clone(), labels::question_title(context.framework, it))).collect()
 }
 
-fn is_facilitator(workspace: &Workspace) -> bool {
-    workspace.my_role().is_some_and(|it| it >= Role::Facilitator)
-}
-
 impl ReviewControls {
     fn new(workspace: &Workspace, review: Option<&Review>) -> Self {
-        let is_facilitator = is_facilitator(workspace);
-        let state = review.map(|it| it.state);
-        let lanes = || review.into_iter().flat_map(|it| it.lanes.values());
-        let names = |members: Vec<MemberId>| -> Vec<String> {
-            let labels = members.into_iter().map(|it| labels::member_label(workspace, it));
-            let mut labels: Vec<PersonLabel> = labels.collect();
-            labels.sort_by_key(|it| it.seniority);
-            labels.into_iter().map(|it| it.name).collect()
+        let may = |permission: fn(ReviewId) -> Permission| {
+            review.is_some_and(|it| workspace.may(permission(it.id)).is_ok())
         };
-        let missing = lanes().filter(|it| it.submitted.is_none()).map(|it| it.member);
-        let open_review = review.filter(|it| it.state == ReviewState::Open);
+        let missing = review.into_iter().flat_map(Review::members_without_submission);
+        let mut missing: Vec<PersonLabel> =
+            missing.map(|it| labels::member_label(workspace, it)).collect();
+        missing.sort_by_key(|it| it.seniority);
+        let lanes = review.into_iter().flat_map(|it| it.lanes.values());
         Self {
-            can_reveal: is_facilitator && review.is_some_and(can_be_revealed),
+            can_reveal: may(Permission::Reveal),
+            can_close: may(Permission::CloseReview),
             has_visible_answers: review.is_some_and(|it| it.secrecy == Secrecy::Open),
-            is_sealed: review.is_some_and(Review::is_secret),
-            can_close: is_facilitator
-                && matches!(state, Some(ReviewState::Open | ReviewState::Revealed)),
-            missing: names(missing.collect()),
-            with_conflicts: names(
-                open_review.map(Review::members_with_conflicts).unwrap_or_default(),
-            ),
-            unavailable: names(
-                review
-                    .map(|it| members_with_unavailable_answers(workspace, it))
-                    .unwrap_or_default(),
-            ),
-            lost: names(open_review.map(members_with_lost_answers).unwrap_or_default()),
-            submitted: lanes().filter(|it| it.submitted.is_some()).count(),
+            missing: missing.into_iter().map(|it| it.name).collect(),
+            submitted: lanes.filter(|it| it.submitted.is_some()).count(),
             is_strict: review.is_some_and(|it| it.secrecy == Secrecy::Strict),
             quorum: review
                 .and_then(|it| workspace.framework_of(it))
                 .and_then(|it| usize::try_from(it.pack().respondents.quorum).ok())
                 .filter(|it| *it > 1),
         }
-    }
-}
-
-/// Returns whether the answers can be revealed. In a closed review that is possible while they are sealed.
-fn can_be_revealed(review: &Review) -> bool {
-    match review.state {
-        ReviewState::Open => true,
-        ReviewState::Revealed => false,
-        ReviewState::Closed => review.is_secret(),
     }
 }
 
@@ -345,7 +310,7 @@ fn next_step(
         return next_page_step(&headline, sentence, tr!("overview-decide"), Screen::People);
     }
     let Some(context) = context else {
-        return no_review_step(workspace, role);
+        return no_review_step(workspace);
     };
     match context.review.state {
         ReviewState::Closed => next_page_step(
@@ -385,7 +350,7 @@ fn revealed_step(workspace: &Workspace, context: &AnswerContext<'_>) -> NextStep
                 Screen::Results,
             )
         }
-        (pending, _) if !is_facilitator(workspace) => {
+        (pending, _) if workspace.may(Permission::CloseReview(context.review.id)).is_err() => {
             let headline = tr!("overview-disagree", n = pending);
             let sentence = tr!("overview-facilitator-leads");
             next_page_step(&headline, sentence, tr!("overview-compare"), Screen::Compare)
@@ -403,11 +368,11 @@ fn revealed_step(workspace: &Workspace, context: &AnswerContext<'_>) -> NextStep
     }
 }
 
-fn no_review_step(workspace: &Workspace, role: Role) -> NextStep {
+fn no_review_step(workspace: &Workspace) -> NextStep {
     if !workspace.reviews.is_empty() {
         return waiting_step(tr!("overview-on-their-way"), tr!("overview-on-their-way-means"));
     }
-    if role >= Role::Facilitator {
+    if workspace.may(Permission::OpenReview).is_ok() {
         let sentence = tr!("overview-no-review-choose");
         return next_page_step(
             tr!("overview-no-review"),
@@ -469,7 +434,7 @@ fn open_review_step(
     context: &AnswerContext<'_>,
     controls: &ReviewControls,
 ) -> NextStep {
-    if !is_facilitator(workspace) {
+    if !controls.can_reveal {
         let sentence = match controls.missing.len() {
             0 if controls.has_visible_answers => tr!("overview-all-in-wait-open").to_owned(),
             0 => tr!("overview-all-in-wait").to_owned(),

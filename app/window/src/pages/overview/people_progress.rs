@@ -69,7 +69,7 @@ pub(super) fn people_progress(
 /// their answers instead.
 fn describe_assignments(context: &AnswerContext<'_>, member: MemberId) -> String {
     let Some(nodes) = context.review.assignments.get(&member) else {
-        let unassigned = participation::unassigned_respondents(context.review);
+        let unassigned = context.review.unassigned_respondents();
         let answers = unassigned.iter().find(|it| it.member == member).and_then(|it| it.answers);
         return answers.map_or_else(String::new, |n| tr!("overview-unassigned-counts", n = n));
     };

@@ -1,14 +1,11 @@
 //! Draws one member: a row, and below it their devices and the available actions.
 
 use egui::{Align, Layout, Ui};
-use muster_model::control::op::RenameTarget;
+use muster_model::{control::op::RenameTarget, rights::Permission};
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{
-    super::{
-        PageContext,
-        correct::{self, data::may_rename},
-    },
+    super::{PageContext, correct},
     data::{OfferedAction, PersonRow, ReceivedState},
     member_actions::data::MemberAction,
 };
@@ -96,7 +93,9 @@ fn draw_devices(ui: &mut Ui, cx: &mut PageContext<'_>, person: &PersonRow) {
                 draw_action_button(ui, cx, offered, action_icon(offered.action), &name);
             }
             let target = RenameTarget::Member(person.label.id);
-            if !person.is_me && cx.workspace().is_some_and(|it| may_rename(it, target)) {
+            if !person.is_me
+                && cx.workspace().is_some_and(|it| it.may(Permission::Rename(target)).is_ok())
+            {
                 let name = tr!("correct-whom", name = &person.label.name);
                 let button = Button::secondary(tr!("correct-member")).icon(icon::PENCIL);
                 if button.name(&name).ui(ui).clicked() {

@@ -4,22 +4,19 @@ pub mod data;
 
 use egui::Ui;
 use muster_model::{
-    edit::Edit,
-    framework::Framework,
-    ids::{MemberId, ReviewId},
+    ids::MemberId,
+    intent::{AskToSign, EditPlan, SignOff},
+    rights::Permission,
     signing::SignOffProgress,
-    workspace::Workspace,
-    xray::XrayFinding,
 };
-use muster_view::text::{i18n::tr, xray};
+use muster_view::text::i18n::tr;
 
 use super::ShownReview;
 use crate::{
-    command::Effect,
-    pages::PageContext,
+    pages::{PageContext, cautions},
     theme::{self, icon},
     widgets::{
-        Button, card, dialog, feedback, field,
+        Button, card, dialog, field,
         layout::{self, section},
         people, prose, text,
     },
@@ -29,15 +26,13 @@ use data::{SignOffMark, SignOffPanel, SignatoryRow};
 /// Input for the sign-off.
 #[derive(Debug, Default)]
 pub struct SignOffDraft {
-    /// Review that the user is about to sign, while the dialog is open.
-    signing: Option<ReviewId>,
-    /// Note with the signature.
-    note: String,
+    /// The signature with its note, while the dialog is open.
+    signing: Option<SignOff>,
     /// Whether the members who can be asked to sign are listed.
     is_choosing: bool,
 }
 
-/// Largest number of changes or findings that are listed.
+/// Largest number of changes that are listed.
 const MAX_LISTED: usize = 8;
 
 /// Button that was pressed.
@@ -53,21 +48,16 @@ enum SignOffButton {
 }
 
 /// Draws the section, and the dialog while it is open.
-pub(super) fn ui(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    shown: ShownReview<'_>,
-    findings: &[XrayFinding],
-) {
+pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
     let panel = SignOffPanel::new(shown.workspace, shown.review, shown.framework);
     let (mut pressed_in_head, mut pressed) = (None, None);
     let read_only = cx.read_only();
     let is_choosing = cx.drafts.results.sign_off.is_choosing;
+    let why_not = cx.why_not(Permission::SignOff(shown.review.id));
     let actions = |ui: &mut Ui| {
-        let why_not = read_only.or(panel.why_not);
         let button =
             Button::primary(tr!("results-sign")).icon(icon::PENCIL).name(tr!("results-sign-name"));
-        if button.why_not(why_not).ui(ui).clicked() {
+        if button.why_not(why_not.as_deref()).ui(ui).clicked() {
             pressed_in_head = Some(SignOffButton::Sign);
         }
         if panel.can_ask && read_only.is_none() {
@@ -91,8 +81,8 @@ pub(super) fn ui(
             }
         })
     });
-    handle_button(cx, shown.review.id, pressed_in_head.or(pressed).as_ref());
-    draw_signing_dialog(ui, cx, &panel, shown, findings);
+    handle_button(cx, shown, pressed_in_head.or(pressed).as_ref());
+    draw_signing_dialog(ui, cx, &panel, shown);
 }
 
 fn draw_headline(ui: &mut Ui, panel: &SignOffPanel) {
@@ -177,47 +167,24 @@ fn draw_member(
     });
 }
 
-fn handle_button(cx: &mut PageContext<'_>, review: ReviewId, pressed: Option<&SignOffButton>) {
-    let earlier_note = cx.workspace().and_then(|it| {
-        let signature = it.sign_offs.get(&review)?.signature_of(it.me?)?;
-        Some(signature.note.clone())
-    });
-    let draft = &mut cx.drafts.results.sign_off;
+fn handle_button(
+    cx: &mut PageContext<'_>,
+    shown: ShownReview<'_>,
+    pressed: Option<&SignOffButton>,
+) {
+    let (draft, review) = (&mut cx.drafts.results.sign_off, shown.review.id);
     match pressed {
         None => {}
         Some(SignOffButton::Sign) => {
-            draft.signing = Some(review);
-            // A new signature replaces the earlier one and its note, so the dialog begins with that note.
-            draft.note = earlier_note.unwrap_or_default();
+            draft.signing = Some(SignOff::suggested(shown.workspace, shown.review))
         }
         Some(SignOffButton::ToggleChoice) => draft.is_choosing = !draft.is_choosing,
         Some(SignOffButton::AskMember(member)) => {
-            let (add, remove) = (vec![*member], Vec::new());
-            cx.edit(Edit::AskToSign { review, add, remove });
+            cx.commit(&AskToSign { review, add: vec![*member], remove: Vec::new() });
         }
         Some(SignOffButton::WithdrawRequest(member)) => {
-            let (add, remove) = (Vec::new(), vec![*member]);
-            cx.edit(Edit::AskToSign { review, add, remove });
+            cx.commit(&AskToSign { review, add: Vec::new(), remove: vec![*member] });
         }
-    }
-}
-
-/// Draws open findings in a dialog that confirms an irreversible action. `sentence` explains the consequence.
-pub fn draw_open_findings(
-    ui: &mut Ui,
-    workspace: &Workspace,
-    framework: &Framework,
-    findings: &[XrayFinding],
-    sentence: &str,
-) {
-    feedback::warning_card(ui, &xray::count_findings(findings), sentence);
-    for finding in findings.iter().take(MAX_LISTED) {
-        let places = xray::finding_places(workspace, framework, finding);
-        text::small(ui, &format!("{}: {places}", xray::check_title(finding.check)));
-    }
-    let hidden = findings.len().saturating_sub(MAX_LISTED);
-    if hidden > 0 {
-        text::small(ui, &tr!("results-dialog-more", n = hidden));
     }
 }
 
@@ -226,13 +193,10 @@ fn draw_signing_dialog(
     cx: &mut PageContext<'_>,
     panel: &SignOffPanel,
     shown: ShownReview<'_>,
-    findings: &[XrayFinding],
 ) {
-    let review = shown.review.id;
-    if cx.drafts.results.sign_off.signing != Some(review) {
-        return;
-    }
-    let note = &mut cx.drafts.results.sign_off.note;
+    let signing = cx.drafts.results.sign_off.signing.take();
+    let Some(mut signing) = signing.filter(|it| it.review == shown.review.id) else { return };
+    let plan = cx.plan(&signing);
     let result = dialog::show(ui, tr!("results-dialog"), 540.0, |ui| {
         let sentence = tr!("results-dialog-about");
         dialog::head(ui, tr!("results-dialog-head"), sentence);
@@ -240,30 +204,33 @@ fn draw_signing_dialog(
         text::big_code(ui, &panel.fingerprint);
         text::small(ui, tr!("results-dialog-same"));
         ui.add_space(theme::XS);
-        if findings.is_empty() {
-            text::muted(ui, tr!("results-dialog-xray-none"));
-        } else {
-            let sentence = tr!("results-dialog-all-the-same");
-            draw_open_findings(ui, shown.workspace, shown.framework, findings, sentence);
-        }
+        // The scope keeps the id of the field below, and so its focus, when the plan changes.
+        ui.scope(|ui| match plan.as_ref().map(EditPlan::cautions) {
+            Ok([]) => drop(text::muted(ui, tr!("results-dialog-xray-none"))),
+            Ok(all) => cautions::draw_lines(ui, shown.workspace, all),
+            Err(reason) => drop(text::muted(ui, reason)),
+        });
         ui.add_space(theme::XS);
-        field::field(ui, tr!("results-dialog-note"), tr!("results-dialog-note-hint"), note);
+        field::field(
+            ui,
+            tr!("results-dialog-note"),
+            tr!("results-dialog-note-hint"),
+            &mut signing.note,
+        );
         dialog::buttons(ui, |ui| {
             let sign = Button::primary(tr!("results-dialog-yes")).icon(icon::PENCIL);
-            if sign.why_not(panel.why_not).ui(ui).clicked() {
+            if sign.why_not(plan.as_ref().err().map(String::as_str)).ui(ui).clicked() {
                 return Some(true);
             }
             Button::secondary(tr!("results-dialog-no")).ui(ui).clicked().then_some(false)
         })
     });
     match result {
-        dialog::DialogResult::Open => return,
+        dialog::DialogResult::Open => cx.drafts.results.sign_off.signing = Some(signing),
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
+        // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {
-            let note = cx.drafts.results.sign_off.note.trim().to_owned();
-            let fingerprint = panel.fingerprint.clone();
-            cx.effects.push(Effect::Edit(Edit::SignOff { review, fingerprint, note }));
+            cx.commit_confirmed(cx.plan(&signing).unwrap_or_default())
         }
     }
-    cx.drafts.results.sign_off.signing = None;
 }

@@ -6,70 +6,48 @@ use muster_model::{
     control::op::Secrecy,
     framework::Framework,
     ids::{MemberId, NodeId},
-    time::Timestamp,
+    intent::OpenReview,
     workspace::{ReviewState, Workspace},
 };
-use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::{i18n::tr, labels, refusal};
 
 use super::{NewReviewForm, NewReviewStep, ReviewSubject, title_with_scope};
 use crate::pages::assign::data::AssignmentGrid;
 
-/// Returns the problems of `step`: missing or wrong input.
+/// Returns the problems of `step`: missing or wrong input. `intent` is the review as entered.
 pub(super) fn step_problems(
     workspace: &Workspace,
     form: &NewReviewForm,
     step: NewReviewStep,
-    now: Timestamp,
-) -> Vec<&'static str> {
+    intent: Option<&OpenReview>,
+) -> Vec<String> {
     let mut problems = Vec::new();
     match step {
-        NewReviewStep::Framework => {
-            if form.framework.is_none() {
-                problems.push(tr!("new-review-lacks-framework"));
-            }
+        NewReviewStep::Framework if form.framework.is_none() => {
+            problems.push(tr!("new-review-lacks-framework").to_owned());
         }
         NewReviewStep::Scope => {
-            match form.subject {
-                Some(ReviewSubject::Existing(_) | ReviewSubject::Migrated(_)) => {}
-                Some(ReviewSubject::New) if form.name.trim().is_empty() => {
-                    problems.push(tr!("new-review-lacks-name"));
-                }
-                Some(ReviewSubject::New) => {
-                    let is_new = form.assessment(workspace).is_none();
-                    if is_new && workspace.has_assessment(&form.name) {
-                        problems.push(tr!("new-review-name-taken"));
-                    }
-                }
-                None => problems.push(tr!("new-review-lacks-what")),
+            if form.subject.is_none() {
+                problems.push(tr!("new-review-lacks-what").to_owned());
+            }
+            if form.subject == Some(ReviewSubject::New) && form.name.trim().is_empty() {
+                problems.push(tr!("new-review-lacks-name").to_owned());
             }
             if form.title.trim().is_empty() {
-                problems.push(tr!("new-review-lacks-title"));
-            } else if is_title_taken(workspace, form) {
-                problems.push(tr!("new-review-title-taken"));
+                problems.push(tr!("new-review-lacks-title").to_owned());
+            }
+            if problems.is_empty()
+                && let Some(Err(why)) = intent.map(|it| it.check_names(workspace))
+            {
+                problems.push(refusal::headline(&why));
             }
         }
-        NewReviewStep::People => {
-            if form.secrecy.is_none() {
-                problems.push(tr!("new-review-lacks-secrecy"));
-            }
-            match form.due() {
-                Ok(Some(due)) if due < local_time::local_day(now) => {
-                    problems.push(tr!("new-review-due-over"));
-                }
-                Ok(_) => {}
-                Err(_) => problems.push(tr!("new-review-due-wrong")),
-            }
+        NewReviewStep::People if form.due().is_err() => {
+            problems.push(tr!("new-review-due-wrong").to_owned());
         }
-        NewReviewStep::Check => {}
+        NewReviewStep::Framework | NewReviewStep::People | NewReviewStep::Check => {}
     }
     problems
-}
-
-/// Returns whether the assessment has a review with the same title.
-fn is_title_taken(workspace: &Workspace, form: &NewReviewForm) -> bool {
-    let assessment = form.assessment(workspace);
-    assessment.is_some_and(|it| workspace.has_review(it, &form.title))
 }
 
 /// Returns notes to read before the review is opened.
@@ -92,15 +70,14 @@ pub(super) fn opening_notes(
             notes.push(tr!("new-review-assign-later").to_owned());
         }
     }
-    let assessment = form.assessment(workspace);
-    let unclosed = workspace
-        .reviews
-        .values()
-        .find(|it| Some(it.assessment) == assessment && it.state != ReviewState::Closed);
+    let unclosed = workspace.reviews.values().find(|it| {
+        form.subject == Some(ReviewSubject::Existing(it.assessment))
+            && it.state != ReviewState::Closed
+    });
     if let Some(review) = unclosed {
         notes.push(tr!("new-review-not-closed", title = &review.title));
     }
-    if form.secrecy.is_some_and(|it| it != Secrecy::Open) && workspace.members.len() == 1 {
+    if form.secrecy() != Secrecy::Open && workspace.members.len() == 1 {
         notes.push(tr!("new-review-alone-blind").to_owned());
     }
     notes
@@ -134,9 +111,7 @@ pub(super) fn review_summary(
         summary.push((tr!("new-review-sum-moves"), migration.versions.clone()));
     }
     summary.push((tr!("new-review-sum-review"), form.title.trim().to_owned()));
-    if let Some(it) = form.secrecy {
-        summary.push((tr!("new-review-sum-round"), labels::secrecy(it).to_owned()));
-    }
+    summary.push((tr!("new-review-sum-round"), labels::secrecy(form.secrecy()).to_owned()));
     summary.push((
         tr!("new-review-sum-due"),
         match form.due() {

@@ -1,10 +1,12 @@
 //! Suggested settings for the first review of a workspace.
 
+use std::sync::Arc;
+
 use muster_model::{
-    control::op::{Role, Secrecy},
     framework::Framework,
+    intent::OpenReview,
     time::Timestamp,
-    workspace::Workspace,
+    workspace::{Member, Workspace},
 };
 use muster_view::text::{i18n::tr, labels};
 
@@ -25,7 +27,7 @@ pub(super) fn describe_suggestion(
         framework.localized(&framework.pack().title),
         tr!("new-review-name-hint"),
         &title_hint(now),
-        labels::secrecy(Secrecy::Blind),
+        labels::secrecy(OpenReview::FIRST_SECRECY),
     ];
     is_first_review(workspace).then(|| parts.join(" · "))
 }
@@ -36,19 +38,20 @@ impl NewReviewForm {
     pub fn apply_suggestion(
         &mut self,
         workspace: &Workspace,
-        framework: &Framework,
+        framework: &Arc<Framework>,
         now: Timestamp,
     ) {
         self.choose_framework(framework, workspace);
-        self.secrecy = Some(Secrecy::Blind);
+        self.secrecy = None;
         if self.name.trim().is_empty() {
             tr!("new-review-name-hint").clone_into(&mut self.name);
         }
         if self.title.trim().is_empty() {
             self.title = title_hint(now);
         }
-        let respondents = workspace.members.values().filter(|it| it.role != Role::Observer);
-        for member in respondents {
+        let can_answer =
+            |it: &&Member| workspace.may_be_assigned(it.id, OpenReview::FIRST_SECRECY).is_ok();
+        for member in workspace.members.values().filter(can_answer) {
             let dimensions = framework.dimensions().iter();
             self.assigned.extend(dimensions.map(|it| (member.id, it.id.clone())));
         }

@@ -1,9 +1,9 @@
-//! Model of the sign-off on Results: signatures, requests, and whether the user can sign.
+//! Model of the sign-off on Results: signatures and requests to sign.
 
 use muster_model::{
-    control::op::Role,
     framework::Framework,
     ids::MemberId,
+    rights::Permission,
     signing::{SignOff, SignOffProgress},
     workspace::{Review, Workspace},
 };
@@ -23,8 +23,6 @@ pub struct SignOffPanel {
     pub progress: SignOffProgress,
     /// Members who have signed or are asked to.
     pub rows: Vec<SignatoryRow>,
-    /// Reason why the user can't sign now, if so.
-    pub why_not: Option<&'static str>,
     /// Whether the user may ask others to sign.
     pub can_ask: bool,
     /// Members who aren't asked yet: id and name.
@@ -70,7 +68,7 @@ pub enum SignOffMark {
 impl SignOffPanel {
     /// Collects the content of the section.
     pub fn new(workspace: &Workspace, review: &Review, framework: &Framework) -> Self {
-        let can_ask = workspace.my_role() >= Some(Role::Facilitator);
+        let can_ask = workspace.may(Permission::AskToSign(review.id)).is_ok();
         let sign_off = workspace.sign_offs.get(&review.id);
         let name = |it: MemberId| labels::member_label(workspace, it).name;
         let rows = sign_off::sign_off_rows(workspace, framework, review, &name);
@@ -95,7 +93,6 @@ impl SignOffPanel {
             headline: sign_off::describe_progress(sign_off),
             progress: sign_off.map_or(SignOffProgress::None, SignOff::progress),
             rows: rows.into_iter().map(to_row).collect(),
-            why_not: why_not(workspace, review, sign_off),
             can_ask,
             not_asked: not_asked.into_iter().map(|it| (it.id, it.name.clone())).collect(),
             subject: tr!(
@@ -117,30 +114,5 @@ fn sign_off_mark(state: SignOffRowState) -> SignOffMark {
         SignOffRowState::Signed => SignOffMark::Valid,
         SignOffRowState::Changed | SignOffRowState::Unchecked => SignOffMark::Uncertain,
         SignOffRowState::Broken => SignOffMark::Invalid,
-    }
-}
-
-/// Returns the reason why the user can't sign now, if so.
-fn why_not(
-    workspace: &Workspace,
-    review: &Review,
-    sign_off: Option<&SignOff>,
-) -> Option<&'static str> {
-    let me = workspace.me?;
-    let is_asked = sign_off.is_some_and(|it| it.asked.contains_key(&me));
-    let own_signature = sign_off.and_then(|it| it.signature_of(me));
-    if review.is_secret() {
-        Some(tr!("results-sign-not-revealed"))
-    } else if review.sealed {
-        Some(tr!("results-sign-sealed"))
-    } else if review.result.is_none() {
-        Some(tr!("results-sign-no-result"))
-    } else if !is_asked && workspace.my_role() < Some(Role::Facilitator) {
-        Some(tr!("results-sign-not-asked"))
-    } else if own_signature.is_some_and(|it| it.is_valid() && it.fingerprint == review.fingerprint)
-    {
-        Some(tr!("results-sign-signed"))
-    } else {
-        None
     }
 }

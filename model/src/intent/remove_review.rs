@@ -1,0 +1,71 @@
+//! Removing a review that was opened by mistake, and bringing it back.
+
+use super::{Caution, EditPlan, Intent, IntentContext, end_review::about};
+use crate::{
+    edit::Edit,
+    ids::ReviewId,
+    refusal::{NamedItem, Refusal},
+    rights::Permission,
+    workspace::ReviewState,
+};
+
+/// Hides a review on every device, with its answers, agreed answers and comments. Targets and actions stay.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RemoveReview {
+    /// A review without signatures.
+    pub review: ReviewId,
+}
+
+impl Intent for RemoveReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        context.workspace.may(Permission::RemoveReview(self.review))?;
+        let review = context.workspace.review(self.review)?;
+        let answers = about(review.respondents(), Caution::HidesAnswers);
+        let ended = (review.state != ReviewState::Open).then_some(Caution::RemovesEndedReview);
+        let plan = EditPlan::new(context, vec![Edit::RemoveReview(review.id)]);
+        Ok(plan.with_cautions(answers).with_cautions(ended))
+    }
+}
+
+/// Brings a removed review back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RestoreReview {
+    /// A removed review whose title no other review of the series has taken.
+    pub review: ReviewId,
+}
+
+impl Intent for RestoreReview {
+    fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
+        let workspace = context.workspace;
+        workspace.may(Permission::RestoreReview(self.review))?;
+        let removed = workspace.removed_reviews.get(&self.review).ok_or(Refusal::NoReview)?;
+        if workspace.has_review(removed.assessment, &removed.title) {
+            return Err(Refusal::name_taken(NamedItem::Review, &removed.title));
+        }
+        Ok(EditPlan::new(context, vec![Edit::RestoreReview(self.review)]))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        control::op::{Role, Secrecy},
+        intent::tests::{REVIEW, TestWorkspace},
+    };
+
+    #[test]
+    fn removing_a_review_that_has_ended_takes_an_owner_and_has_a_caution() {
+        let cautions = |role, state| {
+            let it = TestWorkspace::new(role).with_review(Secrecy::Blind, state);
+            it.plan(&RemoveReview { review: REVIEW }).map(|it| it.cautions().to_vec())
+        };
+        assert_eq!(cautions(Role::Facilitator, ReviewState::Open), Ok(Vec::new()));
+        let refused = Err(Refusal::EndedReviewNeedsOwner);
+        assert_eq!(cautions(Role::Facilitator, ReviewState::Revealed), refused);
+        assert_eq!(
+            cautions(Role::Owner, ReviewState::Closed),
+            Ok(vec![Caution::RemovesEndedReview])
+        );
+    }
+}

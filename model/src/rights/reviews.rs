@@ -1,0 +1,128 @@
+//! Rights over assessments, reviews, names and signatures.
+//!
+//! They mirror the rules of the fold, so that a front end can explain a refusal before anything is written.
+
+use super::Permission;
+use crate::{
+    control::{
+        fold::RejectReason,
+        op::{RenameTarget, Role, Secrecy},
+    },
+    ids::{AssessmentId, MemberId, ReviewId},
+    refusal::Refusal,
+    workspace::{Member, Review, ReviewState, Workspace},
+};
+
+impl Workspace {
+    /// Checks that questions can be assigned to `member` in a review with `secrecy`.
+    pub fn may_be_assigned(&self, member: MemberId, secrecy: Secrecy) -> Result<(), Refusal> {
+        let member = self.members.get(&member).ok_or(Refusal::AssignedStranger)?;
+        if member.removed.is_some() {
+            Err(RejectReason::MemberRemoved.into())
+        } else if member.role == Role::Observer {
+            Err(Refusal::Observer)
+        } else if member.guest && secrecy == Secrecy::Strict {
+            Err(Refusal::StrictHasNoGuests)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Returns the members who can read, or could read, other people's answers before the reveal of a blind `review`:
+    /// its facilitators and owners, also those who lost that role after it was opened. Empty for open and strict
+    /// reviews.
+    pub fn early_readers(&self, review: &Review) -> Vec<&Member> {
+        if review.secrecy != Secrecy::Blind {
+            return Vec::new();
+        }
+        let had_access = |it: &&Member| {
+            let came_later = review.revealed.is_some_and(|revealed| it.joined > revealed);
+            let had_left = it.removed.as_ref().is_some_and(|removed| removed.at < review.opened);
+            let was_demoted_since = it.demoted.is_some_and(|at| at >= review.opened);
+            (it.role >= Role::Facilitator || was_demoted_since) && !came_later && !had_left
+        };
+        let mut readers: Vec<&Member> = self.members.values().filter(had_access).collect();
+        readers.sort_by_key(|it| it.seniority);
+        readers
+    }
+
+    /// A review that was closed without a reveal can still be revealed, unless it has no secrecy.
+    pub(super) fn check_revealable(&self, id: ReviewId) -> Result<(), Refusal> {
+        let review = self.review(id)?;
+        match review.state {
+            ReviewState::Open => Ok(()),
+            ReviewState::Revealed => Err(RejectReason::AlreadyRevealed.into()),
+            ReviewState::Closed if review.is_secret() => Ok(()),
+            ReviewState::Closed => Err(Refusal::ReviewClosed),
+        }
+    }
+
+    /// Late answers can be accepted from the reveal until the first signature or the closing.
+    pub(super) fn check_amendable(&self, id: ReviewId) -> Result<(), Refusal> {
+        let review = self.unclosed_review(id)?;
+        if review.state == ReviewState::Open {
+            return Err(RejectReason::NotRevealed.into());
+        }
+        if review.can_be_amended() { Ok(()) } else { Err(RejectReason::AlreadySigned.into()) }
+    }
+
+    pub(super) fn check_reviews_closed(&self, assessment: AssessmentId) -> Result<(), Refusal> {
+        self.assessments.get(&assessment).ok_or(Refusal::NoAssessment)?;
+        let reviews = self.reviews.values().filter(|it| it.assessment == assessment);
+        match reviews.filter(|it| it.state != ReviewState::Closed).min_by_key(|it| it.ordinal) {
+            Some(review) => Err(Refusal::NotClosed { title: review.title.clone() }),
+            None => Ok(()),
+        }
+    }
+
+    /// A signed review stays, and one that is revealed or closed takes an owner.
+    pub(super) fn check_removable(&self, id: ReviewId) -> Result<(), Refusal> {
+        if self.sign_offs.get(&id).is_some_and(|it| !it.signatures.is_empty()) {
+            return Err(RejectReason::SignedOff.into());
+        }
+        self.check_owner_if_ended(self.review(id)?.state)
+    }
+
+    pub(super) fn check_restorable(&self, id: ReviewId) -> Result<(), Refusal> {
+        self.check_owner_if_ended(self.removed_reviews.get(&id).ok_or(Refusal::NoReview)?.state)
+    }
+
+    fn check_owner_if_ended(&self, state: ReviewState) -> Result<(), Refusal> {
+        let is_allowed = state == ReviewState::Open || self.my_role() == Some(Role::Owner);
+        if is_allowed { Ok(()) } else { Err(Refusal::EndedReviewNeedsOwner) }
+    }
+
+    /// Members rename themselves and their own devices. Facilitators also rename other members, assessments and
+    /// reviews, and owners the workspace.
+    pub(super) fn may_rename(&self, target: RenameTarget, role: Role) -> Result<(), Refusal> {
+        let is_allowed = match target {
+            RenameTarget::Workspace => role == Role::Owner,
+            RenameTarget::Member(id) => self.me == Some(id) || role >= Role::Facilitator,
+            RenameTarget::Device(id) => {
+                self.own_member().is_some_and(|me| me.devices.iter().any(|it| it.device == id))
+            }
+            RenameTarget::Assessment(_) | RenameTarget::Scope(_) | RenameTarget::Review(_) => {
+                role >= Role::Facilitator
+            }
+        };
+        if is_allowed { Ok(()) } else { Err(Refusal::RoleTooLow(Permission::Rename(target))) }
+    }
+
+    /// Facilitators, owners and members who were asked can sign, once every member can check the result.
+    pub(super) fn may_sign(&self, id: ReviewId, role: Role) -> Result<(), Refusal> {
+        let review = self.review(id)?;
+        let sign_off = self.sign_offs.get(&id).zip(self.me);
+        let is_asked = sign_off.is_some_and(|(it, me)| it.asked.contains_key(&me));
+        if !is_asked && role < Role::Facilitator {
+            Err(Refusal::RoleTooLow(Permission::SignOff(id)))
+        } else if review.is_secret() {
+            Err(Refusal::NotRevealed)
+        } else if review.sealed {
+            Err(Refusal::SealedToSign)
+        } else if review.result.is_none() {
+            Err(Refusal::NothingToSign)
+        } else {
+            Ok(())
+        }
+    }
+}

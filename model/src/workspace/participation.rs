@@ -1,0 +1,83 @@
+//! Participation in a review: the members who have answered, those who haven't submitted, and those whose answers
+//! can't be read.
+
+use std::collections::BTreeMap;
+
+use super::{LaneAccess, LaneView, OwnAnswersAccess, Review, ReviewAlarm, Workspace};
+use crate::{
+    answer::AnswerState,
+    ids::{MemberId, NodeId},
+};
+
+/// Answers of one member in a review.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct AnswerCount {
+    /// Author of the answers, who may be a guest or removed.
+    pub member: MemberId,
+    /// Number of answers; `None` if this device can't decrypt them.
+    pub answers: Option<usize>,
+}
+
+impl Review {
+    /// Returns the members who answered anything, and those whose answers this device can't decrypt.
+    pub fn respondents(&self) -> Vec<AnswerCount> {
+        let count = |it: &LaneView| {
+            let answers = (it.access != LaneAccess::Sealed).then(|| count_answers(&it.answers));
+            AnswerCount { member: it.member, answers }
+        };
+        self.lanes.values().map(count).filter(|it| it.answers != Some(0)).collect()
+    }
+
+    /// Returns the members whose answers count although nothing is assigned to them. In a review without assignments
+    /// there are none: all members may answer.
+    pub fn unassigned_respondents(&self) -> Vec<AnswerCount> {
+        if self.assignments.is_empty() {
+            return Vec::new();
+        }
+        let others = self.lanes.values().filter(|it| !self.assignments.contains_key(&it.member));
+        let counted = others
+            .map(|it| AnswerCount { member: it.member, answers: Some(count_answers(&it.counted)) });
+        counted.filter(|it| it.answers != Some(0)).collect()
+    }
+
+    /// Returns the members who have an assignment or an answer, and haven't submitted.
+    pub fn members_without_submission(&self) -> Vec<MemberId> {
+        self.lanes.values().filter(|it| it.submitted.is_none()).map(|it| it.member).collect()
+    }
+
+    /// Returns the members with submitted answers that no device can read any more, because the devices that held the
+    /// key were removed. These members can answer again until the reveal.
+    pub fn members_with_lost_answers(&self) -> Vec<MemberId> {
+        let lost = self.lanes.values().filter(|it| it.alarm == Some(ReviewAlarm::Unreadable));
+        lost.map(|it| it.member).collect()
+    }
+}
+
+impl Workspace {
+    /// Returns the members whose answers count but can't be read yet, as far as this device knows.
+    ///
+    /// Either the answers haven't arrived here, or only the device that wrote them has their key. That device has to
+    /// sync.
+    pub fn members_with_unavailable_answers(&self, review: &Review) -> Vec<MemberId> {
+        let are_own_on_other_device =
+            self.own_sealed_answers.get(&review.id) == Some(&OwnAnswersAccess::OnOtherDevice);
+        let with_key_elsewhere = self.answers_only_on_old_device.get(&review.id);
+        let is_unavailable = |lane: &&LaneView| {
+            // In a strict review, the author's device passes its key on when it learns of the reveal.
+            let awaits_key = review.revealed.is_some()
+                && lane.submitted.is_some()
+                && lane.access == LaneAccess::Sealed
+                && lane.alarm != Some(ReviewAlarm::Unreadable);
+            awaits_key
+                || lane.alarm == Some(ReviewAlarm::NotReceived)
+                || with_key_elsewhere.is_some_and(|it| it.contains(&lane.member))
+                || (are_own_on_other_device && self.me == Some(lane.member))
+        };
+        review.lanes.values().filter(is_unavailable).map(|it| it.member).collect()
+    }
+}
+
+/// Counts the questions that have an answer.
+fn count_answers(answers: &BTreeMap<NodeId, AnswerState>) -> usize {
+    answers.values().filter(|it| it.is_given()).count()
+}
