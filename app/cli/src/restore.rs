@@ -164,7 +164,7 @@ fn print_restored(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), F
     }
     advise_revocation(workspace, &summary, out)?;
     out.json(json!({
-        "workspace": workspace.id, "name": workspace.name, "member": workspace.me, "role": workspace.my_role(),
+        "workspace": workspace.id, "name": workspace.name, "member": workspace.me, "role": workspace.own_member().map(|it| it.role),
         "latest_change": summary.latest_change, "files_missing": summary.files_missing,
     }))
 }

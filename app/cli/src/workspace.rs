@@ -261,7 +261,7 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
             workspace.name.clone(),
             workspace.id.short(),
             workspace.own_member().map_or_else(String::new, |it| it.name.clone()),
-            workspace.my_role().map_or("not admitted yet", labels::role_within).to_owned(),
+            workspace.own_member().map_or("not admitted yet", |it| labels::role_within(it.role)).to_owned(),
             review.map_or_else(String::new, |it| it.title.clone()),
             network_mode::mode_within(synced.sync.mode),
         ]);
@@ -293,7 +293,7 @@ fn workspace_json(synced: &SyncedWorkspace) -> Value {
         "id": workspace.id,
         "name": workspace.name,
         "me": workspace.me,
-        "role": workspace.my_role(),
+        "role": workspace.own_member().map(|it| it.role),
         "mode": synced.sync.mode,
         "members": workspace.members.len(),
         "only_here": synced.sync.only_here,
