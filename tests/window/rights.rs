@@ -98,12 +98,10 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             "Only facilitators and owners can edit the plan; the owner of an action can set its status"
         }
         (Screen::Overview, Removed) => "This device is no longer in the workspace",
-        (Screen::NewReview | Screen::Assign, Removed) => {
+        (Screen::NewReview | Screen::Assign | Screen::Targets | Screen::Plan, Removed) => {
             "You were removed from this workspace: existing data stays readable, but nothing can be added"
         }
-        (Screen::Answer | Screen::Agree | Screen::Targets | Screen::Plan, Removed) => {
-            REMOVED_DEVICE
-        }
+        (Screen::Answer | Screen::Agree, Removed) => REMOVED_DEVICE,
         (_, Removed) => {
             "You are no longer in this workspace. Jonas Weber removed you from this workspace; existing data stays"
         }
