@@ -42,7 +42,6 @@ pub struct NewReviewDraft {
     other_forms: BTreeMap<WorkspaceId, data::NewReviewForm>,
     /// Shipped and imported frameworks.
     available: Vec<Arc<Framework>>,
-    /// Time of the frame in which the last edit was requested, in seconds of the window's clock. Until the next frame,
     /// The commit that opens the review.
     saving: Task<Committed>,
     /// Number of times “Next” was refused. It is part of the form's id: with a new id the first field gets the focus
@@ -59,6 +58,10 @@ impl NewReviewDraft {
             let form = self.other_forms.remove(&workspace.id).unwrap_or_default();
             let previous = std::mem::replace(&mut self.form, form);
             self.other_forms.extend(previous.workspace.map(|it| (it, previous)));
+            // A refusal belongs to the form that was set aside.
+            if self.saving.error().is_some() {
+                self.saving = Task::Idle;
+            }
         }
         self.form.update_workspace(workspace);
     }
