@@ -204,25 +204,6 @@ pub enum Edit {
     },
 }
 
-impl Edit {
-    /// Returns the edit that writes a corrected answer of the user, or of `guest`. The answer of a guest keeps the
-    /// channel and the day on which it was given; `today` is used if they are unknown.
-    pub fn correct_answer(
-        review: ReviewId,
-        guest: Option<MemberId>,
-        question: NodeId,
-        answer: Answer,
-        today: Date,
-    ) -> Self {
-        let recording = answer.recording;
-        let answers = vec![(question, Some(answer))];
-        let Some(guest) = guest else { return Self::Answer { review, answers } };
-        let (route, date) =
-            recording.map_or((AnswerRoute::Interview, today), |it| (it.route, it.date));
-        Self::Guest(GuestEdit::Answer { guest, review, answers, route, date })
-    }
-}
-
 /// A facilitator's change for a guest: a member without Muster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GuestEdit {

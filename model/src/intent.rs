@@ -29,6 +29,20 @@ pub use self::{
 };
 
 // Answers and agreed answers.
+mod agree;
+mod import_answers;
+mod keep_value;
+mod record_answers;
+mod submit_answers;
+pub use self::{
+    agree::{Agree, AgreeOnUnanimous, CommentOnQuestion, WithdrawAgreement},
+    import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
+    keep_value::KeepValue,
+    record_answers::{
+        AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers, check_answer,
+    },
+    submit_answers::SubmitAnswers,
+};
 
 // Members, devices and invitations.
 mod add_guest;

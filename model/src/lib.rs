@@ -4,6 +4,7 @@
 //! **Invariant:** no input or output, no clock and no randomness. No result depends on floating-point numbers or on the
 //! order of a hash map.
 
+pub mod answer_patch;
 pub mod clock_check;
 pub mod compare;
 pub mod control;
@@ -15,6 +16,7 @@ pub mod exercise;
 pub mod intent;
 pub mod names;
 pub mod plan;
+pub mod progress;
 pub mod refusal;
 pub mod rights;
 pub mod signing;

@@ -9,6 +9,7 @@ use crate::{
     ids::NodeId,
     plan::PlanError,
     rights::Permission,
+    time::Date,
     workspace::warning::EnvelopeFlaw,
 };
 
@@ -27,6 +28,7 @@ pub enum Refusal {
     /// Settings that affect the result, such as the baseline or counted numbers, can't change in a closed review.
     ClosedToSettings,
     NotRevealed,
+    /// Questions are assigned to an observer.
     Observer,
     StrictHasNoGuests,
     NotAGuest {
@@ -38,7 +40,6 @@ pub enum Refusal {
     NotAdmitted,
     MemberRemoved,
     DeviceRevoked,
-    OnlyFacilitatorsAgree,
     /// An agreed answer would give away the answers of a secret review.
     AgreedBeforeReveal,
     ActionOwnerUnknown,
@@ -123,6 +124,26 @@ pub enum Refusal {
     SignedAlready,
 
     // Answers and agreed answers.
+    /// The day on which a guest is said to have answered is in the future.
+    AnsweredInFuture(Date),
+    /// A submission would have no effect: the review is revealed, and has no late answers that can still be accepted.
+    AnsweringEnded,
+    /// The reveal has fixed the answers that count.
+    AnswersFixed,
+    /// The review is revealed, so members and guests aren't asked any more.
+    NoLongerAsking,
+    /// The conflicting answers belong to the member with this name, who alone may choose.
+    ForeignAnswer {
+        name: String,
+    },
+    /// An agreed answer has no value, although the question isn't left open.
+    AgreedWithoutValue,
+    /// A question that is left open has a value.
+    LeftOpenWithValue,
+    /// A facilitator's decision has no reason.
+    DecisionWithoutReason,
+    /// Dissent is recorded, although all are said to agree.
+    AgreedWithDissent,
 
     // Members, devices and invitations.
     /// Dimensions are assigned to a new member, but no review is open.

@@ -8,6 +8,7 @@
 //! - Anything that can reach other people has no answers but its author's, and nothing computed from them. This covers
 //!   reports, exports, site cards, agreed answers, and answers that are carried into the next review.
 
+mod answers;
 mod members;
 mod planning;
 mod reviews;
@@ -19,7 +20,7 @@ use crate::{
     },
     ids::{ActionId, AssessmentId, DeviceId, InviteId, MemberId, ReviewId},
     refusal::Refusal,
-    workspace::{Review, ReviewState, Workspace, warning::DeviceExit},
+    workspace::{Review, ReviewState, Workspace, conflict::ConflictSubject, warning::DeviceExit},
 };
 
 /// Something that a member may want to do. Front ends ask for it before they offer a control or read any input.
@@ -53,7 +54,26 @@ pub enum Permission {
     /// Signing the current result of a review.
     SignOff(ReviewId),
     // Answers and agreed answers.
-
+    /// Answering in a review, or recording the answers of this guest. It includes their evidence.
+    Answer(ReviewId, Option<MemberId>),
+    /// Submitting the user's own answers, or those of this guest.
+    Submit(ReviewId, Option<MemberId>),
+    /// Withdrawing all of the user's own answers, or all of this guest.
+    ClearAnswers(ReviewId, Option<MemberId>),
+    /// Recording or withdrawing agreed answers.
+    Agree(ReviewId),
+    /// Commenting on a question.
+    Comment(ReviewId),
+    /// Choosing between the values of a conflict in a review.
+    Resolve(ReviewId, ConflictSubject),
+    /// Choosing between conflicting values that aren't one member's own, such as those of an action.
+    ChooseForGroup,
+    /// Writing mails that ask guests for their answers, and remind members.
+    Ask(ReviewId),
+    /// Asking guests by sheet, by web page or in the room.
+    AskGuests(ReviewId),
+    /// Reading and importing the replies of guests.
+    ImportReplies,
     // Members, devices and invitations.
     /// Adding a guest, or bringing a removed one back.
     AddGuest,
@@ -137,6 +157,24 @@ impl Workspace {
             Permission::Rename(target) => self.may_rename(target, role),
             Permission::SignOff(id) => self.may_sign(id, role),
             // Answers and agreed answers.
+            Permission::Answer(review, guest) => {
+                at_least(if guest.is_some() { Role::Facilitator } else { Role::Respondent })?;
+                self.takes_answers(review, guest)
+            }
+            Permission::Submit(review, guest) => self.may_submit(review, guest),
+            Permission::ClearAnswers(review, guest) => self.may_change_counted(review, guest),
+            Permission::Agree(review) => {
+                at_least(Role::Facilitator)?;
+                self.takes_agreements(review)
+            }
+            Permission::Comment(review) => self.review(review).map(drop),
+            Permission::Resolve(review, subject) => self.may_choose(review, subject),
+            Permission::ChooseForGroup | Permission::ImportReplies => at_least(Role::Facilitator),
+            Permission::Ask(review) => {
+                at_least(Role::Facilitator)?;
+                self.awaits_answers(review, Refusal::NoLongerAsking)
+            }
+            Permission::AskGuests(review) => self.may_ask_guests(review),
 
             // Members, devices and invitations.
             Permission::AddGuest | Permission::SetTeam => at_least(Role::Facilitator),

@@ -353,7 +353,16 @@ fn closing_a_review_asks_about_conflicting_agreed_answers() {
     ana.ok(&["--offline", "members", "role", "Ben", "facilitator"]);
     ben.sync_with(ana);
     for (device, level) in [(ana, "2"), (ben, "4")] {
-        device.ok(&["--offline", "agree", QUESTION, level, "--kind", "facilitator"]);
+        device.ok(&[
+            "--offline",
+            "agree",
+            QUESTION,
+            level,
+            "--kind",
+            "facilitator",
+            "--reason",
+            "minutes",
+        ]);
     }
     ben.sync_with(ana);
     let asked = ana.run(&["--offline", "review", "close"]);

@@ -160,7 +160,7 @@ fn invalid_arguments_for_a_review_change_nothing() {
             2 muster: “S2” has no level “9”.
             2 muster: There is no question “no.such”.
             2 muster: When was it tested?
-            2 muster: Why does it not apply?
+            1 muster: Question “staffing.capacity”: “not applicable” needs a reason.
             2 muster: There is no framework “no.such”.
             2 muster: There is no member “Zoe”.
             2 muster: No single invitation begins with “zzz”.

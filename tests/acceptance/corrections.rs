@@ -187,7 +187,7 @@ fn a_correction_after_submitting_counts_only_until_the_reveal() {
     assert_eq!(counted_value(), corrected);
     ana.ok(&["sign", "--yes"]);
     let output = ana.run(&["submit"]);
-    assert!(output.code == 1 && output.err.contains("was revealed on"), "{output:?}");
+    assert!(output.code == 1 && output.err.contains("Answering has ended"), "{output:?}");
     assert_eq!(counted_value(), corrected);
 }
 

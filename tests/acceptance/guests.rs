@@ -80,7 +80,7 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
     output.push(refused(&["members", "role", "Jana", "facilitator"]));
     output.push(refused(&["members", "remove", "Jana Novak"]));
     expect_test::expect![[r#"
-        muster: Ben answers with Muster, so nobody else can.
+        muster: Ben answers with Muster: only guests’ answers can be recorded by others.
         Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`.
         muster: Nobody here is called “Jana”.
         Add them first: `muster members add "Jana"`.

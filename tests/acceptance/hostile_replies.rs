@@ -182,3 +182,33 @@ fn pipes_and_links_in_a_folder_are_not_read() {
         assert!(output.code == 1 && output.err.contains("is a pipe"), "{command:?}: {output:?}");
     }
 }
+
+#[test]
+fn an_import_that_fails_at_its_last_reply_changes_nothing() {
+    let review = GuestReview::new();
+    review.write("replies/1.csv", "question,level\nS1,2\n");
+    // Each note is valid, but together they exceed the size of one change.
+    let note = "x".repeat(31_000);
+    let rows: Vec<String> = (1..=9).map(|it| format!("L{it},3,{note}")).collect();
+    let last =
+        review.write("replies/2.csv", &format!("question,level,note\n{}\n", rows.join("\n")));
+    let folder = last.parent().unwrap().to_str().unwrap();
+    let import = ["answers", "import", folder, "--for", "Ben", "--yes"];
+    let before = review.ana.json(&["verify"]);
+    let failed = review.ana.run(&import);
+    assert!(failed.code == 1 && failed.err.contains("Nothing was changed"), "{}", failed.err);
+    assert_eq!(review.ana.json(&["verify"]), before, "nothing was written");
+
+    fs::remove_file(&last).unwrap();
+    review.ana.ok(&import);
+    assert_eq!(review.level("S1"), "level2");
+}
+
+#[test]
+fn a_test_in_the_future_is_listed_and_the_other_answers_are_imported() {
+    let review = GuestReview::new();
+    review.write("replies/1.csv", "question,level,basis,date\nS1,2,,\nS2,4,tested,2999-01-01\n");
+    let output = review.import("replies");
+    assert!(output.contains("2999-01-01 is in the future"), "{output}");
+    assert_eq!([review.level("S1"), review.level("S2")], [json!("level2"), Value::Null]);
+}

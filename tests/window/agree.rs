@@ -204,7 +204,7 @@ fn a_respondent_can_not_record_agreed_answers() {
     set_own_role(&mut test_review.workspace, Role::Respondent);
     let (mut window, fake_node) = open_page(test_review);
     assert!(!shows(&window, "Record"));
-    let why = "Only facilitators and owners can record agreed answers; everyone can read them here";
+    let why = "Only facilitators and owners can record agreed answers";
     assert!(shows_text(&window, why));
     window.key_press(Key::Num2);
     window.key_press(AGREED);

@@ -63,7 +63,7 @@ fn nine_questions_are_answered_without_touching_the_mouse() {
     for (request, (question, answer)) in requested.iter().zip(expected) {
         assert!(request.contains(question) && request.contains(answer), "{request}");
     }
-    assert!(shows(&window, "My questions answered: 9 of 20"));
+    assert!(shows(&window, "My questions answered: 9 of 18"));
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn submitting_shows_the_number_of_unanswered_questions_and_is_still_possible() {
     let (mut window, fake_node) = open_answer_page(test_review.node_state());
     press(&mut window, "Submit");
     assert!(shows(&window, "1 answered"));
-    assert!(shows(&window, "19 not answered"));
+    assert!(shows(&window, "17 not answered"));
     press(&mut window, "Submit now");
     let requested = fake_node.requested();
     assert!(requested[0].contains("Submit("), "{requested:?}");

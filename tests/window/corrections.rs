@@ -99,7 +99,7 @@ fn all_of_my_answers_can_be_taken_back() {
     test_review.review.lanes.get_mut(&me).unwrap().submitted = Some((fake_node::NOW, Vec::new()));
     let (mut window, fake_node) = open_page(test_review.node_state(), Screen::Overview);
     press(&mut window, "Withdraw all my answers");
-    assert!(shows(&window, "Withdraw your answer in this review?"));
+    assert!(shows(&window, "This withdraws your answer in “2026 H2”"));
     press(&mut window, "Withdraw");
     let requested = fake_node.requested();
     assert!(requested.len() == 1 && requested[0].contains("Answer {"), "{requested:?}");

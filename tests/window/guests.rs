@@ -8,6 +8,7 @@ use egui_kittest::{Harness, kittest::Queryable as _};
 use muster_model::{
     answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
+    edit::{Edit, GuestEdit},
     ids::ReviewId,
     workspace::{Review, ReviewState},
 };
@@ -17,7 +18,7 @@ use muster_window::app::App;
 use super::{
     drop_file, fake_node, open, open_workspace_on, press, press_anywhere, press_key, shows,
     shows_text,
-    test_review::{JONAS, MARA, TestReview, level, person},
+    test_review::{JONAS, MARA, TestReview, framework, level, person},
     type_into, wait_for,
 };
 
@@ -129,6 +130,32 @@ fn dropped_replies_are_shown_before_they_are_recorded() {
         requested[0].contains("two vacancies") && requested[0].contains("route: Mail"),
         "{requested:#?}"
     );
+}
+
+#[test]
+fn several_replies_and_their_submission_are_one_plan_even_without_the_open_questions() {
+    let test_review = with_guest(Secrecy::Blind);
+    let (framework, jonas) = (framework(), person(&test_review.workspace, JONAS));
+    let mut scored = test_review.review.questions_of(&framework, jonas);
+    scored.retain(|it| framework.scale_of(it).is_some());
+    let folder = tempfile::tempdir().unwrap();
+    let names = ["first.csv", "second.csv"];
+    for (name, questions) in names.iter().zip(scored.chunks(scored.len().div_ceil(2))) {
+        let rows: Vec<String> = questions.iter().map(|it| format!("{},3", it.id)).collect();
+        fs::write(folder.path().join(name), format!("ID,Level\n{}\n", rows.join("\n"))).unwrap();
+    }
+    let review = test_review.review.id;
+    let (mut window, fake_node) = open(test_review.node_state());
+    open_workspace_on(&mut window, Screen::Overview);
+    drop_file(&mut window, folder.path());
+    for name in names {
+        give_to_jonas(&mut window, name);
+    }
+    press(&mut window, &format!("Import {} answers", scored.len()));
+    let plans = fake_node.state().plans.clone();
+    let [plan] = plans.as_slice() else { panic!("{plans:#?}") };
+    let submit = Edit::Guest(GuestEdit::Submit { guest: jonas, review });
+    assert_eq!((plan.edits().len(), plan.edits().last()), (3, Some(&submit)));
 }
 
 #[test]

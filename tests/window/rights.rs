@@ -89,7 +89,7 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
         }
         (Screen::Answer, Member(Observer)) => "Observers can read results but can't answer",
         (Screen::Agree, Member(Respondent | Observer)) => {
-            "Only facilitators and owners can record agreed answers; everyone can read them here"
+            "Only facilitators and owners can record agreed answers"
         }
         (Screen::Targets, Member(Respondent | Observer)) => {
             "Only facilitators and owners can set targets, baselines and counted numbers"

@@ -18,6 +18,7 @@ use muster_model::{
     answer::{Answer, AnswerRoute, Recording},
     control::op::Secrecy,
     ids::ReviewId,
+    intent::{EditPlan, IntentContext},
     workspace::ReviewState,
 };
 use muster_sync::node::{
@@ -108,6 +109,11 @@ fn page_answers(review: ReviewId, name: &str, number: u32) -> PageAnswers {
     serde_json::from_str(&answers.to_string()).unwrap()
 }
 
+fn take_plans(intake: &mut RoomIntake, state: &NodeState) -> Vec<EditPlan> {
+    let workspace = &state.workspaces[&fake_node::workspace_id(1)].workspace;
+    intake.take_plans(&IntentContext { workspace, now: NOW, today: NOW.date() })
+}
+
 /// Hands in levels for S1 as Jonas Weber, one phone each. Level 5 is recorded for him by `route`, if there is one.
 /// Returns the intake, and its edits as text.
 fn hand_in(route: Option<AnswerRoute>, levels: &[u32]) -> (RoomIntake, String) {
@@ -123,7 +129,7 @@ fn hand_in(route: Option<AnswerRoute>, levels: &[u32]) -> (RoomIntake, String) {
         intake.receive(page_answers(review, "Jonas Weber", *number), DeliveryReceipt::default());
     }
     let state = test_review.node_state();
-    let edits = intake.take_edits(&state.workspaces[&fake_node::workspace_id(1)].workspace, NOW);
+    let edits = take_plans(&mut intake, &state);
     (intake, format!("{edits:?}"))
 }
 
@@ -169,7 +175,7 @@ fn a_phone_does_not_bring_a_removed_guest_back() {
     intake
         .receive(page_answers(test_review.review.id, "jonas weber", 2), DeliveryReceipt::default());
     let state = test_review.node_state();
-    let edits = intake.take_edits(&state.workspaces[&fake_node::workspace_id(1)].workspace, NOW);
+    let edits = take_plans(&mut intake, &state);
     assert_eq!((edits, intake.refused), (Vec::new(), 1));
 }
 
@@ -178,11 +184,10 @@ fn deliveries_that_can_not_be_recorded_are_counted_and_not_kept() {
     let test_review = with_guest(Secrecy::Open);
     let review = test_review.review.id;
     let state = test_review.node_state();
-    let workspace = &state.workspaces[&fake_node::workspace_id(1)].workspace;
     let mut intake = RoomIntake::new(review);
     let mut deliver = |name: &str| {
         intake.receive(page_answers(review, name, 2), DeliveryReceipt::default());
-        (intake.take_edits(workspace, NOW).len(), intake.refused)
+        (take_plans(&mut intake, &state).len(), intake.refused)
     };
     assert_eq!(deliver(&"x".repeat(300)), (0, 1));
     assert_eq!(deliver(" "), (0, 2));

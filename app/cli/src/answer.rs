@@ -11,9 +11,10 @@ use clap::{ArgGroup, ValueEnum};
 use muster_formats::sheet::{number_in_words, parse_number_answer};
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerRoute, AnswerState, AnswerValue, AnswerVersion},
+    answer_patch::AnswerPatch,
     compare::{succession::PreviousAnswer, versions::QuestionChange},
     evidence::Evidence,
-    framework::{Framework, Node, OpenAnswerKind, Permission},
+    framework::{Framework, Node, OpenAnswerKind},
     ids::NodeId,
     time::Date,
     workspace::ReviewState,
@@ -23,8 +24,7 @@ use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{
-    arguments,
-    conflicts::nothing_to_choose,
+    UserConsent, arguments, conflicts,
     failure::Failure,
     find,
     guest::ForGuest,
@@ -91,16 +91,6 @@ pub(super) struct AnswerCommand {
     guest: ForGuest,
 }
 
-/// Action that the arguments ask for.
-enum AnswerRequest {
-    /// Print the current answer.
-    Show,
-    /// Save this answer.
-    Set(Answer),
-    /// Take the answer back.
-    Clear,
-}
-
 impl AnswerCommand {
     pub(super) async fn run(
         self,
@@ -108,29 +98,34 @@ impl AnswerCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let context = session.context()?.for_guest(&self.guest, AnswerRoute::Interview)?;
+        if self.changes_answer() {
+            context.require_answering()?;
+        }
         let question = find::question(&context.framework, &self.question)?;
         let state = current_answer(&context, question);
         let previous = previous_answer(&context, question);
-        if self.keep.is_some() && context.review.state != ReviewState::Open {
-            return Err(nothing_to_choose(context.review.state));
+        if !self.changes_answer() {
+            return show_answer(&context, question, state, previous.as_ref(), out);
         }
-        let request = if self.confirm {
-            AnswerRequest::Set(self.confirm_previous(question, previous.as_ref())?)
+        if let Some(number) = self.keep {
+            return conflicts::keep_answer(session, &context, question, number, out).await;
+        }
+        let old_answer = state.and_then(|it| it.now.answer.as_deref());
+        let answer = if self.clear {
+            None
+        } else if self.confirm {
+            Some(self.confirm_previous(question, previous)?)
         } else {
-            self.read_request(&context.framework, question, state)?
+            let patch = self.patch(self.value(&context.framework, question)?, old_answer)?;
+            let no_answer =
+                || Failure::usage("There is no answer yet to add this to", "Give a level too");
+            Some(patch.applied_to(old_answer).ok_or_else(no_answer)?)
         };
-        let answer = match request {
-            AnswerRequest::Show => {
-                return show_answer(&context, question, state, previous.as_ref(), out);
-            }
-            AnswerRequest::Set(answer) => Some(answer),
-            AnswerRequest::Clear => None,
-        };
-        if let Some(day) = answer.as_ref().and_then(|it| it.future_day(local_time::today())) {
-            return Err(in_future(day));
-        }
-        let answers = vec![(question.id.clone(), answer.clone())];
-        let saved = session.edit(context.workspace().id, context.answer_edit(answers)).await?;
+        let record = context.record(vec![(question.id.clone(), answer.clone())]);
+        let saved =
+            session.commit(context.workspace(), &record, UserConsent::Missing).await?.envelopes;
+        // The node replaces the record of how a guest's earlier answer was given.
+        let answer = answer.map(|it| Answer { recording: None, ..it });
         let (name, saved_here) = (labels::short_name(question), context.saved_notice());
         let name = match &context.guest {
             Some(guest) => format!("{}, {name}", guest.name),
@@ -143,7 +138,6 @@ impl AnswerCommand {
                 if let Some(meaning) = level_text_excerpt(&context.framework, question, answer) {
                     out.line(format!("  {meaning}"))?;
                 }
-                let old_answer = state.and_then(|it| it.now.answer.as_deref());
                 if let Some(note) = old_answer.and_then(|it| self.dropped_basis(it, answer)) {
                     out.note(note)?;
                 }
@@ -159,23 +153,17 @@ impl AnswerCommand {
         out.json(json!({ "question": question.id, "answer": answer, "saved": saved }))
     }
 
-    /// Returns the answer of the previous review, with the given note, basis and evidence in place of the old ones.
+    /// Returns the answer of the previous review, with the given note, basis and evidence.
     fn confirm_previous(
         &self,
         question: &Node,
-        previous: Option<&PreviousAnswer>,
+        previous: Option<PreviousAnswer>,
     ) -> Result<Answer, Failure> {
-        let Some(PreviousAnswer { answer, .. }) = previous else {
+        let previous = previous.map(|it| Answer { recording: None, ..it.answer });
+        self.patch(None, previous.as_ref())?.applied_to(previous.as_ref()).ok_or_else(|| {
             let headline =
                 format!("“{}” has no answer of yours to confirm", labels::short_name(question));
-            return Err(Failure::usage(headline, "Answer it with a level"));
-        };
-        Ok(Answer {
-            value: answer.value.clone(),
-            note: self.note.clone().unwrap_or_else(|| answer.note.clone()),
-            basis: self.basis()?.unwrap_or(answer.basis),
-            evidence: self.with_evidence(answer.evidence.clone()),
-            recording: None,
+            Failure::usage(headline, "Answer it with a level")
         })
     }
 
@@ -204,51 +192,28 @@ impl AnswerCommand {
         Some(format!("{sentence} If it holds for this one too, add {option}."))
     }
 
-    /// Appends the pieces from `--evidence` to `evidence`, skipping blank ones and duplicates. Existing pieces are
-    /// kept.
-    fn with_evidence(&self, mut evidence: Vec<Evidence>) -> Vec<Evidence> {
-        for piece in self.evidence.iter().map(|it| Evidence::new(it.as_str())) {
-            if !piece.is_blank() && !evidence.contains(&piece) {
-                evidence.push(piece);
-            }
-        }
-        evidence
-    }
-
-    /// Returns the action that the arguments ask for. Fields that they leave out are taken from the current answer in
-    /// `state`.
-    fn read_request(
+    /// Returns the fields that the arguments give. The pieces from `--evidence` are added to those of the `old` answer.
+    fn patch(
         &self,
-        framework: &Framework,
-        question: &Node,
-        state: Option<&AnswerState>,
-    ) -> Result<AnswerRequest, Failure> {
-        if self.clear {
-            return Ok(AnswerRequest::Clear);
-        }
-        if let Some(number) = self.keep {
-            return keep_version(state, number);
-        }
-        let current = state.and_then(|it| it.now.answer.as_deref().cloned());
-        let value = match self.value(framework, question)? {
-            Some(value) => value,
-            None if !self.has_details() => return Ok(AnswerRequest::Show),
-            None => current.as_ref().map(|it| it.value.clone()).ok_or_else(|| {
-                Failure::usage("There is no answer yet to add this to", "Give a level too")
-            })?,
-        };
-        let old = current.unwrap_or_else(|| Answer::new(value.clone()));
-        Ok(AnswerRequest::Set(Answer {
-            note: self.note.clone().unwrap_or_else(|| old.note.clone()),
-            basis: self.basis()?.unwrap_or_else(|| old.basis_for(&value)),
+        value: Option<AnswerValue>,
+        old: Option<&Answer>,
+    ) -> Result<AnswerPatch, Failure> {
+        let mut evidence = old.map(|it| it.evidence.clone()).unwrap_or_default();
+        evidence.extend(self.evidence.iter().map(|it| Evidence::new(it.trim())));
+        Ok(AnswerPatch {
             value,
-            evidence: self.with_evidence(old.evidence),
-            recording: None,
-        }))
+            note: self.note.clone(),
+            basis: self.basis()?,
+            evidence: Some(evidence),
+        })
     }
 
-    fn has_details(&self) -> bool {
-        self.note.is_some()
+    /// Returns whether the arguments ask for a change. With the question alone, the answer is only shown.
+    fn changes_answer(&self) -> bool {
+        let texts = [&self.level, &self.na, &self.text, &self.number, &self.note];
+        texts.into_iter().any(Option::is_some)
+            || [self.dont_know, self.clear, self.confirm].contains(&true)
+            || self.keep.is_some()
             || self.basis.is_some()
             || self.date.is_some()
             || !self.evidence.is_empty()
@@ -264,13 +229,6 @@ impl AnswerCommand {
             return read_level(framework, question, given).map(Some);
         }
         if let Some(reason) = &self.na {
-            if reason.trim().is_empty() {
-                return Err(Failure::usage("Why does it not apply?", "Give a reason with --na"));
-            }
-            if framework.scale_of(question).is_some_and(|it| it.na == Permission::Deny) {
-                let headline = format!("“{}” always applies", labels::short_name(question));
-                return Err(Failure::usage(headline, "Answer it, or use --dont-know"));
-            }
             return Ok(Some(AnswerValue::NotApplicable { reason: reason.clone() }));
         }
         if self.dont_know {
@@ -357,12 +315,6 @@ fn missing_record(context: &ReviewContext, question: &Node, answer: &Answer) -> 
     })
 }
 
-/// Returns the error for a test or evidence with a date in the future.
-pub(super) fn in_future(day: Date) -> Failure {
-    let remedy = "Give the day on which it took place, or leave the date out";
-    Failure::usage(format!("{day} is in the future, so it can't serve as proof yet"), remedy)
-}
-
 /// Returns the respondent's answer to a question.
 fn current_answer<'a>(context: &'a ReviewContext, question: &Node) -> Option<&'a AnswerState> {
     own_answers(context)?.get(&question.id)
@@ -384,20 +336,6 @@ fn answer_versions(state: Option<&AnswerState>) -> Vec<&AnswerVersion> {
     let Some(state) = state else { return Vec::new() };
     let others = state.conflicting_values.iter().filter(|_| state.is_conflict());
     std::iter::once(&state.now).chain(others).collect()
-}
-
-/// Returns the request that settles a conflict with the value `number`, counted from 1.
-fn keep_version(state: Option<&AnswerState>, number: usize) -> Result<AnswerRequest, Failure> {
-    let versions = answer_versions(state);
-    let Some(chosen) = number.checked_sub(1).and_then(|it| versions.get(it)) else {
-        return Err(match versions.len() {
-            0 => Failure::usage("There is no answer to keep", "Answer with a level"),
-            1 => Failure::usage("There is only one answer: nothing has to be chosen", ""),
-            n => Failure::usage(format!("There is no value {number}"), format!("{n} are listed")),
-        });
-    };
-    // One of the devices may have taken the answer back.
-    Ok(chosen.answer.as_deref().cloned().map_or(AnswerRequest::Clear, AnswerRequest::Set))
 }
 
 /// Returns the beginning of the chosen level's text, so that the user notices a mistyped level.

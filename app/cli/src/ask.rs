@@ -12,7 +12,7 @@ use muster_guests::intake::{
     request::{self, MissingRespondent, RequestContext},
     sender::is_address,
 };
-use muster_model::{control::op::Secrecy, ids::MemberId, workspace::ReviewState};
+use muster_model::{ids::MemberId, rights::Permission};
 use muster_sync::{
     node::clock,
     request_book::{AskedMember, RequestBook},
@@ -70,14 +70,11 @@ impl AskCommand {
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
         let context = session.context()?.in_language(self.language);
-        if context.review.state != ReviewState::Open {
-            let headline =
-                format!("“{}” isn't open, so nobody can answer it", context.review.title);
-            return Err(Failure::failed(
-                headline,
-                "Name another with --review, or open one with `muster review open`",
-            ));
-        }
+        let (review, is_for_guests) =
+            (context.review.id, self.page.is_some() || self.sheets.is_some());
+        let permission =
+            if is_for_guests { Permission::AskGuests(review) } else { Permission::Ask(review) };
+        context.workspace().may(permission)?;
         if let Some(path) = &self.page {
             return self.write_page(session, &context, path, out).await;
         }
@@ -132,11 +129,6 @@ impl AskCommand {
     ) -> Result<(), Failure> {
         let (workspace, review, framework) =
             (context.workspace(), &context.review, &context.framework);
-        if review.secrecy == Secrecy::Strict {
-            let headline =
-                format!("“{}” is strict, and strict reviews have no guests", review.title);
-            return Err(Failure::failed(headline, "Everybody in it answers with Muster"));
-        }
         let guest = match self.names.as_slice() {
             [] => None,
             [name] => Some(find::member(workspace, name)?),

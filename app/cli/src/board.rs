@@ -3,15 +3,18 @@
 use clap::ValueEnum;
 use muster_model::{
     answer::AnswerValue,
-    edit::{Agreement, Decision, Edit},
-    framework::{Node, Permission},
+    edit::Decision,
+    framework::Node,
     ids::MemberId,
+    intent::{Agree, CommentOnQuestion, WithdrawAgreement},
+    rights::Permission,
 };
 use muster_system::local_time;
 use muster_view::text::labels;
 use serde_json::json;
 
 use super::{
+    UserConsent,
     failure::Failure,
     find,
     out::CliOutput,
@@ -61,10 +64,10 @@ pub(super) struct AgreeCommand {
     /// Kind of decision; needed unless you use --clear
     #[arg(long, value_enum)]
     kind: Option<DecisionKind>,
-    /// Reason for the decision
+    /// Reason for the decision; needed with --kind facilitator
     #[arg(long, default_value = "")]
     reason: String,
-    /// Member who disagrees, with their reason; can be repeated
+    /// Member who disagrees, with their reason; can be repeated. Not with --kind agreed
     #[arg(long, value_name = "NAME: WORDS")]
     dissent: Vec<String>,
     /// Withdraw the agreed answer to this question
@@ -78,21 +81,24 @@ impl AgreeCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let context = session.unclosed_context()?;
+        let context = session.context()?;
+        let (workspace, review) = (context.workspace(), context.review.id);
+        workspace.may(Permission::Agree(review))?;
         let question = find::question(&context.framework, &self.question)?;
         let name = labels::short_name(question);
-        let agreed = self.outcome(&context, question)?;
-        let board = &context.review.board;
-        let has_agreed =
-            board.agreed.contains_key(&question.id) || board.conflicts.contains_key(&question.id);
-        if agreed.is_none() && !has_agreed {
-            out.line(format!("{name}: nothing is agreed on, so nothing changed"))?;
-            return out.json(json!({ "question": question.id, "agreed": agreed, "saved": [] }));
-        }
-        let (review, node) = (context.review.id, question.id.clone());
-        let edit = Edit::Agree { review, agreed: vec![(node, agreed.clone())] };
-        let saved = session.edit(context.workspace().id, edit).await?;
+        let (agreed, committed) = if self.clear {
+            let withdraw = WithdrawAgreement { review, question: question.id.clone() };
+            (None, session.commit(workspace, &withdraw, UserConsent::Missing).await?)
+        } else {
+            let agree = self.intent(&context, question)?;
+            let committed = session.commit(workspace, &agree, UserConsent::Missing).await?;
+            (Some(agree.agreement(&context.review)), committed)
+        };
+        let saved = committed.envelopes;
         match &agreed {
+            None if saved.is_empty() => {
+                out.line(format!("{name}: nothing is agreed on, so nothing changed"))?
+            }
             None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
             Some(it) => {
                 let value = it.value.as_ref();
@@ -108,15 +114,7 @@ impl AgreeCommand {
         out.json(json!({ "question": question.id, "agreed": agreed, "saved": saved }))
     }
 
-    /// Returns the outcome to record; `None` to take it back.
-    fn outcome(
-        &self,
-        context: &ReviewContext,
-        question: &Node,
-    ) -> Result<Option<Agreement>, Failure> {
-        if self.clear {
-            return Ok(None);
-        }
+    fn intent(&self, context: &ReviewContext, question: &Node) -> Result<Agree, Failure> {
         let Some(kind) = self.kind else {
             let kinds =
                 DecisionKind::value_variants().iter().filter_map(ValueEnum::to_possible_value);
@@ -124,45 +122,21 @@ impl AgreeCommand {
             let remedy = format!("Add --kind with one of these: {}", kinds.join(", "));
             return Err(Failure::usage("How did the group decide?", remedy));
         };
-        self.agreement(context, kind, question).map(Some)
-    }
-
-    fn agreement(
-        &self,
-        context: &ReviewContext,
-        kind: DecisionKind,
-        question: &Node,
-    ) -> Result<Agreement, Failure> {
         let value = match (&self.level, &self.na) {
             (Some(level), _) => Some(AnswerValue::Option(
                 find::level(&context.framework, question, level)?.id.clone(),
             )),
-            (None, Some(reason)) => {
-                let scale = context.framework.scale_of(question);
-                if scale.is_some_and(|it| it.na == Permission::Deny) || reason.trim().is_empty() {
-                    return Err(Failure::usage("That answer isn't valid for this question", ""));
-                }
-                Some(AnswerValue::NotApplicable { reason: reason.clone() })
-            }
+            (None, Some(reason)) => Some(AnswerValue::NotApplicable { reason: reason.clone() }),
             (None, None) => None,
         };
-        let is_left_open = kind == DecisionKind::LeftOpen;
-        if value.is_some() && is_left_open {
-            let headline = "`--kind left-open` doesn't take a level";
-            return Err(Failure::usage(headline, "Leave the level out"));
-        }
-        if value.is_none() && !is_left_open {
-            let headline = "An agreed answer needs a level";
-            return Err(Failure::usage(headline, "Add a level, or use --kind left-open"));
-        }
-        let dissent: Result<Vec<_>, _> =
-            self.dissent.iter().map(|it| parse_dissent(context, it)).collect();
-        Ok(Agreement {
+        let dissent = self.dissent.iter().map(|it| parse_dissent(context, it));
+        Ok(Agree {
+            review: context.review.id,
+            question: question.id.clone(),
             value,
             decision: kind.into(),
             reason: self.reason.clone(),
-            dissent: dissent?,
-            based_on: context.review.current_answers(&question.id),
+            dissent: dissent.collect::<Result<_, _>>()?,
         })
     }
 }
@@ -174,7 +148,7 @@ fn parse_dissent(context: &ReviewContext, text: &str) -> Result<(MemberId, Strin
         return Err(Failure::usage(headline, "Write --dissent \"NAME: WORDS\""));
     };
     let member = find::member(context.workspace(), name.trim())?;
-    Ok((member.id, reason.trim().to_owned()))
+    Ok((member.id, reason.to_owned()))
 }
 
 /// Comment on a question
@@ -197,11 +171,12 @@ impl CommentCommand {
         let context = session.context()?;
         let question = find::question(&context.framework, &self.question)?;
         let Some(text) = self.text else { return show_comments(&context, question, out) };
-        let (review, node) = (context.review.id, question.id.clone());
-        let edit = Edit::Comment { review, question: node, text: text.clone() };
-        let saved = session.edit(context.workspace().id, edit).await?;
+        let comment =
+            CommentOnQuestion { review: context.review.id, question: question.id.clone(), text };
+        let saved =
+            session.commit(context.workspace(), &comment, UserConsent::Missing).await?.envelopes;
         out.line(format!("{}: comment saved here", labels::short_name(question)))?;
-        out.json(json!({ "question": question.id, "text": text, "saved": saved }))
+        out.json(json!({ "question": question.id, "text": comment.text.trim(), "saved": saved }))
     }
 }
 

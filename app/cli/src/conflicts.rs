@@ -5,19 +5,21 @@ use clap::Subcommand;
 use muster_model::{
     framework::{Framework, Node},
     plan::ActionField,
+    refusal::Refusal,
+    rights::Permission,
     workspace::{
         Review, ReviewState, Workspace,
         conflict::{
             Conflict, ConflictContent, ConflictSubject, ConflictingField, ConflictingValue,
-            ResolveRefusal,
         },
     },
 };
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::text::labels;
 use serde_json::{Value, json};
 
 use super::{
+    UserConsent,
     failure::Failure,
     find,
     out::CliOutput,
@@ -78,8 +80,7 @@ impl ConflictsCommand {
                 let mut conflicts = workspace.conflicts();
                 conflicts.retain(|it| it.review == context.review.id && it.question == question.id);
                 conflicts.retain(|it| !agreed || it.subject == ConflictSubject::Agreed);
-                let conflict = first_resolvable_conflict(&context, conflicts)?;
-                keep_value(session, &context, &conflict, number, out).await
+                keep_value(session, &context, conflicts.first(), number, out).await
             }
         }
     }
@@ -95,8 +96,8 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         let name = node.map_or_else(|| conflict.question.to_string(), labels::short_name);
         let title = framework.zip(node).map_or("", |(framework, it)| framework.localized(&it.text));
         out.line(format!("{}, {name}  {title}", review.title))?;
-        let refusal = workspace.resolve_refusal(conflict);
-        out.line(format!("  {}", describe_subject(workspace, conflict, refusal)))?;
+        let refusal = workspace.may(conflict.permission()).err();
+        out.line(format!("  {}", describe_subject(workspace, conflict, refusal.as_ref())))?;
         for (number, version) in (1..).zip(&conflict.values) {
             let text = describe_value(workspace, framework, node, &version.content);
             out.line(format!("  {number}: {text} ({})", describe_author(workspace, version)))?;
@@ -119,8 +120,9 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         "hidden_until_reveal": workspace.hidden_conflicts(),
         "frozen_by_reveal": workspace.fixed_conflicts(),
     }))?;
-    let own_answers = all.iter().filter(|it| workspace.resolve_refusal(it).is_none()).count();
-    let own_fields = if workspace.may_resolve() { fields.len() } else { 0 };
+    let own_answers = all.iter().filter(|it| workspace.may(it.permission()).is_ok()).count();
+    let own_fields =
+        if workspace.may(Permission::ChooseForGroup).is_ok() { fields.len() } else { 0 };
     let waiting = own_answers + own_fields;
     if waiting == 0 {
         return Ok(());
@@ -144,7 +146,7 @@ fn list_field_conflict(
         conflict.title,
         conflict.field
     ))?;
-    out.line(if workspace.may_resolve() {
+    out.line(if workspace.may(Permission::ChooseForGroup).is_ok() {
         "  set differently by two at once"
     } else {
         "  set differently by two at once; a facilitator chooses"
@@ -166,7 +168,7 @@ fn list_field_conflict(
     }
     Ok(json!({
         "kind": "action", "assessment": conflict.assessment, "action": conflict.action, "title": conflict.title,
-        "field": conflict.field, "can_resolve": workspace.may_resolve(), "values": values,
+        "field": conflict.field, "can_resolve": workspace.may(Permission::ChooseForGroup).is_ok(), "values": values,
     }))
 }
 
@@ -180,6 +182,7 @@ async fn keep_field(
 ) -> Result<(), Failure> {
     let synced = session.synced_workspace()?;
     let workspace = &synced.workspace;
+    workspace.may(Permission::ChooseForGroup)?;
     let wanted = action.to_lowercase();
     let is_wanted = |it: &ConflictingField| {
         it.action.to_string().starts_with(&wanted) || it.title.to_lowercase().starts_with(&wanted)
@@ -189,11 +192,11 @@ async fn keep_field(
         let headline = format!("No action “{action}” has several values as its {field}");
         Failure::failed(headline, "`muster conflicts` lists all conflicts")
     })?;
-    let edit = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
+    let keep = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
         let n = labels::count(conflict.values.len(), "value is", "values are");
         Failure::usage(format!("There is no value {number}"), format!("{n} listed"))
     })?;
-    let saved = session.edit(workspace.id, edit).await?;
+    let saved = session.commit(workspace, &keep, UserConsent::Missing).await?.envelopes;
     out.line(format!(
         "The {field} of “{}” is settled. The others stay in its history",
         conflict.title
@@ -201,23 +204,37 @@ async fn keep_field(
     out.json(json!({ "action": conflict.action, "field": field, "kept": number, "saved": saved }))
 }
 
-/// Settles a conflicting answer with the value `number`.
+/// Settles the respondent's conflicting answers to `question` with the value `number`.
+pub(super) async fn keep_answer(
+    session: &CliSession,
+    context: &ReviewContext,
+    question: &Node,
+    number: usize,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    let find = |it| context.workspace().answer_conflict(context.review.id, it, &question.id);
+    keep_value(session, context, context.respondent().and_then(find).as_ref(), number, out).await
+}
+
+/// Settles a conflicting answer with the value `number`. Fails if there is no `conflict`.
 async fn keep_value(
     session: &CliSession,
     context: &ReviewContext,
-    conflict: &Conflict,
+    conflict: Option<&Conflict>,
     number: usize,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let workspace = context.workspace();
+    let conflict = conflict.ok_or_else(|| nothing_to_choose(context.review.state))?;
+    workspace.may(conflict.permission())?;
     let node = context.framework.node(&conflict.question);
     let name = node.map_or_else(|| conflict.question.to_string(), labels::short_name);
-    let edit = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
+    let keep = number.checked_sub(1).and_then(|it| conflict.keep_value(it)).ok_or_else(|| {
         let n = labels::count(conflict.values.len(), "value is", "values are");
         Failure::usage(format!("There is no value {number}"), format!("{n} listed"))
     })?;
     let version = number.checked_sub(1).and_then(|it| conflict.values.get(it));
-    let saved = session.edit(workspace.id, edit).await?;
+    let saved = session.commit(workspace, &keep, UserConsent::Missing).await?.envelopes;
     let framework = Some(context.framework.as_ref());
     let kept = version.map(|it| describe_value(workspace, framework, node, &it.content));
     let kept = kept.unwrap_or_default();
@@ -227,7 +244,7 @@ async fn keep_value(
 }
 
 /// Returns the error for a question without a conflict that can be settled.
-pub(super) fn nothing_to_choose(state: ReviewState) -> Failure {
+fn nothing_to_choose(state: ReviewState) -> Failure {
     let remedy = match state {
         ReviewState::Open => "`muster conflicts` lists what has several values",
         ReviewState::Revealed => {
@@ -238,32 +255,11 @@ pub(super) fn nothing_to_choose(state: ReviewState) -> Failure {
     Failure::failed("There is nothing to choose for this question", remedy)
 }
 
-/// Returns the first of the conflicts about a question. Fails if the user can't settle it.
-fn first_resolvable_conflict(
-    context: &ReviewContext,
-    conflicts: Vec<Conflict>,
-) -> Result<Conflict, Failure> {
-    let workspace = context.workspace();
-    let Some(conflict) = conflicts.into_iter().next() else {
-        return Err(nothing_to_choose(context.review.state));
-    };
-    match workspace.resolve_refusal(&conflict) {
-        None => Ok(conflict),
-        Some(ResolveRefusal::ForeignAnswer(member)) => {
-            let name = labels::member_name(workspace, member);
-            Err(Failure::failed(tr!("conflicts-only-theirs", name = name), ""))
-        }
-        Some(ResolveRefusal::NotFacilitator) => {
-            Err(Failure::failed(tr!("conflicts-facilitator"), ""))
-        }
-    }
-}
-
 /// Describes whose value is in conflict, and who can resolve it.
 fn describe_subject(
     workspace: &Workspace,
     conflict: &Conflict,
-    refusal: Option<ResolveRefusal>,
+    refusal: Option<&Refusal>,
 ) -> String {
     match (conflict.subject, refusal) {
         (ConflictSubject::Answer(_), None) => {
@@ -339,6 +335,6 @@ fn conflict_json(workspace: &Workspace, review: &Review, conflict: &Conflict) ->
     }
     json!({
         "review": review.id, "question": conflict.question, "kind": kind, "member": member,
-        "can_resolve": workspace.resolve_refusal(conflict).is_none(), "values": values,
+        "can_resolve": workspace.may(conflict.permission()).is_ok(), "values": values,
     })
 }

@@ -2,12 +2,10 @@
 //! `review restore`, `answers clear`.
 
 use muster_model::{
-    answer::Answer,
     control::op::RenameTarget,
-    ids::NodeId,
-    intent::{Corrections, RemoveReview, Rename, RestoreReview, SetDue},
+    intent::{ClearAnswers, Corrections, RemoveReview, Rename, RestoreReview, SetDue},
     time::Date,
-    workspace::{LaneView, Review, ReviewState, Workspace},
+    workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::text::labels;
 use serde_json::json;
@@ -216,9 +214,8 @@ pub(super) async fn clear_answers(
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
     let (review, workspace) = (&context.review, context.workspace());
-    let lane = context.respondent().and_then(|it| review.lanes.get(&it));
-    let answers = lane.map(cleared_answers).unwrap_or_default();
-    let n = answers.len();
+    let clear = ClearAnswers { review: review.id, guest: context.guest_id() };
+    let n = clear.questions(workspace)?.len();
     let guest = context.guest.as_ref().map(|it| it.name.as_str());
     if n == 0 {
         out.line(match (guest, context.sealed_note()) {
@@ -233,25 +230,10 @@ pub(super) async fn clear_answers(
         Some(name) => format!("{count} of {name}"),
         None => format!("your {count}"),
     };
-    if consent == UserConsent::Missing {
-        let headline = format!("This would withdraw {whose} in “{}”", review.title);
-        let export = format!("muster answers export FILE{}", context.respondent_option());
-        let remedy = format!("`{export}` keeps a copy. To go on, use --yes");
-        return Err(Failure::decision(headline, remedy));
-    }
-    // In an open review, a change after the submission is submitted automatically.
-    let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
-    let is_resubmitted = is_submitted && review.state == ReviewState::Open;
-    session.edit(workspace.id, context.answer_edit(answers)).await?;
+    session.commit(workspace, &clear, consent).await?;
     out.line(format!("Withdrew {whose} in “{}”", review.title))?;
-    if review.revealed.is_some() {
-        out.note("The result stays as it is: it counts what was said at the reveal.")?;
-    }
+    // A change after the submission is submitted automatically.
+    let lane = context.respondent().and_then(|it| review.lanes.get(&it));
+    let is_resubmitted = lane.is_some_and(|it| it.submitted.is_some());
     out.json(json!({ "review": review.id, "cleared": n, "resubmitted": is_resubmitted }))
-}
-
-/// Returns `(question, None)` for each answered question in `lane`. Saving these pairs takes the answers back.
-fn cleared_answers(lane: &LaneView) -> Vec<(NodeId, Option<Answer>)> {
-    let given = lane.answers.iter().filter(|(_, it)| it.now.answer.is_some() || it.is_conflict());
-    given.map(|(id, _)| (id.clone(), None)).collect()
 }

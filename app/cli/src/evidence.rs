@@ -8,10 +8,10 @@ use std::{
 use clap::Subcommand;
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerState},
-    edit::Edit,
     evidence::{Evidence, EvidenceContent, MAX_FILE},
     framework::Node,
-    ids::{EnvelopeId, FileId, MemberId, NodeId, ReviewId},
+    ids::{FileId, MemberId, NodeId, ReviewId},
+    intent::{AddEvidence, RecordAnswers},
     time::Date,
     workspace::LaneView,
 };
@@ -22,14 +22,12 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{
-    UserConsent,
-    answer::in_future,
-    arguments,
+    UserConsent, arguments,
     failure::Failure,
     files, find,
     guest::ForGuest,
     out::CliOutput,
-    session::{CliSession, ReviewContext, check_early_look},
+    session::{self, CliSession, ReviewContext, check_early_look},
 };
 
 /// Minimum length of a prefix that identifies a file or a piece of evidence, in characters.
@@ -97,12 +95,9 @@ impl EvidenceCommand {
         match self {
             Self::Add { question, what, kind, date, guest } => {
                 let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
+                context.require_answering()?;
                 let question = find::question(&context.framework, &question)?;
-                if let Some(day) = date.filter(|it| *it > local_time::today()) {
-                    return Err(in_future(day));
-                }
-                let wanted = question.evidence.as_ref().map(|it| it.kind.clone());
-                let kind = kind.or(wanted).unwrap_or_default();
+                let kind = kind.unwrap_or_else(|| AddEvidence::suggested_kind(question));
                 if what.starts_with("https://") || what.starts_with("http://") {
                     let piece = Evidence::of_text(&what, &kind, date);
                     return add_link(session, &context, question, piece, out).await;
@@ -130,6 +125,7 @@ impl EvidenceCommand {
             }
             Self::Remove { question, which, guest } => {
                 let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
+                context.require_answering()?;
                 let question = find::question(&context.framework, &question)?;
                 remove_evidence(session, &context, question, &which, out).await
             }
@@ -161,15 +157,12 @@ fn note_incomplete_record(
     out.note(format!("Remove it with `muster evidence remove`, and add it again with {missing}."))
 }
 
-/// Returns the respondent's answer to `question`.
+/// Returns the respondent's answer to `question`, if its evidence can be changed.
 fn current_answer(context: &ReviewContext, question: &NodeId) -> Result<Answer, Failure> {
-    let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
-    let answer = lane.and_then(|it| it.answers.get(question)?.now.answer.as_deref().cloned());
-    answer.ok_or_else(|| {
-        let whose = context.respondent_option();
-        let remedy = format!("Answer first: muster answer {question} LEVEL{whose}");
-        Failure::failed("Evidence belongs to an answer, and this has none yet", remedy)
-    })
+    Ok(context
+        .workspace()
+        .answer_to_prove(context.review.id, context.guest_id(), question)?
+        .clone())
 }
 
 async fn add_link(
@@ -179,30 +172,20 @@ async fn add_link(
     piece: Evidence,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let mut answer = current_answer(context, &question.id)?;
-    if answer.evidence.contains(&piece) {
+    let answer = current_answer(context, &question.id)?;
+    let (review, guest) = (context.review.id, context.guest_id());
+    let add = AddEvidence { review, guest, question: question.id.clone(), piece: piece.clone() };
+    let saved = session.commit(context.workspace(), &add, UserConsent::Missing).await?.envelopes;
+    if saved.is_empty() {
         out.line(format!("{}: {piece} is there already", labels::short_name(question)))?;
         return out.json(json!({ "question": question.id, "added": piece, "saved": [] }));
     }
-    answer.evidence.push(piece.clone());
-    let saved = save_answer(session, context, &question.id, answer.clone()).await?;
     out.line(format!("{}: {piece}. {}", labels::short_name(question), context.saved_notice()))?;
     note_incomplete_record(question, answer, piece.clone(), out)?;
     out.json(json!({ "question": question.id, "added": piece, "saved": saved }))
 }
 
-async fn save_answer(
-    session: &CliSession,
-    context: &ReviewContext,
-    question: &NodeId,
-    answer: Answer,
-) -> Result<Vec<EnvelopeId>, Failure> {
-    let (guest, today) = (context.guest.as_ref().map(|it| it.id), local_time::today());
-    let edit = Edit::correct_answer(context.review.id, guest, question.clone(), answer, today);
-    session.edit(context.workspace().id, edit).await
-}
-
-/// Reads a file that is to be attached to the respondent's answer. Fails early if there is no answer.
+/// Reads a file that is to be attached to the respondent's answer. Fails early if it would be refused.
 fn read_evidence(
     context: &ReviewContext,
     question: &Node,
@@ -210,7 +193,13 @@ fn read_evidence(
     kind: String,
     date: Option<Date>,
 ) -> Result<AttachedFile, Failure> {
-    current_answer(context, &question.id)?;
+    let (review, guest, question) = (context.review.id, context.guest_id(), question.id.clone());
+    // The file isn't stored yet, so its name stands for it.
+    let piece = Evidence::of_text(&path.to_string_lossy(), &kind, date);
+    session::plan(
+        context.workspace(),
+        &AddEvidence { review, guest, question: question.clone(), piece },
+    )?;
     if !path.exists() {
         let headline = tr!("files-no-file", path = path.display().to_string());
         let remedy =
@@ -223,8 +212,6 @@ fn read_evidence(
     }
     let bytes = files::read_file(path, MAX_FILE)?;
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let (review, question) = (context.review.id, question.id.clone());
-    let guest = context.guest.as_ref().map(|it| it.id);
     Ok(AttachedFile { review, guest, question, name, bytes, kind, date })
 }
 
@@ -463,7 +450,10 @@ async fn remove_evidence(
     let mut answer = current_answer(context, &question.id)?;
     let index = find_piece(&answer.evidence, which)?;
     let removed = answer.evidence.remove(index);
-    let saved = save_answer(session, context, &question.id, answer).await?;
+    let (review, guest, today) = (context.review.id, context.guest_id(), local_time::today());
+    let correction = RecordAnswers::correction(review, guest, question.id.clone(), answer, today);
+    let saved =
+        session.commit(context.workspace(), &correction, UserConsent::Missing).await?.envelopes;
     out.line(format!(
         "{}: {removed} is taken out. {}",
         labels::short_name(question),

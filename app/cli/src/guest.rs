@@ -2,15 +2,15 @@
 
 use clap::ValueEnum;
 use muster_model::{
-    answer::{Answer, AnswerRoute},
-    edit::{Edit, GuestEdit},
-    ids::{MemberId, NodeId, ReviewId},
+    answer::AnswerRoute,
+    ids::MemberId,
+    intent::GuestSource,
     time::Date,
     workspace::{Member, Workspace},
 };
 use muster_system::local_time;
 
-use super::{answer::in_future, arguments, failure::Failure, find};
+use super::{arguments, failure::Failure, find};
 
 /// Channel by which a guest's answer arrived, as an argument.
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -53,8 +53,7 @@ pub(super) struct ForGuest {
 pub(super) struct RecordedGuest {
     pub(super) id: MemberId,
     pub(super) name: String,
-    route: AnswerRoute,
-    date: Date,
+    pub(super) source: GuestSource,
 }
 
 impl ForGuest {
@@ -86,22 +85,11 @@ impl ForGuest {
             let remedy = format!("Add them first: `muster members add \"{wanted}\"`");
             return Err(Failure::usage(headline, remedy));
         }
-        let member = find::member(workspace, wanted)?;
-        if !member.guest {
-            let headline = if workspace.me == Some(member.id) {
-                "You aren't a guest".to_owned()
-            } else {
-                format!("{} answers with Muster, so nobody else can", member.name)
-            };
-            let remedy = "Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`";
-            return Err(Failure::failed(headline, remedy));
-        }
-        let date = self.on.unwrap_or_else(local_time::today);
-        if date > local_time::today() {
-            return Err(in_future(date));
-        }
+        let member = workspace.guest(find::member(workspace, wanted)?.id)?;
         let route = self.via.map_or(default_route, AnswerRoute::from);
-        Ok(Some(RecordedGuest { id: member.id, name: member.name.clone(), route, date }))
+        let date = self.on.unwrap_or_else(local_time::today);
+        let source = GuestSource { guest: member.id, route, date };
+        Ok(Some(RecordedGuest { id: member.id, name: member.name.clone(), source }))
     }
 }
 
@@ -109,15 +97,5 @@ impl RecordedGuest {
     /// Returns the option that names the guest in a command: ` --for "NAME"`.
     pub(super) fn command_option(&self) -> String {
         format!(" --for \"{}\"", self.name)
-    }
-
-    /// Returns the edit that records `answers`.
-    pub(super) fn answer_edit(
-        &self,
-        review: ReviewId,
-        answers: Vec<(NodeId, Option<Answer>)>,
-    ) -> Edit {
-        let (guest, route, date) = (self.id, self.route, self.date);
-        Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })
     }
 }

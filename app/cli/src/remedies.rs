@@ -1,8 +1,11 @@
 //! Remedies that name a command. The sentence about a refusal or a caution is the same as in the window.
 
 use muster_model::{
-    control::fold::RejectReason, framework::settings::SettingError, intent::Caution,
-    refusal::Refusal, rights::Permission,
+    control::fold::RejectReason,
+    framework::{answer_check::AnswerError, settings::SettingError},
+    intent::Caution,
+    refusal::Refusal,
+    rights::Permission,
 };
 
 /// Returns the command that helps with `refusal`, if there is one.
@@ -24,6 +27,27 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::Void(RejectReason::SignedOff) => "`muster review rename` corrects its title",
 
         // Answers and agreed answers.
+        Refusal::NotAGuest { .. } => {
+            "Leave --for out for your own answers. For somebody without Muster: `muster members add NAME`"
+        }
+        Refusal::Answer(AnswerError::NoReason(_)) => "Give a reason with --na",
+        Refusal::Answer(AnswerError::InFuture(..)) => {
+            "Give the day on which it took place, or leave the date out"
+        }
+        Refusal::NoAnswerToProve => {
+            "Answer with `muster answer QUESTION LEVEL`; for a guest, add --for NAME"
+        }
+        Refusal::AnsweringEnded => {
+            "Say it when the group agrees on an answer, or in the next review"
+        }
+        Refusal::AnswersFixed => "Record the outcome with `muster agree`",
+        Refusal::NoLongerAsking => {
+            "Name another with --review, or open one with `muster review open`"
+        }
+        Refusal::AgreedWithoutValue => "Add a level, or use --kind left-open",
+        Refusal::LeftOpenWithValue => "Leave the level out",
+        Refusal::DecisionWithoutReason => "Add --reason",
+        Refusal::AgreedWithDissent => "Use --kind majority",
 
         // Members, devices and invitations.
         Refusal::NoOpenReview => {
@@ -68,6 +92,11 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
         }
 
         // Answers and agreed answers.
+        Caution::WithdrawsAnswers { .. } => {
+            "`muster answers export FILE` keeps a copy; for a guest, add --for NAME."
+        }
+        Caution::SubmitsConflicts { .. } => "`muster conflicts` lists the values.",
+        Caution::SheetOfOtherReview { .. } => "--review names another review.",
 
         // Members, devices and invitations.
         Caution::AnswersStay { can_exclude: true, .. } => {

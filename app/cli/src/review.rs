@@ -9,20 +9,18 @@ use clap::Subcommand;
 use muster_model::{
     answer::AnswerRoute,
     compare::succession::NextReview,
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     framework::Framework,
     ids::{MemberId, NodeId, ReviewId},
-    intent::{OpenReview, ReviewedAssessment},
+    intent::{OpenReview, ReviewedAssessment, SubmitAnswers},
+    progress::Progress,
     refusal::Refusal,
     rights::Permission,
     time::Date,
     workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::{
-    review::participation,
-    text::{explain::describe_alarm, i18n::tr, labels},
-};
+use muster_view::text::{explain::describe_alarm, i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{
@@ -321,9 +319,15 @@ fn print_status(context: &ReviewContext, out: &mut CliOutput) -> Result<(), Fail
     }))
 }
 
-/// Returns the number of answered and of assigned questions.
+/// Returns the number of answered and of assigned questions, without open ones. For a member without an assignment, it
+/// returns the number of all their answers, and 0.
 fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
-    participation::answer_progress(&context.review, &context.framework, lane)
+    match context.review.progress_of(&context.framework, lane.member) {
+        Progress { total: 0, .. } => {
+            (lane.answers.values().filter(|it| it.now.answer.is_some()).count(), 0)
+        }
+        Progress { answered, total } => (answered, total),
+    }
 }
 
 fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
@@ -485,29 +489,11 @@ fn note_open_questions(context: &ReviewContext, out: &mut CliOutput) -> Result<(
 #[derive(Debug, clap::Args)]
 pub(super) struct SubmitCommand {
     /// Submit even if two of your devices have different answers
-    #[arg(long)]
-    anyway: bool,
+    #[arg(long, alias = "anyway")]
+    yes: bool,
     /// Submit the answers of a guest, who doesn't use Muster
     #[arg(long = "for", value_name = "NAME")]
     guest: Option<String>,
-}
-
-/// Refuses to submit answers that wouldn't count.
-fn check_can_submit(context: &ReviewContext) -> Result<(), Failure> {
-    if context.guest.is_none() && context.workspace().my_role() == Some(Role::Observer) {
-        return Err(Failure::failed("Observers have no answers to submit", ""));
-    }
-    if let (ReviewState::Revealed, Some(at)) = (context.review.state, context.review.revealed)
-        && !context.review.can_be_amended()
-    {
-        let (title, day) = (&context.review.title, local_time::local_day(at));
-        let headline = format!(
-            "“{title}” was revealed on {day} and is signed: later answers are kept, but not counted"
-        );
-        let remedy = "Say it when the group agrees on an answer, or in the next review";
-        return Err(Failure::failed(headline, remedy));
-    }
-    Ok(())
 }
 
 /// Prints whether a submission is late, and whether earlier answers are sealed. `before` is the context before it.
@@ -531,33 +517,13 @@ impl SubmitCommand {
     ) -> Result<(), Failure> {
         let guest = ForGuest::named(self.guest);
         let context = session.context()?.for_guest(&guest, AnswerRoute::Interview)?;
-        check_can_submit(&context)?;
+        let submit = SubmitAnswers { review: context.review.id, guest: context.guest_id() };
+        session.commit(context.workspace(), &submit, self.yes.into()).await?;
         let lane = context.respondent().and_then(|it| context.review.lanes.get(&it));
-        let conflicts: Vec<String> = lane
-            .into_iter()
-            .flat_map(|it| it.answers.iter())
-            .filter(|(_, it)| it.is_conflict())
-            .map(|(id, _)| {
-                context.framework.node(id).map_or_else(|| id.to_string(), labels::short_name)
-            })
-            .collect();
-        if !conflicts.is_empty() && !self.anyway {
-            let questions = conflicts.join(", ");
-            let headline = match &context.guest {
-                Some(guest) => {
-                    format!("Different answers of {} were recorded to: {questions}", guest.name)
-                }
-                None => format!("Your devices have different answers to: {questions}"),
-            };
-            let show = format!("muster answer QUESTION{}", context.respondent_option());
-            let remedy = format!("See both with `{show}`, choose with --keep N; or use --anyway");
-            return Err(Failure::decision(headline, remedy));
-        }
         let (answered, assigned) = lane.map_or((0, 0), |it| answer_progress(&context, it));
         let answers = lane.into_iter().flat_map(|it| it.answers.iter());
         let given = answers.filter(|(_, it)| it.now.answer.is_some()).map(|(question, _)| question);
         let unassigned = context.unassigned(&given.collect::<Vec<_>>()).len();
-        session.edit(context.workspace().id, context.submit_edit()).await?;
         let (whom, your, done) = match &context.guest {
             Some(guest) => (guest.name.as_str(), "", format!("Submitted for {}", guest.name)),
             None => ("you", "your ", "Submitted".to_owned()),

@@ -9,12 +9,10 @@ use muster_guests::{
         intake::{RoomDifference, RoomIntake},
     },
 };
-use muster_model::{
-    control::op::{Role, Secrecy},
-    workspace::ReviewState,
-};
+use muster_model::{intent::IntentContext, rights::Permission};
 use muster_sync::node::clock;
-use muster_view::text::{i18n::tr, labels};
+use muster_system::local_time;
+use muster_view::text::{i18n::tr, labels, refusal};
 use qrcode::{QrCode, render::unicode::Dense1x2};
 use serde_json::json;
 
@@ -24,7 +22,7 @@ use super::{
     network::{go_online, parse_timeout},
     out::CliOutput,
     serve::{end_signal, switched_off, wait_for_timeout},
-    session::{CliSession, ReviewContext},
+    session::{self, CliSession, ReviewContext},
 };
 
 /// Let phones in this network answer during a meeting
@@ -54,8 +52,8 @@ impl RoomCommand {
         session: &CliSession,
         out: &mut CliOutput,
     ) -> Result<(), Failure> {
-        let context = session.unclosed_context()?;
-        check_review(&context)?;
+        let context = session.context()?;
+        context.workspace().may(Permission::AskGuests(context.review.id))?;
         // Signals are handled before the first line is printed, because a script may send one as soon as it reads that.
         let end_signal = end_signal()?;
         let workspace = context.workspace().id;
@@ -78,24 +76,6 @@ impl RoomCommand {
             () = switched_off(session, &workspaces) => Ok(()),
         }
     }
-}
-
-/// Fails if phones can't answer in the review, or if the user can't record their answers.
-fn check_review(context: &ReviewContext) -> Result<(), Failure> {
-    let title = &context.review.title;
-    if context.workspace().my_role() < Some(Role::Facilitator) {
-        let headline = "Only a facilitator or an owner can let phones in";
-        return Err(Failure::failed(headline, "Ask one of them"));
-    }
-    if context.review.secrecy == Secrecy::Strict {
-        let headline = format!("“{title}” is strict, and strict reviews have no guests");
-        return Err(Failure::failed(headline, "Everybody in it answers with Muster"));
-    }
-    if context.review.state != ReviewState::Open {
-        let headline = format!("“{title}” is revealed: nobody can answer any more");
-        return Err(Failure::failed(headline, "Open a new review with `muster review open TITLE`"));
-    }
-    Ok(())
 }
 
 /// Returns the address of this computer in the local network.
@@ -138,16 +118,21 @@ async fn record_answers(
             watched = states.changed() => if watched.is_err() { return Ok(()) },
         }
         let synced = session.synced_workspace()?;
-        let review = synced.workspace.reviews.get(&context.review.id);
-        if review.is_none_or(|it| it.state != ReviewState::Open) {
-            return out.note("The review was revealed. Phones can’t answer any more");
+        let workspace = &synced.workspace;
+        if let Err(refusal) = workspace.may(Permission::AskGuests(context.review.id)) {
+            return out
+                .note(format!("{}. Phones can’t answer any more", refusal::headline(&refusal)));
         }
-        let mut edits = intake.take_edits(&synced.workspace, clock::now());
+        let intent_context =
+            IntentContext { workspace, now: clock::now(), today: local_time::today() };
+        let mut plans: Vec<_> = intake.take_plans(&intent_context).into_iter().map(Ok).collect();
         if consent == UserConsent::Given {
-            edits.extend(intake.differences.iter().filter_map(|it| it.replacement.clone()));
+            let replacements = intake.differences.iter().filter_map(|it| it.replacement.as_ref());
+            plans.extend(replacements.map(|it| session::plan(workspace, it)));
         }
-        for edit in edits {
-            if let Err(failure) = session.edit(synced.workspace.id, edit).await {
+        for plan in plans {
+            let committed = async { session.commit_confirmed(workspace.id, plan?).await };
+            if let Err(failure) = committed.await {
                 out.print_failure(&failure)?;
             }
         }

@@ -11,12 +11,13 @@ use std::{
     sync::Arc,
 };
 
-use muster_model::intent::{Caution, EditPlan, Intent, IntentContext};
 use muster_model::{
     answer::{Answer, AnswerRoute},
     edit::{Edit, GuestEdit},
     framework::{Framework, Node},
     ids::{AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
+    intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
+    rights::Permission,
     setting::ReviewSettings,
     time::Timestamp,
     workspace::{LaneAccess, Review, ReviewState, Workspace},
@@ -141,7 +142,7 @@ impl ReviewContext {
 
     /// Returns the member whose answers the command reads or changes.
     pub(super) fn respondent(&self) -> Option<MemberId> {
-        self.guest.as_ref().map(|it| it.id).or(self.workspace().me)
+        self.guest_id().or(self.workspace().me)
     }
 
     /// Returns the option that a command about the same respondent needs: ` --for "NAME"`; empty for one's own answers.
@@ -149,22 +150,20 @@ impl ReviewContext {
         self.guest.as_ref().map(RecordedGuest::command_option).unwrap_or_default()
     }
 
-    /// Returns the edit that writes `answers` of the respondent.
-    pub(super) fn answer_edit(&self, answers: Vec<(NodeId, Option<Answer>)>) -> Edit {
-        let review = self.review.id;
-        match &self.guest {
-            Some(guest) => guest.answer_edit(review, answers),
-            None => Edit::Answer { review, answers },
-        }
+    /// Returns the guest whose answers the command reads or changes; `None` for the user's own.
+    pub(super) fn guest_id(&self) -> Option<MemberId> {
+        self.guest.as_ref().map(|it| it.id)
     }
 
-    /// Returns the edit that submits the answers of the respondent.
-    pub(super) fn submit_edit(&self) -> Edit {
-        let review = self.review.id;
-        match &self.guest {
-            Some(guest) => Edit::Guest(GuestEdit::Submit { guest: guest.id, review }),
-            None => Edit::Submit(review),
-        }
+    /// Fails if the user may not change the answers of the respondent.
+    pub(super) fn require_answering(&self) -> Result<(), Failure> {
+        Ok(self.workspace().may(Permission::Answer(self.review.id, self.guest_id()))?)
+    }
+
+    /// Returns the intent that writes `answers` of the respondent.
+    pub(super) fn record(&self, answers: Vec<(NodeId, Option<Answer>)>) -> RecordAnswers {
+        let source = self.guest.as_ref().map(|it| it.source);
+        RecordAnswers { review: self.review.id, source, answers }
     }
 
     /// Returns the sentence that confirms that answers were saved, and says whether they count.
@@ -403,17 +402,6 @@ impl CliSession {
     ) -> Result<ReviewContext, Failure> {
         let framework = Arc::clone(find::framework_of(&synced.workspace, &review)?);
         Ok(ReviewContext { synced: synced.with_names_of(&review), review, framework, guest: None })
-    }
-
-    /// Returns the same review as [`Self::context`]. Fails if it is closed.
-    pub(super) fn unclosed_context(&self) -> Result<ReviewContext, Failure> {
-        let context = self.context()?;
-        if context.review.state == ReviewState::Closed {
-            let headline =
-                format!("“{}” is closed: nothing in it changes any more", context.review.title);
-            return Err(Failure::failed(headline, "`muster review open TITLE` opens the next one"));
-        }
-        Ok(context)
     }
 
     /// Returns the assessment whose targets and actions are read or changed: that of the current review. If it was

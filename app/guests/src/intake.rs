@@ -2,7 +2,7 @@
 //!
 //! `request` and `outbox` write the requests. A reply arrives as a mail, a sheet or the encrypted answers of a web
 //! page. `response_reader` turns each into a [`ReceivedResponse`], `sender` decides whose it is, `preview` compares it
-//! with the recorded answers, and one edit imports it.
+//! with the recorded answers, and one plan imports them all.
 
 mod budget;
 pub mod describe;

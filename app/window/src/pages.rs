@@ -54,12 +54,11 @@ use std::{mem::swap, sync::Arc};
 use muster_model::{
     edit::Edit,
     framework::Framework,
-    time::Timestamp,
-    workspace::{Review, Workspace},
-};
-use muster_model::{
+    ids::WorkspaceId,
     intent::{EditPlan, Intent, IntentContext},
     rights::Permission,
+    time::Timestamp,
+    workspace::{Review, Workspace},
 };
 use muster_sync::node::{
     command::{CommandError, Committed, NewRecoveryCode, SyncSummary, VerifyReport},
@@ -152,9 +151,12 @@ impl<'a> PageContext<'a> {
 
     /// Plans an intent in `workspace`, which needn't be the one shown.
     pub fn plan_in(&self, workspace: &Workspace, intent: &dyn Intent) -> Result<EditPlan, String> {
-        let context =
-            IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) };
-        intent.plan(&context).map_err(|it| refusal::headline(&it))
+        intent.plan(&self.intent_context(workspace)).map_err(|it| refusal::headline(&it))
+    }
+
+    /// Returns the context for planning an intent in `workspace` now.
+    pub fn intent_context<'w>(&self, workspace: &'w Workspace) -> IntentContext<'w> {
+        IntentContext { workspace, now: self.now, today: local_time::local_day(self.now) }
     }
 
     /// Carries out an intent in the workspace shown. A refusal is shown as a message; cautions open a dialog first.
@@ -167,6 +169,18 @@ impl<'a> PageContext<'a> {
                 tr!("shell-no-change").to_owned(),
                 reason,
             )),
+        }
+    }
+
+    /// Carries out an intent without cautions in a workspace that needn't be shown any more.
+    pub fn commit_in(&mut self, id: WorkspaceId, intent: &dyn Intent) {
+        if self.state.workspace == Some(id) {
+            return self.commit(intent);
+        }
+        let Some(synced) = self.node_state.workspaces.get(&id) else { return };
+        match intent.plan(&self.intent_context(&synced.workspace)) {
+            Ok(plan) => self.push_effect(Effect::CommitIn(id, plan)),
+            Err(refusal) => self.show_error(&refusal.into()),
         }
     }
 

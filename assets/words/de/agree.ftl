@@ -72,9 +72,6 @@ agree-state-moved =
        *[other] vereinbart; { $n } Antworten seither geändert
     }
 agree-state-rivals = { $n } Ergebnisse gleichzeitig festgehalten
-agree-not-mine = Moderation oder Leitung hält fest, was die Gruppe vereinbart hat; alle lesen es hier
-agree-closed = Dieser Durchgang ist abgeschlossen; was vereinbart wurde, bleibt lesbar
-agree-reveal-first = Zuerst aufdecken: was jetzt vereinbart wird, verriete den anderen, was gesagt wurde
 
 agree-no-na = Dieses Rahmenwerk erlaubt hier kein „nicht anwendbar“
 agree-n-people =
@@ -87,5 +84,3 @@ agree-somebody = Jemand
 agree-lacks-both = Wählen, was vereinbart wurde und wie es dazu kam
 agree-lacks-kind = Wählen, wie es dazu kam
 agree-lacks-na-reason = Sagen, warum es nicht anwendbar ist
-agree-lacks-level = Den vereinbarten Reifegrad wählen, oder offen lassen
-agree-lacks-reason = Begründen: eine Entscheidung für andere braucht einen Grund

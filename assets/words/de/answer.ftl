@@ -22,7 +22,6 @@ answer-list = Liste
 answer-one = Einzeln
 answer-layout = Anordnung
 answer-not-assigned = Nichts ist zugeteilt; was bekannt ist, lässt sich beantworten
-answer-first = Zuerst eine Frage beantworten
 answer-submit-again = Erneut abgeben
 answer-submit = Abgeben
 answer-submit-hint = Erklärt diese Antworten zu den eigenen; ändern lassen sie sich weiterhin
@@ -41,12 +40,6 @@ answer-sum-answered = { $n } beantwortet
 answer-sum-dont-know = { $n } „weiß nicht“
 answer-sum-not-applicable = { $n } nicht anwendbar
 answer-sum-unanswered = { $n } nicht beantwortet
-answer-sum-conflicts =
-    { $n ->
-        [one] { $n } Frage hat zwei Werte von eigenen Geräten
-       *[other] { $n } Fragen haben zwei Werte von eigenen Geräten
-    }
-answer-sum-conflicts-choose = Vor dem Abgeben wählen, welcher zählt
 answer-sum-unsaveable =
     { $n ->
         [one] { $n } Antwort ist noch nicht gespeichert
@@ -54,7 +47,6 @@ answer-sum-unsaveable =
     }
 answer-sum-unsaveable-means = { $names }: Es fehlt etwas. Bis es ergänzt ist, zählt die frühere Antwort.
 answer-show-unsaveable = Fehlendes zeigen
-answer-submit-late = Die Antwortzeit ist vorbei: Spätere Antworten bleiben erhalten, zählen aber nicht
 answer-round-late = Die Antwortzeit ist vorbei: Änderungen zählen nur, wenn sie abgegeben und von der Moderation angenommen werden
 
 answer-filter-mine = Eigene
@@ -66,8 +58,6 @@ answer-mark-written = beantwortet
 answer-mark-values = { $n } Werte
 answer-mark-unready = noch nicht gespeichert
 answer-scope = { $review } · Für: { $scope }
-answer-observers = Die Beobachtung liest Ergebnisse; sie antwortet nicht
-answer-closed = Dieser Durchgang ist abgeschlossen
 answer-round-blind = Blind: Wer antwortet, sieht die Antworten der anderen erst nach der Aufdeckung; Moderation und Leitung sehen sie vorher
 answer-round-strict = Streng: Niemand sieht die Antworten der anderen vor der Aufdeckung, auch Moderation und Leitung nicht
 answer-round-revealed = Die Antwortzeit ist vorbei: Änderungen bleiben erhalten, zählen aber nicht
@@ -135,7 +125,6 @@ answer-standing-open = Noch nicht beantwortet
 answer-attach = Datei anhängen
 answer-attach-hint = Versiegelt, bis 25 MiB. Oder ins Fenster ziehen
 answer-sealing = Die Datei wird versiegelt
-answer-level-first = Zuerst einen Reifegrad wählen: Nachweise gehören zu einer Antwort
 answer-attaching = Eine andere Datei wird angehängt
 answer-saving-another = Eine andere Datei wird gespeichert
 answer-open-file = { $file } öffnen

@@ -77,7 +77,6 @@ ask-other-workspace = Es beantwortet eine Anfrage aus einem anderen Arbeitsberei
 ask-which-review = Mehrere Durchgänge sind offen, und es geht nicht daraus hervor, welcher gemeint ist
 ask-not-a-guest = { $name } hat Muster und antwortet dort
 ask-removed = { $name } ist nicht mehr Mitglied
-ask-strict = Ein strenger Durchgang hat keine Gäste
 ask-not-open = „{ $review }“ ist nicht mehr offen
 ask-reason-unclear = unklar
 ask-reason-level = diesen Reifegrad gibt es nicht
@@ -106,7 +105,6 @@ ask-title = Per Mail fragen
 ask-hint = Eine Mail an alle schreiben, die noch Fragen zu beantworten haben
 ask-about = Muster schreibt für jede Person einen Entwurf, das Mailprogramm sendet ihn. Nur Moderation und Leitung können die Adressen lesen.
 ask-nobody = Niemand hat offene Fragen.
-ask-why-not = Andere fragen nur Moderation und Leitung
 ask-no-open-review = Kein Durchgang ist offen
 ask-row-guest = { $n ->
     [one] beantwortet 1 Frage per Mail

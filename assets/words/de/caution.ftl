@@ -51,6 +51,26 @@ caution-ended-means = Spätere Durchgänge würden mit dem davor verglichen.
 
 ## Answers and agreed answers
 
+caution-withdraws-own = { $n ->
+    [one] Damit wird Ihre Antwort in „{ $review }“ zurückgenommen
+   *[other] Damit werden Ihre { $n } Antworten in „{ $review }“ zurückgenommen
+}
+caution-withdraws-guest = { $n ->
+    [one] Damit wird die Antwort von { $name } in „{ $review }“ zurückgenommen
+   *[other] Damit werden die { $n } Antworten von { $name } in „{ $review }“ zurückgenommen
+}
+caution-withdraws-means = Zurückgenommene Antworten zählen nicht mehr. Der Verlauf behält sie.
+caution-conflicts-own = Ihre Geräte haben verschiedene Antworten auf: { $questions }
+caution-conflicts-guest = Für { $name } wurden verschiedene Antworten erfasst auf: { $questions }
+caution-conflicts-means = Vor dem Abgeben wählen, welche zählt.
+caution-sheet-respondent = Das sind die Antworten von „{ $named }“, nicht von { $name }
+caution-sheet-review = Diese Antworten wurden in „{ $named }“ gegeben, nicht in „{ $review }“
+caution-replaces-newer = { $n ->
+    [one] Damit wird { $n } Antwort ersetzt, die neuer sein kann als die Tabelle
+   *[other] Damit werden { $n } Antworten ersetzt, die neuer sein können als die Tabelle
+}
+caution-replaces-newer-means = Um eine Antwort zu behalten, ihre Zeile aus der Tabelle löschen.
+
 ## Members, devices and invitations
 
 caution-new-owner = { $name } erhält die Leitung

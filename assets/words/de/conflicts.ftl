@@ -32,8 +32,6 @@ conflicts-hidden =
 conflicts-fixed =
     { $name } hat { $questions } in „{ $title }“ vor der Aufdeckung verschieden beantwortet. Wählen lässt sich nicht mehr: Es
     bleibt bei der Antwort, die zählt, solange die Gruppe keine vereinbart.
-conflicts-only-theirs = Nur { $name } kann wählen: von dort ist die Antwort
-conflicts-facilitator = Moderation oder Leitung wählt für die Gruppe
 conflicts-you = Selbst
 conflicts-unknown = Unbekannt
 conflicts-this-device = dieses Gerät

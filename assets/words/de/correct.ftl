@@ -19,19 +19,8 @@ correct-remove-title = „{ $title }“ entfernen?
 correct-remove-means = Der Durchgang und alles darin Gesagte verschwinden auf allen Geräten. Ziele und Maßnahmen bleiben. Mit Strg+Z lässt sich das rückgängig machen.
 correct-remove-now = Entfernen
 correct-clear = Alle meine Antworten zurücknehmen
-correct-clear-title = { $n ->
-    [one] Ihre Antwort in diesem Durchgang zurücknehmen?
-   *[other] Ihre { $n } Antworten in diesem Durchgang zurücknehmen?
-}
+correct-clear-title = Alle Antworten zurücknehmen?
 correct-clear-guest = Alle Antworten von { $name } zurücknehmen
-correct-clear-title-guest = { $n ->
-    [one] Die Antwort von { $name } in diesem Durchgang zurücknehmen?
-   *[other] Die { $n } Antworten von { $name } in diesem Durchgang zurücknehmen?
-}
-correct-clear-means = { $n ->
-    [one] Sie zählt nicht mehr. Der Verlauf behält sie, und mit Strg+Z lässt sich das rückgängig machen.
-   *[other] Sie zählen nicht mehr. Der Verlauf behält sie, und mit Strg+Z lässt sich das rückgängig machen.
-}
 correct-clear-now = Zurücknehmen
 correct-whom = Namen von { $name } berichtigen
 correct-device-name = { $device } umbenennen

@@ -291,7 +291,6 @@ explain-refusal-guest-role = ein Gast antwortet nur: andere Rollen brauchen Must
 explain-refusal-not-admitted = dieses Gerät wurde noch nicht in den Arbeitsbereich aufgenommen
 explain-refusal-member-removed = Sie wurden aus diesem Arbeitsbereich entfernt: Was hier ist, bleibt lesbar, und nichts kommt hinzu
 explain-refusal-device-revoked = dieses Gerät wurde aus dem Arbeitsbereich genommen: Was hier ist, bleibt lesbar, und nichts kommt hinzu
-explain-refusal-only-facilitators-agree = nur wer moderiert oder wem der Arbeitsbereich gehört, hält Vereinbarungen fest
 explain-refusal-agreed-before-reveal = zuerst aufdecken: was jetzt vereinbart wird, verriete den anderen, was gesagt wurde
 explain-refusal-action-owner-unknown = wer für eine Maßnahme zuständig ist, gehört nicht zu diesem Arbeitsbereich
 explain-refusal-assigned-stranger = eine Zuweisung nennt jemanden, der nicht dazugehört

@@ -29,6 +29,23 @@ rights-signed-already = Sie haben dieses Ergebnis mit dieser Notiz schon freigeg
 
 ## Answers and agreed answers
 
+rights-answer = die Beobachtung liest Ergebnisse; sie antwortet nicht
+rights-answer-for-guest = Antworten von Gästen erfassen nur Moderation und Leitung
+rights-agree = nur Moderation und Leitung halten fest, was die Gruppe vereinbart hat
+rights-comment = kommentieren können nur Mitglieder
+rights-choose-for-group = Moderation oder Leitung wählt für die Gruppe
+rights-ask = um Antworten bitten können nur Moderation und Leitung
+rights-import-replies = Rückmeldungen von Gästen übernehmen nur Moderation und Leitung
+rights-answered-in-future = der { $day } liegt in der Zukunft: den Tag angeben, an dem der Gast geantwortet hat
+rights-answering-ended = die Antwortzeit ist vorbei: Spätere Antworten bleiben erhalten, zählen aber nicht
+rights-answers-fixed = die Antworten stehen seit der Aufdeckung fest
+rights-no-longer-asking = der Durchgang ist aufgedeckt, daher wird nicht mehr um Antworten gebeten
+rights-foreign-answer = nur { $name } kann wählen: von dort ist die Antwort
+rights-agreed-without-value = den vereinbarten Reifegrad wählen, oder offen lassen
+rights-left-open-with-value = eine offen gelassene Frage hat keinen vereinbarten Reifegrad
+rights-decision-without-reason = begründen: eine Entscheidung für andere braucht einen Grund
+rights-agreed-with-dissent = bei Widerspruch sind sich nicht alle einig: als Mehrheitsentscheidung festhalten
+
 ## Members, devices and invitations
 
 rights-add-guest = Gäste fügen nur Moderation und Leitung hinzu

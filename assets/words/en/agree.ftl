@@ -72,9 +72,6 @@ agree-state-moved =
        *[other] agreed; { $n } answers changed since
     }
 agree-state-rivals = { $n } conflicting outcomes
-agree-not-mine = Only facilitators and owners can record agreed answers; everyone can read them here
-agree-closed = This review is closed; agreed answers are read-only
-agree-reveal-first = Reveal first: an agreed answer would give away what people answered
 
 agree-no-na = This framework does not allow “not applicable” here
 agree-n-people =
@@ -87,5 +84,3 @@ agree-somebody = Somebody
 agree-lacks-both = Choose the agreed answer and how it was decided
 agree-lacks-kind = Choose how it was decided
 agree-lacks-na-reason = Explain why it does not apply
-agree-lacks-level = Choose the agreed level, or leave the question open
-agree-lacks-reason = Enter a reason: a decision made for others requires one

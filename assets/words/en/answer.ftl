@@ -22,7 +22,6 @@ answer-list = List
 answer-one = One at a time
 answer-layout = Layout
 answer-not-assigned = Nothing is assigned to you; you can answer what you know
-answer-first = Answer a question first
 answer-submit-again = Submit again
 answer-submit = Submit
 answer-submit-hint = Confirms your answers; you can still change them
@@ -41,12 +40,6 @@ answer-sum-answered = { $n } answered
 answer-sum-dont-know = { $n } “don't know”
 answer-sum-not-applicable = { $n } not applicable
 answer-sum-unanswered = { $n } not answered
-answer-sum-conflicts =
-    { $n ->
-        [one] { $n } question has two values from your devices
-       *[other] { $n } questions have two values from your devices
-    }
-answer-sum-conflicts-choose = Choose which one counts before you submit
 answer-sum-unsaveable =
     { $n ->
         [one] { $n } answer isn't saved yet
@@ -54,7 +47,6 @@ answer-sum-unsaveable =
     }
 answer-sum-unsaveable-means = { $names }: something is missing. Until you add it, the earlier answer counts.
 answer-show-unsaveable = Show what is missing
-answer-submit-late = Answering has ended: answers given now are kept, but not counted
 answer-round-late = Answering has ended: changes count only if you submit them and a facilitator accepts them
 
 answer-filter-mine = Mine
@@ -66,8 +58,6 @@ answer-mark-written = answered
 answer-mark-values = { $n } values
 answer-mark-unready = not saved yet
 answer-scope = { $review } · For: { $scope }
-answer-observers = Observers can read results but can't answer
-answer-closed = This review is closed
 answer-round-blind = Blind: respondents can't see each other's answers before the reveal; facilitators and owners can
 answer-round-strict = Strict: nobody, not even facilitators and owners, can see other people’s answers before the reveal
 answer-round-revealed = Answering has ended: changes you make now are kept, but do not count
@@ -135,7 +125,6 @@ answer-standing-open = Not answered yet
 answer-attach = Attach a file
 answer-attach-hint = Encrypted, up to 25 MiB. Or drop it on the window
 answer-sealing = Encrypting the file
-answer-level-first = Choose a level first: evidence belongs to an answer
 answer-attaching = Another file is being attached
 answer-saving-another = Another file is being saved
 answer-open-file = Open { $file }

@@ -72,7 +72,6 @@ ask-other-workspace = It answers a request from another workspace, or one that t
 ask-which-review = Several reviews are open, and it doesn’t say which one it answers
 ask-not-a-guest = { $name } answers directly in Muster
 ask-removed = { $name } isn’t a member any more
-ask-strict = A strict review has no guests
 ask-not-open = “{ $review }” isn’t open any more
 ask-reason-unclear = unclear
 ask-reason-level = no such level
@@ -101,7 +100,6 @@ ask-title = Ask by mail
 ask-hint = Write a mail to everyone who still has questions to answer
 ask-about = Muster writes a draft for each person, and your mail program sends it. Only facilitators and owners can read the addresses.
 ask-nobody = Nobody has open questions.
-ask-why-not = Only facilitators and owners can request answers
 ask-no-open-review = No review is open
 ask-row-guest = { $n ->
     [one] answers 1 question by reply

@@ -50,6 +50,26 @@ caution-ended-means = Later reviews would be compared with the one before it.
 
 ## Answers and agreed answers
 
+caution-withdraws-own = { $n ->
+    [one] This withdraws your answer in “{ $review }”
+   *[other] This withdraws your { $n } answers in “{ $review }”
+}
+caution-withdraws-guest = { $n ->
+    [one] This withdraws { $name }’s answer in “{ $review }”
+   *[other] This withdraws { $name }’s { $n } answers in “{ $review }”
+}
+caution-withdraws-means = Withdrawn answers no longer count. The history keeps them.
+caution-conflicts-own = Your devices have different answers to: { $questions }
+caution-conflicts-guest = Different answers of { $name } were recorded to: { $questions }
+caution-conflicts-means = Choose which one counts before you submit.
+caution-sheet-respondent = These are the answers of “{ $named }”, not of { $name }
+caution-sheet-review = These answers were given in “{ $named }”, not in “{ $review }”
+caution-replaces-newer = { $n ->
+    [one] This replaces { $n } answer that may be newer than the sheet
+   *[other] This replaces { $n } answers that may be newer than the sheet
+}
+caution-replaces-newer-means = To keep an answer, delete its row from the sheet.
+
 ## Members, devices and invitations
 
 caution-new-owner = { $name } becomes an owner

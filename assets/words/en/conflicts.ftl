@@ -32,8 +32,6 @@ conflicts-hidden =
 conflicts-fixed =
     { $name } gave different answers to { $questions } in “{ $title }” before the reveal. It is too late to choose
     between them: the current one counts unless the group agrees on an answer.
-conflicts-only-theirs = Only { $name } can choose: it is their answer
-conflicts-facilitator = A facilitator or owner chooses for the group
 conflicts-you = You
 conflicts-unknown = Unknown person
 conflicts-this-device = this device

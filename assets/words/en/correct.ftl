@@ -19,19 +19,8 @@ correct-remove-title = Remove “{ $title }”?
 correct-remove-means = The review and all its content disappear from all devices. Targets and actions stay. You can undo this with Ctrl+Z.
 correct-remove-now = Remove
 correct-clear = Withdraw all my answers
-correct-clear-title = { $n ->
-    [one] Withdraw your answer in this review?
-   *[other] Withdraw your { $n } answers in this review?
-}
+correct-clear-title = Withdraw all answers?
 correct-clear-guest = Withdraw all of { $name }’s answers
-correct-clear-title-guest = { $n ->
-    [one] Withdraw { $name }’s answer in this review?
-   *[other] Withdraw { $name }’s { $n } answers in this review?
-}
-correct-clear-means = { $n ->
-    [one] It no longer counts. The history keeps it, and you can undo this with Ctrl+Z.
-   *[other] They no longer count. The history keeps them, and you can undo this with Ctrl+Z.
-}
 correct-clear-now = Withdraw
 correct-whom = Correct { $name }’s name
 correct-device-name = Rename { $device }

@@ -291,7 +291,6 @@ explain-refusal-member-removed =
     you were removed from this workspace: existing data stays readable, but nothing can be added
 explain-refusal-device-revoked =
     this device was removed from the workspace: existing data stays readable, but nothing can be added
-explain-refusal-only-facilitators-agree = only a facilitator or an owner can record agreed answers
 explain-refusal-agreed-before-reveal = reveal the review first: an agreed answer would give away what people answered
 explain-refusal-action-owner-unknown = the owner of an action is not a member of this workspace
 explain-refusal-assigned-stranger = an assignment names a person who is not a member

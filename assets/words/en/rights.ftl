@@ -29,6 +29,23 @@ rights-signed-already = you have already signed this result with this note
 
 ## Answers and agreed answers
 
+rights-answer = observers can read results but can't answer
+rights-answer-for-guest = only facilitators and owners can record the answers of guests
+rights-agree = only facilitators and owners can record agreed answers
+rights-comment = only members can comment
+rights-choose-for-group = a facilitator or owner chooses for the group
+rights-ask = only facilitators and owners can request answers
+rights-import-replies = only facilitators and owners can import the replies of guests
+rights-answered-in-future = { $day } is in the future: give the day on which the guest answered
+rights-answering-ended = answering has ended: answers given now are kept, but not counted
+rights-answers-fixed = answers are fixed since the reveal
+rights-no-longer-asking = the review is revealed, so no more answers are requested
+rights-foreign-answer = only { $name } can choose: it is their answer
+rights-agreed-without-value = choose the agreed level, or leave the question open
+rights-left-open-with-value = a question that is left open has no agreed level
+rights-decision-without-reason = enter a reason: a decision made for others requires one
+rights-agreed-with-dissent = not everyone agrees if there is dissent: record it as a majority decision
+
 ## Members, devices and invitations
 
 rights-add-guest = only facilitators and owners can add guests

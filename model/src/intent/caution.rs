@@ -51,7 +51,38 @@ pub enum Caution {
     /// The review to remove is revealed or closed, so later ones are compared with another.
     RemovesEndedReview,
     // Answers and agreed answers.
-
+    /// All answers of a respondent are withdrawn.
+    WithdrawsAnswers {
+        /// Number of answers; at least 1.
+        count: usize,
+        /// Name of the guest; `None` for the user.
+        guest: Option<String>,
+        /// Title of the review.
+        review: String,
+    },
+    /// Submitted answers have conflicting values, of which the first one counts.
+    SubmitsConflicts {
+        /// References of the questions, such as `S2`.
+        questions: Vec<String>,
+        /// Name of the guest; `None` for the user.
+        guest: Option<String>,
+    },
+    /// An imported sheet was made for another respondent.
+    SheetOfOtherRespondent {
+        /// Name in the sheet.
+        named: String,
+        /// Name of the member who gets the answers.
+        respondent: String,
+    },
+    /// An imported sheet was made for another review.
+    SheetOfOtherReview {
+        /// Title in the sheet.
+        named: String,
+        /// Title of the review that gets the answers.
+        review: String,
+    },
+    /// An import replaces this number of answers that may be newer than the sheet.
+    ReplacesNewerAnswers(usize),
     // Members, devices and invitations.
     /// The member becomes an owner, and can then remove every other member.
     NewOwner(MemberId),

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{ChangeActions, CommentOnAction, EditPlan, Intent, IntentContext};
+use super::{
+    ChangeActions, CommentOnAction, EditPlan, GuestSource, Intent, IntentContext, RecordAnswers,
+};
 use crate::{
-    answer::{Answer, AnswerBasis, AnswerRoute},
-    edit::{Edit, GuestEdit},
+    answer::{Answer, AnswerBasis},
+    edit::Edit,
     exercise::{self, Exercise, Scenario},
     ids::{ActionId, MemberId, NodeId, ReviewId},
     plan::{ActionEntry, ActionOrigin, ActionState, PlanError},
@@ -119,10 +121,9 @@ impl MarkTested {
         if !by_guest.is_empty() && !exercise.has_decisions() {
             return Err(Refusal::NothingTested);
         }
-        let route = AnswerRoute::Interview;
-        let edit = |(guest, answers)| match guest {
-            Some(guest) => Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date }),
-            None => Edit::Answer { review, answers },
+        let edit = |(guest, answers): (Option<MemberId>, _)| {
+            let source = guest.map(|it| GuestSource::suggested(it, date));
+            RecordAnswers { review, source, answers }.into_edit()
         };
         Ok(by_guest.into_iter().map(edit).collect())
     }

@@ -69,7 +69,7 @@ impl Workspace {
             return Err(Refusal::RoleTooLow(Permission::MarkTested(review, guest)));
         }
         if self.my_role() == Some(Role::Observer) {
-            return Err(Refusal::Observer);
+            return Err(Refusal::RoleTooLow(Permission::Answer(review, None)));
         }
         let is_open = self.review(review)?.state == ReviewState::Open;
         if is_open { Ok(()) } else { Err(Refusal::TestedTooLate) }

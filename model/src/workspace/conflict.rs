@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 
 use super::{LaneAccess, LaneView, Review, ReviewState, Workspace};
 use crate::{
-    answer::{Answer, AnswerRoute, AnswerState, AnswerVersion},
-    control::op::Role,
-    edit::{Agreement, Edit, GuestEdit},
+    answer::{Answer, AnswerState, AnswerVersion},
+    edit::Agreement,
     ids::{ActionId, AssessmentId, DeviceId, MemberId, NodeId, ReviewId},
     plan::{ActionField, AuthoredEntry},
     time::Timestamp,
@@ -82,14 +81,6 @@ pub struct ConflictingField {
     pub values: Vec<AuthoredEntry>,
 }
 
-impl ConflictingField {
-    /// Returns the change that keeps the value at `index`. The others stay in the history.
-    pub fn keep_value(&self, index: usize) -> Option<Edit> {
-        let entry = self.values.get(index)?.entry.clone();
-        Some(Edit::Plan { assessment: self.assessment, entries: vec![(self.action, entry)] })
-    }
-}
-
 /// Conflicts in one member's answers that were still unresolved at the reveal.
 ///
 /// “Fixed” means frozen, not repaired: the reveal pinned the answers, so the member can't choose any more.
@@ -117,8 +108,20 @@ impl Workspace {
         reviews.sort_by_key(|it| std::cmp::Reverse((it.ordinal, it.id)));
         let mut out: Vec<Conflict> =
             reviews.into_iter().flat_map(|it| self.conflicts_in(it)).collect();
-        out.sort_by_key(|it| self.resolve_refusal(it).is_some());
+        out.sort_by_key(|it| self.may(it.permission()).is_err());
         out
+    }
+
+    /// Returns the conflict in the answer of `member` to `question`, if it is one of [`Self::conflicts`].
+    pub fn answer_conflict(
+        &self,
+        review: ReviewId,
+        member: MemberId,
+        question: &NodeId,
+    ) -> Option<Conflict> {
+        let subjects = [ConflictSubject::Answer(member), ConflictSubject::GuestAnswer(member)];
+        let mut conflicts = self.conflicts_in(self.reviews.get(&review)?).into_iter();
+        conflicts.find(|it| it.question == *question && subjects.contains(&it.subject))
     }
 
     /// Returns the other members whose own devices wrote conflicting answers in a blind or strict review, each with the
@@ -199,28 +202,6 @@ impl Workspace {
         });
         fields.collect()
     }
-
-    /// Returns whether this device's member can record answers of `member`, who has to be a guest.
-    pub fn may_record_for(&self, member: MemberId) -> bool {
-        self.is_guest(member) && self.my_role() >= Some(Role::Facilitator)
-    }
-
-    /// Returns whether the user may resolve conflicts in agreed answers and in answers of guests.
-    pub fn may_resolve(&self) -> bool {
-        self.my_role() >= Some(Role::Facilitator)
-    }
-
-    /// Returns why the user can't resolve `conflict`; `None` if they can.
-    pub fn resolve_refusal(&self, conflict: &Conflict) -> Option<ResolveRefusal> {
-        match conflict.subject {
-            ConflictSubject::Answer(member) => {
-                (Some(member) != self.me).then_some(ResolveRefusal::ForeignAnswer(member))
-            }
-            ConflictSubject::GuestAnswer(_) | ConflictSubject::Agreed => {
-                (!self.may_resolve()).then_some(ResolveRefusal::NotFacilitator)
-            }
-        }
-    }
 }
 
 impl Review {
@@ -228,37 +209,5 @@ impl Review {
     pub fn members_with_conflicts(&self) -> Vec<MemberId> {
         let has_conflict = |it: &&LaneView| it.answers.values().any(AnswerState::is_conflict);
         self.lanes.values().filter(has_conflict).map(|it| it.member).collect()
-    }
-}
-
-/// Reason why a member can't resolve a conflict.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ResolveRefusal {
-    /// The answer belongs to this other member, who alone may choose.
-    ForeignAnswer(MemberId),
-    /// Only facilitators and owners decide for the group.
-    NotFacilitator,
-}
-
-impl Conflict {
-    /// Returns the change that keeps the value at `index`. The others stay in the history.
-    pub fn keep_value(&self, index: usize) -> Option<Edit> {
-        let (review, question) = (self.review, self.question.clone());
-        let value = self.values.get(index)?;
-        Some(match (value.content.clone(), self.subject) {
-            (ConflictContent::Answer(answer), ConflictSubject::GuestAnswer(guest)) => {
-                let recording = answer.as_ref().and_then(|it| it.recording);
-                let route = recording.map_or(AnswerRoute::Interview, |it| it.route);
-                let date = recording.map_or(value.at.date(), |it| it.date);
-                let answers = vec![(question, answer)];
-                Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date })
-            }
-            (ConflictContent::Answer(answer), _) => {
-                Edit::Answer { review, answers: vec![(question, answer)] }
-            }
-            (ConflictContent::Agreed(agreed), _) => {
-                Edit::Agree { review, agreed: vec![(question, agreed)] }
-            }
-        })
     }
 }

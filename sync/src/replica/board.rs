@@ -9,7 +9,7 @@ use muster_model::{
     edit::Agreement,
     ids::{ActionId, AssessmentId, NodeId, ReviewId, StreamId},
     plan::{self, ActionAssignee, ActionEntry, ActionState, PlanError},
-    refusal::{LimitedText, Refusal},
+    refusal::Refusal,
     rights::Permission,
     setting::Setting,
     time::Timestamp,
@@ -38,10 +38,7 @@ impl Replica {
                     let framework = self.framework_of(review)?;
                     framework.check_answer(&question, &answer).map_err(Refusal::from)?;
                 }
-                LimitedText::Reason.check_length(&it.reason, plan::MAX_TEXT)?;
-                for (_, text) in &it.dissent {
-                    LimitedText::Dissent.check_length(text, plan::MAX_TEXT)?;
-                }
+                it.check_lengths()?;
             }
             edits.push(BoardEdit::Agree { review, question, agreed });
         }
@@ -62,7 +59,7 @@ impl Replica {
         let has_agreements = edits.iter().any(|it| matches!(it, BoardEdit::Agree { .. }));
         let role = self.my_role();
         if has_agreements && role < Some(Role::Facilitator) {
-            return refuse_edit(Refusal::OnlyFacilitatorsAgree);
+            return refuse_edit(Refusal::RoleTooLow(Permission::Agree(review)));
         }
         if has_agreements && review_record.state == ReviewState::Closed {
             return refuse_edit(Refusal::ReviewClosed);

@@ -13,14 +13,16 @@ use muster_model::{
     },
     document::{BoardEdit, DocumentKind, Lane, SharedDocument},
     edit::Edit,
-    framework::{Framework, answer_check::AnswerError},
+    framework::Framework,
     ids::{
         AssessmentId, DeviceId, EnvelopeId, FrameworkHash, KeyId, MemberId, Name, NodeId, ReviewId,
         StreamId,
     },
+    intent::check_answer,
     names::checked_name,
     plan,
     refusal::{LONGEST_NAME, LimitedText, NamedItem, Refusal},
+    rights::Permission,
     setting::Setting,
     time::{Date, Timestamp},
     workspace::ReviewState,
@@ -327,10 +329,7 @@ impl Replica {
         let tomorrow = Date::of_days(now.date().days_since_epoch().saturating_add(1));
         for (question, answer) in answers {
             if let Some(answer) = answer {
-                framework.check_answer(question, answer).map_err(Refusal::from)?;
-                if let Some(day) = answer.future_day(tomorrow) {
-                    return refuse_edit(AnswerError::InFuture(question.clone(), day));
-                }
+                check_answer(&framework, question, answer, tomorrow).map_err(Refusal::from)?;
             }
         }
         let mut ids = Vec::new();
@@ -366,7 +365,7 @@ impl Replica {
             return refuse_edit(Refusal::ReviewClosed);
         }
         if control.members.get(&me).is_some_and(|it| it.role == Role::Observer) {
-            return refuse_edit(Refusal::Observer);
+            return refuse_edit(Refusal::RoleTooLow(Permission::Answer(review, None)));
         }
         let secrecy = review_record.secrecy;
         let is_secret = review_record.is_secret();

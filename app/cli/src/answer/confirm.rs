@@ -2,18 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use muster_model::{
-    answer::Answer,
-    compare::{succession::PreviousAnswer, versions::QuestionChange},
-    framework::Node,
-    ids::NodeId,
-    workspace::Review,
-};
+use muster_model::{framework::Node, ids::NodeId, intent::AnswersToConfirm, workspace::Review};
 use muster_view::{review::questions_below, text::labels};
 use serde_json::json;
 
-use super::{own_answers, previous_answer, sheet};
+use super::sheet;
 use crate::{
+    UserConsent,
     failure::Failure,
     find,
     out::CliOutput,
@@ -28,27 +23,16 @@ pub(super) async fn confirm_answers(
     places: &[String],
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let selected = selected_questions(context, places)?;
-    let answered = own_answers(context);
-    let is_unanswered = |it: &&Node| {
-        selected.contains(&it.id) && answered.is_none_or(|answers| !answers.contains_key(&it.id))
-    };
-    let mut answers: Vec<(NodeId, Option<Answer>)> = Vec::new();
-    let (mut changed, mut never_answered): (Vec<&Node>, Vec<&Node>) = (Vec::new(), Vec::new());
-    for question in sheet::own_questions(context).into_iter().filter(is_unanswered) {
-        match previous_answer(context, question) {
-            Some(PreviousAnswer { answer, change: QuestionChange::Same }) => {
-                answers.push((question.id.clone(), Some(Answer { recording: None, ..answer })));
-            }
-            Some(_) => changed.push(question),
-            None => never_answered.push(question),
-        }
-    }
+    context.require_answering()?;
+    let (workspace, selected) = (context.workspace(), selected_questions(context, places)?);
+    let mut questions = sheet::own_questions(context);
+    questions.retain(|it| selected.contains(&it.id));
+    let sort = |it| workspace.answers_to_confirm(&context.review, it, &questions);
+    let AnswersToConfirm { answers, changed, never_answered } =
+        context.respondent().map(sort).unwrap_or_default();
     let n = answers.len();
-    let saved = match n {
-        0 => Vec::new(),
-        _ => session.edit(context.workspace().id, context.answer_edit(answers)).await?,
-    };
+    let saved =
+        session.commit(workspace, &context.record(answers), UserConsent::Missing).await?.envelopes;
     out.line(match n {
         0 => "No unanswered question has an answer from last time".to_owned(),
         _ => format!(

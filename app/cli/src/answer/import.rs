@@ -5,8 +5,11 @@ use std::{collections::BTreeMap, path::Path};
 
 use muster_formats::sheet::{self, AnswerEntry, AnswerSheet, SheetProblem};
 use muster_guests::intake::{describe, preview::AnswerChange};
-use muster_model::{control::op::Role, evidence::Evidence, ids::NodeId, names::is_same_name};
-use muster_system::local_time;
+use muster_model::{
+    evidence::Evidence,
+    ids::NodeId,
+    intent::{ImportSheet, SheetDoubt, SheetOrigin},
+};
 use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
@@ -19,7 +22,7 @@ use crate::{
     failure::Failure,
     files,
     out::CliOutput,
-    session::{CliSession, ReviewContext},
+    session::{self, CliSession, ReviewContext},
 };
 
 /// Effect of an import.
@@ -58,44 +61,51 @@ pub(super) async fn import_answers(
     mode: SheetImportMode,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
+    context.require_answering()?;
     let bytes = read_sheet_file(source.file)?;
     let sheet = match sheet::read_answers_of(&bytes, &context.framework, source.respondent) {
         Ok(sheet) => sheet,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
     };
-    if context.guest.is_none() && !source.is_for_me {
-        check_own_sheet(context, sheet.respondent.as_deref())?;
+    let workspace = context.workspace();
+    let mut origin =
+        SheetOrigin { respondent: sheet.respondent.clone(), review: sheet.review.clone() };
+    if context.guest.is_none()
+        && !source.is_for_me
+        && let Some(doubt) = origin.doubt(workspace)
+    {
+        return Err(ask_whose_sheet(context, doubt));
     }
-    let comparison = match SheetComparison::new(context, &sheet, source.respondent) {
+    if source.respondent.is_some() {
+        // The user chose these rows by the name of their respondent.
+        origin.respondent = None;
+    }
+    let comparison = match SheetComparison::new(context, &sheet, &origin) {
         Ok(comparison) => comparison,
         Err(problems) => return Err(refuse_sheet(&problems, out)?),
     };
-    comparison.check_dates(&sheet)?;
+    let answers = comparison.changes.iter().map(|it| (it.question.clone(), Some(it.after.clone())));
+    let import =
+        ImportSheet { changes: context.record(answers.collect()), origin, newer: comparison.newer };
+    let plan = session::plan(workspace, &import)?;
     for note in sheet.notes.iter().chain(&comparison.notes) {
         out.note(format!("Note: {note}"))?;
     }
     comparison.print(context, out)?;
-    if source.consent == UserConsent::Missing
-        && let Some(decision) = comparison.needed_decision(context, &sheet, source.respondent)
-    {
-        if mode == SheetImportMode::Apply {
-            return Err(decision);
+    match mode {
+        // A dry run asks nothing, so its cautions are printed as notes.
+        SheetImportMode::Preview => {
+            session::confirm_cautions(workspace, plan.cautions(), UserConsent::Given)?
         }
-        let headline = decision.advice().map(|it| it.headline).unwrap_or_default();
-        out.note(format!("Note: {headline}"))?;
+        SheetImportMode::Apply => drop(session.commit(workspace, &import, source.consent).await?),
     }
-    let json = comparison.to_json(mode);
     let summary = comparison.summarize(mode, &context.saved_notice());
-    let questions: Vec<NodeId> = comparison.changes.iter().map(|it| it.question.clone()).collect();
-    if mode == SheetImportMode::Apply && !questions.is_empty() {
-        let edits = comparison.changes.into_iter().map(|it| (it.question, Some(it.after)));
-        session.edit(context.workspace().id, context.answer_edit(edits.collect())).await?;
-    }
+    let questions: Vec<&NodeId> = comparison.changes.iter().map(|it| &it.question).collect();
     out.line(format!("“{}”: {summary}", context.review.title))?;
-    if let Some(note) = context.unassigned_note(&questions.iter().collect::<Vec<_>>()) {
+    if let Some(note) = context.unassigned_note(&questions) {
         out.line(note)?;
     }
-    out.json(json)
+    out.json(comparison.to_json(mode))
 }
 
 /// Reads a sheet from a file, or from standard input if `file` is `-`.
@@ -104,58 +114,26 @@ pub(crate) fn read_sheet_file(file: &Path) -> Result<Vec<u8>, Failure> {
     if file.as_os_str() == "-" { files::read_stdin(limit) } else { files::read_file(file, limit) }
 }
 
-/// Asks whether to import a sheet that was made for another respondent or another review; `None` if it wasn't.
-/// `requested` is the respondent whose rows the user chose.
-fn ask_about_origin(
-    context: &ReviewContext,
-    sheet: &AnswerSheet,
-    requested: Option<&str>,
-) -> Option<Failure> {
-    let name = respondent_name(context).filter(|_| requested.is_none());
-    if let (Some(name), Some(other)) = (name, &sheet.respondent)
-        && !is_same_name(other, name)
-    {
-        let headline = format!("These are the answers of “{other}”, not of {name}");
-        let remedy = format!("Use --yes to take them as the answers of {name}");
-        return Some(Failure::decision(headline, remedy));
-    }
-    let title = &context.review.title;
-    let other = sheet.review.as_ref().filter(|it| *it != title)?;
-    let headline = format!("These answers were given in “{other}”, not in “{title}”");
-    let remedy =
-        format!("Use --yes to import them into “{title}”, or --review to name another review");
-    Some(Failure::decision(headline, remedy))
-}
-
-/// Asks whose answers a sheet contains, unless they can only be the user's own. `named` is the respondent in the sheet.
-///
-/// A guest's sheet without its code looks like one that the user made, so a facilitator is asked about both.
-fn check_own_sheet(context: &ReviewContext, named: Option<&str>) -> Result<(), Failure> {
-    let (workspace, me) = (context.workspace(), respondent_name(context).unwrap_or_default());
-    let mut guests = workspace.members.values().filter(|it| it.guest);
-    let Some(name) = named else {
-        if workspace.my_role() < Some(Role::Facilitator) || guests.next().is_none() {
-            return Ok(());
-        }
-        return Err(Failure::decision(
+/// Returns the question whose answers a sheet contains.
+fn ask_whose_sheet(context: &ReviewContext, doubt: SheetDoubt<'_>) -> Failure {
+    match doubt {
+        SheetDoubt::Unnamed => Failure::decision(
             "Whose answers are these? The sheet has neither a code nor a name",
             "Nothing was changed. Use --for NAME if they are a guest's, or --for me if they are your own",
-        ));
-    };
-    if is_same_name(name, me) {
-        return Ok(());
-    }
-    Err(if guests.any(|it| is_same_name(&it.name, name)) {
-        Failure::decision(
+        ),
+        SheetDoubt::NamesGuest(name) => Failure::decision(
             format!("Whose answers are these? The sheet names “{name}”, but has no personal code"),
             format!("Nothing was changed. If it is from {name}, use --for \"{name}\""),
-        )
-    } else {
-        Failure::decision(
-            format!("These are the answers of “{name}”, not of {me}"),
+        ),
+        SheetDoubt::NamesOther(named) => Failure::decision(
+            tr!(
+                "caution-sheet-respondent",
+                named = named,
+                name = respondent_name(context).unwrap_or_default()
+            ),
             "Nothing was changed. To take them as your own, use --for me --yes",
-        )
-    })
+        ),
+    }
 }
 
 /// Returns the error that ends the import of a sheet with problems. A single problem becomes its headline; several are
@@ -218,12 +196,12 @@ struct SheetComparison {
 }
 
 impl SheetComparison {
-    /// Compares a sheet with the current answers. `requested` is the respondent whose rows the user chose. If the sheet
-    /// is from another review or respondent, all its rows count as edited.
+    /// Compares a sheet with the current answers. If its `origin` is another review or respondent, all its rows count
+    /// as edited.
     fn new(
         context: &ReviewContext,
         sheet: &AnswerSheet,
-        requested: Option<&str>,
+        origin: &SheetOrigin,
     ) -> Result<Self, Vec<SheetProblem>> {
         let mut current = current_answers(context);
         let answers = sheet.applied_to(&current)?;
@@ -231,7 +209,8 @@ impl SheetComparison {
         let entries: BTreeMap<&NodeId, &AnswerEntry> =
             sheet.entries.iter().map(|(question, entry)| (question, entry)).collect();
         let without_answer = entries.len().saturating_sub(answers.len());
-        let is_foreign = ask_about_origin(context, sheet, requested).is_some();
+        let is_foreign =
+            !origin.cautions(context.workspace(), &context.review, context.guest_id()).is_empty();
         let mut comparison =
             Self { blank: sheet.blank.saturating_add(without_answer), ..Self::default() };
         for (question, mut after) in answers {
@@ -256,29 +235,6 @@ impl SheetComparison {
         Ok(comparison)
     }
 
-    /// Returns the decision that the user has to take before the import, if there is one.
-    fn needed_decision(
-        &self,
-        context: &ReviewContext,
-        sheet: &AnswerSheet,
-        requested: Option<&str>,
-    ) -> Option<Failure> {
-        ask_about_origin(context, sheet, requested).or_else(|| self.ask_to_replace())
-    }
-
-    /// Checks that no answer was tested, and no evidence is dated, in the future.
-    fn check_dates(&self, sheet: &AnswerSheet) -> Result<(), Failure> {
-        let today = local_time::today();
-        let future_day =
-            |it: &AnswerChange| Some((it.question.clone(), it.after.future_day(today)?));
-        let Some((question, day)) = self.changes.iter().find_map(future_day) else { return Ok(()) };
-        let row = sheet.entries.iter().find(|(id, _)| *id == question);
-        let line = row.map_or(0, |(_, entry)| entry.line);
-        let headline =
-            format!("Line {line}: {day} is in the future, so it can't serve as proof yet");
-        Err(Failure::failed(headline, "Nothing was changed; correct the date"))
-    }
-
     /// Lists the answers that would be replaced, and those that are kept although the sheet differs.
     fn print(&self, context: &ReviewContext, out: &mut CliOutput) -> Result<(), Failure> {
         let framework = &context.framework;
@@ -289,14 +245,6 @@ impl SheetComparison {
             out.line(format!("  {}", describe::kept_answer(framework, change)))?;
         }
         Ok(())
-    }
-
-    /// Asks whether to replace answers that may be newer than the sheet; `None` if there are none.
-    fn ask_to_replace(&self) -> Option<Failure> {
-        let n = labels::count(self.newer, "answer", "answers");
-        let headline = format!("This replaces {n} that may be newer than the sheet");
-        let remedy = "To go on, use --yes. To keep an answer, delete its row from the sheet";
-        (self.newer > 0).then(|| Failure::decision(headline, remedy))
     }
 
     fn count_new_answers(&self) -> usize {

@@ -7,10 +7,10 @@ use muster_guests::intake::{
     preview::{IntakeObstacle, IntakePreview, PreviewedResponse},
     read_files,
 };
-use muster_model::workspace::Workspace;
+use muster_model::{rights::Permission, workspace::Workspace};
 use muster_sync::node::clock;
 use muster_system::local_time;
-use muster_view::text::labels;
+use muster_view::text::{advice, labels};
 use serde_json::{Value, json};
 
 use super::import::SheetImportMode;
@@ -48,6 +48,7 @@ pub(super) async fn import(
 ) -> Result<(), Failure> {
     let ReplyImport { mode, consent, attach_original } = options;
     let workspace = context.workspace();
+    workspace.may(Permission::ImportReplies)?;
     let ReceivedFiles { mut responses, problems } = read_replies(session, context, paths).await?;
     let problems: Vec<String> = problems.iter().map(describe::file_problem).collect();
     if responses.is_empty() && !problems.is_empty() {
@@ -63,7 +64,8 @@ pub(super) async fn import(
         }
     }
     let history = session.node().guest_history(workspace.id).await?;
-    let mut preview = IntakePreview::with_history(workspace, &history, responses);
+    let mut preview =
+        IntakePreview::with_history(workspace, &history, responses, local_time::today());
     if consent == UserConsent::Given {
         preview.replace_newer();
     }
@@ -75,14 +77,9 @@ pub(super) async fn import(
     }
     let changed = preview.count_changes();
     if mode == SheetImportMode::Apply {
-        for edit in preview.edits().into_iter().chain(preview.submissions()) {
-            session.edit(workspace.id, edit).await?;
-        }
-        let originals = if attach_original { preview.originals() } else { Vec::new() };
-        for attached in originals {
-            let name = attached.name.clone();
-            session.node().attach(workspace.id, attached).await?;
-            out.line(format!("{name} is attached: `muster evidence list` shows it"))?;
+        session.commit(workspace, &preview.intent(), consent).await?;
+        if attach_original {
+            attach_originals(session, workspace, &preview, out).await?;
         }
     }
     let undecided = preview.responses.iter().find_map(|it| ask_about(workspace, it));
@@ -102,6 +99,25 @@ pub(super) async fn import(
         "ok": undecided.is_none(), "dry_run": mode == SheetImportMode::Preview, "responses": json, "problems": problems, "changed": changed,
     }))?;
     undecided.map_or(Ok(()), Err)
+}
+
+/// Attaches each imported reply as evidence. The answers are saved by now, so a file that can't be attached is only a
+/// note: an error would say that nothing changed.
+async fn attach_originals(
+    session: &CliSession,
+    workspace: &Workspace,
+    preview: &IntakePreview,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    for attached in preview.originals() {
+        let name = attached.name.clone();
+        match session.node().attach(workspace.id, attached).await {
+            Ok(_) => out.line(format!("{name} is attached: `muster evidence list` shows it"))?,
+            Err(err) => out
+                .note(format!("! {name} isn't attached. {}.", advice::on_command(&err).headline))?,
+        }
+    }
+    Ok(())
 }
 
 /// Reads the replies in files and folders.

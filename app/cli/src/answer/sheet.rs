@@ -36,7 +36,7 @@ pub(crate) enum AnswersCommand {
     /// Import your answers from a sheet, or those of guests from their replies: mails, texts, sheets and folders of
     /// them
     ///
-    /// Replies of guests are imported as far as they can be read; every line that can't is shown. The same file twice
+    /// Replies of guests are imported in one step, as far as they can be read; every line that can't is shown. The same file twice
     /// changes nothing. `muster ask` writes the mails and sheets that they answer.
     ///
     /// A reply counts for a guest if it has the secret code of their request and, for a mail, comes from the address at
@@ -85,7 +85,7 @@ pub(crate) enum AnswersCommand {
     },
     /// Withdraw all your answers in a review, for example after trying it out
     ///
-    /// This also withdraws answers that you have submitted. `muster history` keeps the former answers.
+    /// This also withdraws answers that you have submitted, until the reveal. `muster history` keeps the former answers.
     Clear {
         /// Withdraw a guest's answers instead
         #[arg(long = "for", value_name = "NAME")]
@@ -133,7 +133,7 @@ impl AnswersCommand {
                 let (mode, consent) = (SheetImportMode::from(dry_run), yes.into());
                 match files.as_slice() {
                     [file] if !attach_original && (respondent.is_some() || !is_reply(file)) => {
-                        let mut context = session.unclosed_context()?;
+                        let mut context = session.context()?;
                         let is_for_me = guest.is_me(context.workspace());
                         if !is_for_me {
                             context = context.for_guest(&guest, AnswerRoute::Sheet)?;
@@ -154,7 +154,6 @@ impl AnswersCommand {
                 confirm::confirm_answers(session, &context, &places, out).await
             }
             Self::Clear { guest, yes } => {
-                let context = session.unclosed_context()?;
                 let context = context.for_guest(&ForGuest::named(guest), AnswerRoute::Interview)?;
                 correct::clear_answers(session, &context, yes.into(), out).await
             }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use data_encoding::BASE64;
 use muster_model::{
     answer::AnswerValue,
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     framework::{Framework, LocalizedText, Node, OpenAnswerKind, Permission},
     ids::{MemberId, NodeId, OptionId, ReviewId},
     workspace::{Member, Review, Workspace},
@@ -136,9 +136,8 @@ impl<'a> PageRequest<'a> {
     pub fn write(&self) -> String {
         let assessment = self.workspace.assessments.get(&self.review.assessment);
         let assessment = assessment.map_or("", |it| it.title.as_str());
-        // Members whose devices can decrypt the answers.
-        let is_reader = |it: &&Member| it.removed.is_none() && it.role >= Role::Facilitator;
-        let readers: Vec<&Member> = self.workspace.members.values().filter(is_reader).collect();
+        let readers: Vec<&Member> =
+            self.workspace.members.values().filter(|it| it.reads_replies()).collect();
         let (keys, secret, deliver_to) = match self.destination {
             PageDestination::Room => {
                 let keys = readers.iter().flat_map(|it| &it.devices).filter_map(public_key);

@@ -1,13 +1,14 @@
-//! Preview of received responses: the answers that each changes, and the edits that import them.
+//! Preview of received responses: the answers that each changes, and the intent that imports them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use muster_formats::sheet::{AnswerEntry, SheetProblem};
 use muster_model::{
     answer::{Answer, AnswerRoute, AnswerValue, AnswerVersion, Recording},
-    control::op::Secrecy,
-    edit::{Edit, GuestEdit},
     ids::{MemberId, NodeId, ReviewId},
+    intent::{GuestSource, ImportReplies, RecordAnswers, check_answer},
+    progress::Progress,
+    time::Date,
     workspace::{GuestHistory, ReviewState, Workspace},
 };
 use muster_sync::node::command::AttachedFile;
@@ -35,7 +36,7 @@ pub struct PreviewedResponse {
     /// Received answers that may be older than the recorded ones, or not the guest's own. They are imported only with
     /// the user's consent.
     pub outdated: Vec<AnswerChange>,
-    /// Whether every question of the respondent has an answer after the import, so that the answers are submitted.
+    /// Whether every required question of the respondent has an answer after the import, so that the answers are submitted.
     pub is_complete: bool,
     /// Number of answers that repeat those of the previous review.
     pub repeated: usize,
@@ -74,8 +75,8 @@ pub enum IntakeObstacle {
 
 impl IntakePreview {
     /// Compares responses with the current answers. Responses of one person are applied in the order of sending.
-    pub fn new(workspace: &Workspace, responses: Vec<ReceivedResponse>) -> Self {
-        Self::with_history(workspace, &GuestHistory::new(), responses)
+    pub fn new(workspace: &Workspace, responses: Vec<ReceivedResponse>, today: Date) -> Self {
+        Self::with_history(workspace, &GuestHistory::new(), responses, today)
     }
 
     /// Compares responses with all answers that were ever recorded, so that importing a file again changes nothing.
@@ -83,9 +84,10 @@ impl IntakePreview {
         workspace: &Workspace,
         history: &GuestHistory,
         mut responses: Vec<ReceivedResponse>,
+        today: Date,
     ) -> Self {
         responses.sort_by(|a, b| (a.at, &a.source).cmp(&(b.at, &b.source)));
-        let mut recorded = RecordedAnswers { workspace, history, changed: BTreeMap::new() };
+        let mut recorded = RecordedAnswers { workspace, history, today, changed: BTreeMap::new() };
         Self { responses: responses.into_iter().map(|it| recorded.preview(it)).collect() }
     }
 
@@ -108,38 +110,34 @@ impl IntakePreview {
         accepted.map(|it| it.changes.len()).sum()
     }
 
-    /// Returns the edits that import the responses: one for each response that changes something.
-    pub fn edits(&self) -> Vec<Edit> {
-        self.responses.iter().filter_map(PreviewedResponse::edit).collect()
+    /// Returns the intent that records the changes of all responses, and submits the answers of those who are done.
+    pub fn intent(&self) -> ImportReplies {
+        let complete = self.responses.iter().filter(|it| it.is_complete);
+        let lane = |it: &PreviewedResponse| Some((it.response.respondent?, it.response.review));
+        ImportReplies {
+            replies: self.responses.iter().filter_map(PreviewedResponse::changed_answers).collect(),
+            submissions: complete.filter_map(lane).collect(),
+        }
     }
 
     /// Returns the original of each response as evidence for the first answer that it changes. Attach them after
-    /// [`Self::edits`].
+    /// [`Self::intent`] is written.
     pub fn originals(&self) -> Vec<AttachedFile> {
         self.responses.iter().filter_map(PreviewedResponse::original).collect()
-    }
-
-    /// Returns the edits that submit the answers of respondents who have answered every question.
-    pub fn submissions(&self) -> Vec<Edit> {
-        let complete = self.responses.iter().filter(|it| it.is_complete);
-        let lanes: BTreeSet<(MemberId, ReviewId)> =
-            complete.filter_map(|it| Some((it.response.respondent?, it.response.review))).collect();
-        let submit = |(guest, review)| Edit::Guest(GuestEdit::Submit { guest, review });
-        lanes.into_iter().map(submit).collect()
     }
 }
 
 impl PreviewedResponse {
-    /// Returns the edit that records the changes; `None` if there are none, or if the response can't be imported.
-    pub fn edit(&self) -> Option<Edit> {
+    /// Returns the intent that records the changes; `None` if there are none, or if the response can't be imported.
+    pub fn changed_answers(&self) -> Option<RecordAnswers> {
         let guest = self.response.respondent.filter(|_| self.obstacle.is_none())?;
         let recording = Some(self.response.recording(guest));
         let recorded = |it: &AnswerChange| Answer { recording, ..it.after.clone() };
         let answers = self.changes.iter().map(|it| (it.question.clone(), Some(recorded(it))));
         let ReceivedResponse { review, route, on, .. } = self.response;
         let answers: Vec<_> = answers.collect();
-        let edit = GuestEdit::Answer { guest, review, answers, route, date: on };
-        (!self.changes.is_empty()).then_some(Edit::Guest(edit))
+        let source = Some(GuestSource { guest, route, date: on });
+        (!answers.is_empty()).then_some(RecordAnswers { review, source, answers })
     }
 
     fn original(&self) -> Option<AttachedFile> {
@@ -167,6 +165,7 @@ impl PreviewedResponse {
 struct RecordedAnswers<'a> {
     workspace: &'a Workspace,
     history: &'a GuestHistory,
+    today: Date,
     changed: BTreeMap<(MemberId, ReviewId, NodeId), Answer>,
 }
 
@@ -296,7 +295,7 @@ impl RecordedAnswers<'_> {
         (answers, unread)
     }
 
-    /// Returns whether the import should submit the respondent's answers: every question has one, and they are either
+    /// Returns whether the import should submit the respondent's answers: every required question has one, and they are either
     /// changed by this response or not yet submitted.
     fn is_complete(&self, preview: &PreviewedResponse) -> bool {
         let response = &preview.response;
@@ -311,10 +310,11 @@ impl RecordedAnswers<'_> {
         let is_submitted = lane.is_some_and(|it| it.submitted.is_some());
         let questions = request::questions_for(review, framework, member);
         let changes_nothing = preview.changes.is_empty() && is_submitted;
-        if changes_nothing || !response.has_answers() || questions.is_empty() {
+        if changes_nothing || !response.has_answers() {
             return false;
         }
-        questions.iter().all(|it| self.answer(response, &it.id).is_some())
+        Progress::count(framework, &questions, |it| self.answer(response, it).is_some())
+            .is_complete()
     }
 
     /// Decides whether a received answer replaces the recorded one. An older answer never does.
@@ -400,7 +400,7 @@ impl RecordedAnswers<'_> {
     ) -> Option<UnreadLine> {
         let framework =
             self.workspace.framework_of(self.workspace.reviews.get(&response.review)?)?;
-        let err = framework.check_answer(question, answer).err()?;
+        let err = check_answer(framework, question, answer, self.today).err()?;
         let text = describe_answer_error(&err);
         Some(UnreadLine { question: String::new(), text, reason: UnreadReason::Invalid })
     }
@@ -441,7 +441,7 @@ impl RecordedAnswers<'_> {
             Some(IntakeObstacle::Removed)
         } else if !member.guest {
             Some(IntakeObstacle::NotAGuest)
-        } else if review.secrecy == Secrecy::Strict {
+        } else if !review.admits(member) {
             Some(IntakeObstacle::Strict)
         } else if review.state != ReviewState::Open && !takes_late_replies {
             Some(IntakeObstacle::NotOpen)

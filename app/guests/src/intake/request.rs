@@ -6,9 +6,10 @@ use muster_formats::sheet::{QuestionnaireHeadings, QuestionnaireTexts, write_que
 use muster_model::{
     answer::AnswerValue,
     compare::versions::QuestionChange,
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     framework::{Framework, Node},
     ids::{MemberId, NodeId},
+    progress::Progress,
     workspace::{LaneAccess, Member, Review, ReviewState, Workspace},
 };
 use muster_sync::request_book::RequestBook;
@@ -27,32 +28,26 @@ pub struct MissingRespondent<'a> {
     pub has_submitted: bool,
 }
 
-/// Returns the members who still have questions to answer in `review`, in the order of joining.
+/// Returns the members who still have required questions to answer in `review`, in the order of joining. Their open
+/// questions are asked too.
 pub fn missing<'a>(
     workspace: &'a Workspace,
     review: &Review,
     framework: &'a Framework,
 ) -> Vec<MissingRespondent<'a>> {
-    let is_asked = |it: &&Member| {
-        it.role >= Role::Respondent
-            && it.removed.is_none()
-            && Some(it.id) != workspace.me
-            && !(it.guest && review.secrecy == Secrecy::Strict)
-    };
+    let is_asked = |it: &&Member| review.admits(it) && Some(it.id) != workspace.me;
     let mut members: Vec<&Member> = workspace.members.values().filter(is_asked).collect();
     members.sort_by_key(|it| it.seniority);
     let unanswered = |member: &'a Member| {
         let lane = review.lanes.get(&member.id);
-        let questions = questions_for(review, framework, member.id);
-        let is_unanswered = |it: &&Node| {
-            let stated = lane.and_then(|lane| lane.answers.get(&it.id));
-            stated.is_none_or(|it| it.now.answer.is_none())
-        };
+        let mut questions = questions_for(review, framework, member.id);
+        let is_answered = |it: &NodeId| review.answer_of(member.id, it).is_some();
+        let progress = Progress::count(framework, &questions, is_answered);
+        questions.retain(|it| !is_answered(&it.id));
         let is_sealed = lane.is_some_and(|it| it.access == LaneAccess::Sealed);
         let has_submitted = lane.is_some_and(|it| it.submitted.is_some());
-        let questions: Vec<&Node> = questions.into_iter().filter(is_unanswered).collect();
         // The number of answers in a sealed lane is unknown.
-        let is_done = questions.is_empty() || (is_sealed && has_submitted);
+        let is_done = progress.unanswered() == 0 || (is_sealed && has_submitted);
         (!is_done).then_some(MissingRespondent { member, questions, has_submitted })
     };
     members.into_iter().filter_map(unanswered).collect()

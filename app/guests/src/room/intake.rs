@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 
 use muster_model::{
     answer::{AnswerRoute, AnswerVersion},
-    edit::{Edit, GuestEdit},
     ids::{MemberId, NodeId, ReviewId},
+    intent::{AddGuest, EditPlan, ImportReplies, Intent as _, IntentContext, RecordAnswers},
     names::is_same_name,
-    time::Timestamp,
     workspace::Workspace,
 };
 use muster_view::text::{i18n::tr, labels};
@@ -21,8 +20,6 @@ use crate::intake::{
 
 /// Maximum number of guests that can be added during one meeting.
 const MAX_NEW_GUESTS: usize = 100;
-/// Maximum length of a new guest's name, in characters.
-const MAX_NAME: usize = 200;
 /// Maximum number of deliveries that wait for their guest to be added, unless their phones still wait too.
 const MAX_PENDING: usize = 16;
 /// Maximum number of differences that are kept for one person. The oldest ones are dropped.
@@ -46,9 +43,9 @@ pub struct RoomDifference {
     pub name: String,
     /// Each recorded answer with the one from the phone.
     pub lines: Vec<String>,
-    /// The edit that replaces the recorded answers if the user consents. `None` if they are replaced already, because
+    /// The intent that replaces the recorded answers if the user consents. `None` if they are replaced already, because
     /// they came from a phone too: guests can correct their answers during the meeting.
-    pub replacement: Option<Edit>,
+    pub replacement: Option<RecordAnswers>,
 }
 
 impl RoomDifference {
@@ -112,14 +109,15 @@ impl RoomIntake {
         self.pending.push((answers, receipt));
     }
 
-    /// Returns the edits that record received answers, and confirms those that `workspace` has. Call it after each change
+    /// Returns a plan for each delivery, and confirms those whose answers the workspace has. Call it after each change
     /// of the workspace.
     ///
-    /// For an unknown name it first returns only the edit that adds the guest. Their answers stay pending until a later
-    /// call finds the guest in `workspace`.
-    pub fn take_edits(&mut self, workspace: &Workspace, now: Timestamp) -> Vec<Edit> {
+    /// For an unknown name it first returns only the plan that adds the guest. Their answers stay pending until a later
+    /// call finds the guest in the workspace.
+    pub fn take_plans(&mut self, context: &IntentContext<'_>) -> Vec<EditPlan> {
+        let IntentContext { workspace, now, today } = *context;
         self.confirm_recorded(workspace);
-        let (mut edits, mut responses, mut receipts) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut plans, mut responses, mut receipts) = (Vec::new(), Vec::new(), Vec::new());
         for (answers, receipt) in std::mem::take(&mut self.pending) {
             let mut dated = answers.clone();
             // The order of arrival counts, whatever the clock of the phone says.
@@ -131,8 +129,13 @@ impl RoomIntake {
                     receipts.push(receipt);
                 }
                 Ok(_) if self.can_add_guest(workspace, &answers) => {
+                    let Ok(plan) = AddGuest::suggested(workspace, &answers.name).plan(context)
+                    else {
+                        self.refused += 1;
+                        continue;
+                    };
                     if self.added.insert(answers.name.clone()) {
-                        edits.push(self.new_guest_edit(workspace, &answers.name));
+                        plans.push(plan);
                     }
                     self.pending.push((answers, receipt));
                 }
@@ -147,11 +150,11 @@ impl RoomIntake {
             self.refused += 1;
         }
         // The preview keeps the order of responses with the same time.
-        let previews = IntakePreview::new(workspace, responses).responses;
+        let previews = IntakePreview::new(workspace, responses, today).responses;
         for (preview, receipt) in previews.into_iter().zip(receipts) {
-            edits.extend(self.record_response(workspace, preview, receipt));
+            plans.extend(self.record_response(context, preview, receipt));
         }
-        edits
+        plans
     }
 
     /// Returns whether the unknown sender of `answers` can become a guest. An attacker could invent any number of names.
@@ -159,15 +162,12 @@ impl RoomIntake {
     /// A removed guest would return with their earlier answers, so only the facilitator can add them again.
     fn can_add_guest(&self, workspace: &Workspace, answers: &PageAnswers) -> bool {
         let name = answers.name.trim();
-        let is_name = !is_same_name(name, "")
-            && name.chars().count() <= MAX_NAME
-            && !name.contains(char::is_control);
         let has_room = self.added.len() < MAX_NEW_GUESTS || self.added.contains(&answers.name);
         let was_removed = workspace
             .members
             .values()
             .any(|it| it.removed.is_some() && is_same_name(&it.name, name));
-        answers.guest.is_none() && is_name && has_room && !was_removed
+        answers.guest.is_none() && !is_same_name(name, "") && has_room && !was_removed
     }
 
     /// Confirms the deliveries whose edits have reached `workspace`.
@@ -191,23 +191,28 @@ impl RoomIntake {
         lane.answers.get(question).map(|it| &it.now)
     }
 
-    /// Returns the edits that record the answers of a member, and submit them.
+    /// Returns the plan that records the answers of a member, and submits them.
     fn record_response(
         &mut self,
-        workspace: &Workspace,
+        context: &IntentContext<'_>,
         preview: PreviewedResponse,
         receipt: DeliveryReceipt,
-    ) -> Vec<Edit> {
-        let Some(guest) = preview.response.respondent else { return Vec::new() };
+    ) -> Option<EditPlan> {
+        let (workspace, guest) = (context.workspace, preview.response.respondent?);
+        let replies = preview.changed_answers().into_iter().collect();
+        let import = ImportReplies { replies, submissions: [(guest, self.review)].into() };
+        let planned = preview.obstacle.is_none().then(|| import.plan(context));
+        let Ok(plan) = planned.transpose() else {
+            self.refused += 1;
+            return None;
+        };
         // A phone can spell a name in any number of ways, so the member's own name is used.
         let name = labels::member_label(workspace, guest).name;
-        let (answers, is_recorded) = (preview.response.answers.len(), preview.obstacle.is_none());
+        let (answers, is_recorded) = (preview.response.answers.len(), plan.is_some());
         self.guests.retain(|it| it.name != name);
         self.handled += 1;
         self.guests.push(RoomGuest { name: name.clone(), answers, is_recorded });
-        if !is_recorded {
-            return Vec::new();
-        }
+        let plan = plan?;
         if let Some(change) = preview.changes.first() {
             let question = change.question.clone();
             let before = self.recorded_answer(workspace, guest, &question).cloned();
@@ -215,10 +220,8 @@ impl RoomIntake {
         } else {
             receipt.confirm();
         }
-        let submit = Edit::Guest(GuestEdit::Submit { guest, review: self.review });
-        let edits = preview.edit().into_iter().chain([submit]).collect();
         self.note_differences(workspace, preview, name);
-        edits
+        Some(plan)
     }
 
     /// Notes the recorded answers that a delivery replaces, and those that it replaces only with the user's consent.
@@ -241,16 +244,7 @@ impl RoomIntake {
         }
         preview.changes = std::mem::take(&mut preview.outdated);
         let lines = describe::replaced_answers(workspace, &preview);
-        let kept = RoomDifference { name, lines, replacement: preview.edit() };
+        let kept = RoomDifference { name, lines, replacement: preview.changed_answers() };
         self.differences.extend([replaced, kept].into_iter().filter(|it| !it.lines.is_empty()));
-    }
-
-    /// Returns the edit that adds a guest. In a review with assignments, the guest is asked everything.
-    fn new_guest_edit(&self, workspace: &Workspace, name: &str) -> Edit {
-        let review = workspace.reviews.get(&self.review).filter(|it| !it.assignments.is_empty());
-        let framework = review.and_then(|it| workspace.framework_of(it));
-        let dimensions = framework.into_iter().flat_map(|it| it.dimensions());
-        let dimensions = dimensions.map(|it| it.id.clone()).collect();
-        Edit::Guest(GuestEdit::Add { name: name.to_owned(), dimensions })
     }
 }

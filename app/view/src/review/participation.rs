@@ -1,21 +1,10 @@
 //! Progress of a respondent, and the members who were asked a question and gave no answer.
 
 use muster_model::{
-    framework::{Framework, Node},
+    framework::Node,
     ids::NodeId,
-    workspace::{LaneAccess, LaneView, Member, Review, Workspace},
+    workspace::{LaneAccess, Member, Review, Workspace},
 };
-
-/// Returns the number of answered and of assigned questions in `lane`. For a member without an assignment, it returns
-/// the number of all their answers, and 0.
-pub fn answer_progress(review: &Review, framework: &Framework, lane: &LaneView) -> (usize, usize) {
-    let questions = review.questions_of(framework, lane.member);
-    let is_answered = |id: &NodeId| lane.answers.get(id).is_some_and(|it| it.now.answer.is_some());
-    if questions.is_empty() {
-        return (lane.answers.keys().filter(|it| is_answered(it)).count(), 0);
-    }
-    (questions.iter().filter(|it| is_answered(&it.id)).count(), questions.len())
-}
 
 /// Returns the members who were asked `question` in `review` and gave no answer that counts, as far as this device
 /// knows. In a review without assignments, all members who may answer are asked.

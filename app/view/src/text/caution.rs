@@ -72,6 +72,32 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
             Advice::new(tr!("caution-ended"), tr!("caution-ended-means"))
         }
         // Answers and agreed answers.
+        Caution::WithdrawsAnswers { count, guest, review } => {
+            let headline = match guest {
+                Some(name) => {
+                    tr!("caution-withdraws-guest", n = *count, name = name, review = review)
+                }
+                None => tr!("caution-withdraws-own", n = *count, review = review),
+            };
+            Advice::new(headline, tr!("caution-withdraws-means"))
+        }
+        Caution::SubmitsConflicts { questions, guest } => {
+            let questions = questions.join(", ");
+            let headline = match guest {
+                Some(name) => tr!("caution-conflicts-guest", name = name, questions = questions),
+                None => tr!("caution-conflicts-own", questions = questions),
+            };
+            Advice::new(headline, tr!("caution-conflicts-means"))
+        }
+        Caution::SheetOfOtherRespondent { named, respondent } => {
+            Advice::new(tr!("caution-sheet-respondent", named = named, name = respondent), "")
+        }
+        Caution::SheetOfOtherReview { named, review } => {
+            Advice::new(tr!("caution-sheet-review", named = named, review = review), "")
+        }
+        Caution::ReplacesNewerAnswers(n) => {
+            Advice::new(tr!("caution-replaces-newer", n = *n), tr!("caution-replaces-newer-means"))
+        }
 
         // Members, devices and invitations.
         Caution::NewOwner(member) => members::new_owner(workspace, *member),

@@ -34,7 +34,6 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::NotAdmitted => tr!("explain-refusal-not-admitted"),
         Refusal::MemberRemoved => tr!("explain-refusal-member-removed"),
         Refusal::DeviceRevoked => tr!("explain-refusal-device-revoked"),
-        Refusal::OnlyFacilitatorsAgree => tr!("explain-refusal-only-facilitators-agree"),
         Refusal::AgreedBeforeReveal => tr!("explain-refusal-agreed-before-reveal"),
         Refusal::ActionOwnerUnknown => tr!("explain-refusal-action-owner-unknown"),
         Refusal::AssignedStranger => tr!("explain-refusal-assigned-stranger"),
@@ -84,6 +83,17 @@ pub fn describe_refusal(it: &Refusal) -> String {
         Refusal::SignedAlready => tr!("rights-signed-already"),
 
         // Answers and agreed answers.
+        Refusal::AnsweredInFuture(day) => {
+            return tr!("rights-answered-in-future", day = labels::format_day(*day));
+        }
+        Refusal::AnsweringEnded => tr!("rights-answering-ended"),
+        Refusal::AnswersFixed => tr!("rights-answers-fixed"),
+        Refusal::NoLongerAsking => tr!("rights-no-longer-asking"),
+        Refusal::ForeignAnswer { name } => return tr!("rights-foreign-answer", name = name),
+        Refusal::AgreedWithoutValue => tr!("rights-agreed-without-value"),
+        Refusal::LeftOpenWithValue => tr!("rights-left-open-with-value"),
+        Refusal::DecisionWithoutReason => tr!("rights-decision-without-reason"),
+        Refusal::AgreedWithDissent => tr!("rights-agreed-with-dissent"),
 
         // Members, devices and invitations.
         Refusal::NoOpenReview => tr!("rights-no-open-review"),
@@ -135,7 +145,20 @@ fn describe_role_needed(permission: Permission) -> &'static str {
         Permission::AskToSign(_) => tr!("rights-ask-to-sign"),
         Permission::SignOff(_) => tr!("rights-sign"),
         // Answers and agreed answers.
-
+        Permission::Answer(_, guest)
+        | Permission::Submit(_, guest)
+        | Permission::ClearAnswers(_, guest) => {
+            if guest.is_some() {
+                tr!("rights-answer-for-guest")
+            } else {
+                tr!("rights-answer")
+            }
+        }
+        Permission::Agree(_) => tr!("rights-agree"),
+        Permission::Comment(_) => tr!("rights-comment"),
+        Permission::Resolve(..) | Permission::ChooseForGroup => tr!("rights-choose-for-group"),
+        Permission::Ask(_) | Permission::AskGuests(_) => tr!("rights-ask"),
+        Permission::ImportReplies => tr!("rights-import-replies"),
         // Members, devices and invitations.
         Permission::AddGuest => tr!("rights-add-guest"),
         Permission::Invite(Role::Observer | Role::Respondent) => tr!("rights-invite"),

@@ -42,8 +42,8 @@ impl App {
         now: f64,
         origin: impl FnOnce(Option<UndoStep>) -> ChangeOrigin,
     ) {
-        for edit in &step.edits {
-            self.drafts.answer.note_edit(step.workspace, edit, now);
+        for written in step.edits.iter().filter_map(written_answers) {
+            self.drafts.answer.note_written(step.workspace, written, now);
         }
         let workspace = self.node_state.workspaces.get(&step.workspace);
         let inverse = workspace.and_then(|it| self.state.undo.inverse(&it.workspace, &step.edits));

@@ -13,6 +13,7 @@ use muster_model::{
     edit::Decision,
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
+    intent::AgreeOnUnanimous,
     workspace::Review,
 };
 use muster_sync::node::state::SyncedWorkspace;
@@ -156,7 +157,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     }
     let width = if cx.state.is_full_screen() { 980.0 } else { 720.0 };
     let available = ui.available_rect_before_wrap();
-    let has_agreement_bar = cx.read_only().or(page.why_not).is_none();
+    let has_agreement_bar = cx.read_only().is_none() && page.why_not.is_none();
     let bar_height = if has_agreement_bar { AGREEMENT_BAR_HEIGHT } else { 0.0 };
     let (above, below) = available.split_top_bottom_at_y(available.bottom() - bar_height);
     ui.scope_builder(UiBuilder::new().id_salt(&card.id).max_rect(above), |ui| {
@@ -253,7 +254,7 @@ fn draw_controls(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
 
 /// Offers to record all unanimous answers as agreed answers in one step.
 fn draw_unanimous(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
-    let n = page.unanimous.len();
+    let n = page.unanimous;
     if n == 0 || page.why_not.is_some() || cx.state.is_full_screen() {
         cx.drafts.agree.is_recording_all = false;
         return;
@@ -288,7 +289,7 @@ fn draw_unanimous(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage) {
         dialog::DialogResult::With(true) => {
             cx.drafts.agree.is_recording_all = false;
             if let Some(review) = cx.review() {
-                cx.edit(data::record_all(review, &page.unanimous));
+                cx.commit(&AgreeOnUnanimous(review.id));
             }
         }
     }

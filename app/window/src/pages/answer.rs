@@ -12,13 +12,11 @@ mod submit;
 use std::{collections::BTreeSet, sync::Arc};
 
 use egui::{Frame, Margin, Panel, Ui};
-use muster_model::intent::EditPlan;
 use muster_model::{
-    answer::{Answer, AnswerRoute},
-    edit::{Edit, GuestEdit},
+    answer::Answer,
     framework::OpenAnswerKind,
     ids::{MemberId, NodeId, ReviewId},
-    time::Date,
+    intent::{GuestSource, RecordAnswers},
 };
 use muster_system::local_time;
 use muster_view::text::{i18n::tr, labels, screen::Screen};
@@ -84,8 +82,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         let sentence = tr!("answer-on-their-way");
         return draw_empty_page(ui, cx, sentence, None);
     };
-    let guests = data::guests(workspace, review);
-    let guest = cx.drafts.answer.guest.filter(|it| guests.iter().any(|(id, _)| id == it));
+    let guests = workspace.guests_in(review);
+    let guest = cx.drafts.answer.guest.filter(|it| guests.iter().any(|guest| guest.id == *it));
     cx.drafts.answer.guest = guest;
     let context = AnswerContext { workspace, review, framework, guest, pending: &pending };
     let current = current_question(&context, cx.state.question.as_ref(), &cx.drafts.answer);
@@ -95,7 +93,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if cx.state.question != current {
         cx.push_effect(Effect::ShowQuestion(current.clone()));
     }
-    let read_only = cx.read_only().or(page.why_not);
+    let read_only = cx.read_only().or(page.why_not.as_deref());
     let place = card.as_ref().map(|it| context.place(&it.id));
     let question = card.as_ref().zip(place.as_ref());
     let question =
@@ -215,17 +213,6 @@ pub fn save_and_leave(cx: &mut PageContext<'_>) {
     }
 }
 
-fn answer_edit(place: AnswerPlace, answer: Option<Answer>, today: Date) -> Edit {
-    let (review, answers) = (place.review, vec![(place.question, answer)]);
-    match place.guest {
-        Some(guest) => {
-            let route = AnswerRoute::Interview;
-            Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date: today })
-        }
-        None => Edit::Answer { review, answers },
-    }
-}
-
 fn draw_empty_page(ui: &mut Ui, cx: &mut PageContext<'_>, sentence: &str, next: Option<&str>) {
     if layout::empty(ui, icon::LIST_CHECKS, sentence, next) {
         cx.push_effect(Effect::Go(Screen::NewReview));
@@ -269,7 +256,7 @@ fn draw_page(
     let head = Panel::top("answer head")
         .show_separator_line(false)
         .frame(Frame::new().inner_margin(margin))
-        .show(ui, |ui| list::draw_head(ui, cx, page, read_only))
+        .show(ui, |ui| list::draw_head(ui, cx, page))
         .response
         .rect;
     ui.painter().hline(head.x_range(), head.bottom() - 0.5, line);
@@ -321,23 +308,15 @@ fn draw_guest_notice(ui: &mut Ui, cx: &PageContext<'_>, guest: MemberId) {
 
 /// Saves `answer` in place of the respondent's current one.
 fn save_answer(cx: &mut PageContext<'_>, place: &AnswerPlace, answer: Option<Answer>, now: f64) {
-    let draft = &mut cx.drafts.answer;
-    draft.typed.remove(place);
-    draft.cleared_not_applicable = None;
-    draft.pending.insert(place.clone(), answer.clone());
-    draft.sent_at = now;
-    push_edit(cx, place.clone(), answer);
+    cx.drafts.answer.replace_input(place, answer.clone(), now);
+    record_answer(cx, place.clone(), answer);
 }
 
-/// Sends the edit to the node. The user may have gone to another workspace since typing the answer.
-fn push_edit(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<Answer>) {
-    let workspace = place.workspace;
-    let edit = answer_edit(place, answer, local_time::local_day(cx.now));
-    cx.push_effect(if cx.state.workspace == Some(workspace) {
-        Effect::Edit(edit)
-    } else {
-        Effect::CommitIn(workspace, EditPlan::unchecked(vec![edit]))
-    });
+/// Sends the answer to the node. The user may have gone to another workspace since typing it.
+fn record_answer(cx: &mut PageContext<'_>, place: AnswerPlace, answer: Option<Answer>) {
+    let AnswerPlace { workspace, review, question, guest } = place;
+    let source = guest.map(|it| GuestSource::suggested(it, local_time::local_day(cx.now)));
+    cx.commit_in(workspace, &RecordAnswers { review, source, answers: vec![(question, answer)] });
 }
 
 /// Saves typed input for which `is_due` returns true, if it is valid. Waits while a file is being attached, because
@@ -367,6 +346,6 @@ fn save_typed(
         draft.note_saved(&place, answer.as_ref());
         draft.pending.insert(place.clone(), answer.clone());
         draft.sent_at = now;
-        push_edit(cx, place, answer);
+        record_answer(cx, place, answer);
     }
 }

@@ -11,8 +11,11 @@ mod replies;
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{Context, ScrollArea, Ui};
-use muster_model::workspace::GuestHistory;
-use muster_sync::request_book::RequestBook;
+use muster_model::{rights::Permission, workspace::GuestHistory};
+use muster_sync::{
+    node::command::{AttachedFile, Committed},
+    request_book::RequestBook,
+};
 use muster_view::text::i18n::tr;
 
 use super::{PageContext, files::BackgroundTask};
@@ -64,6 +67,8 @@ enum AskStage {
     Reading(BackgroundTask<ReceivedReplies>),
     /// Replies are shown; nothing is changed yet.
     Previewed(ReceivedReplies),
+    /// The answers are being written. These originals are attached to them afterwards.
+    Importing(Task<Committed>, Vec<AttachedFile>),
     Failed(String),
 }
 
@@ -75,6 +80,14 @@ enum AskStep {
     /// Writes the files for these members.
     Write(RequestMedium, Vec<AskRow>),
     Read(DroppedReplies),
+}
+
+/// Returns the reason why the user can’t ask for answers in the review shown, if there is one.
+pub fn why_not(cx: &PageContext<'_>) -> Option<String> {
+    match cx.review() {
+        Some(review) => cx.why_not(Permission::Ask(review.id)),
+        None => Some(tr!("ask-no-open-review").to_owned()),
+    }
 }
 
 /// Draws the dialog, whatever page is shown.
@@ -107,6 +120,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             Some(Some(Err(sentence))) => AskStage::Failed(sentence),
         },
         AskStage::Previewed(replies) => replies::draw_preview(ui, cx, replies),
+        AskStage::Importing(task, originals) => replies::finish_import(cx, task, originals),
         AskStage::Failed(sentence) => draw_failure(ui, sentence),
     };
 }

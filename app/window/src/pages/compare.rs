@@ -9,11 +9,11 @@ mod group_differences;
 
 use egui::{Align, ComboBox, Frame, Layout, Margin, Panel, ScrollArea, Ui, Vec2};
 use muster_model::{
-    control::op::Role,
     edit::Decision,
     framework::Framework,
     ids::{NodeId, ReviewId},
     plan::ActionOrigin,
+    refusal::Refusal,
     rights::Permission,
     workspace::Review,
 };
@@ -561,12 +561,13 @@ fn draw_answers(ui: &mut Ui, card: &CompareCard) {
 /// Draws the button that opens `question` on Agree, for facilitators.
 fn draw_agree_button(ui: &mut Ui, cx: &mut PageContext<'_>, question: &NodeId) {
     let Some((workspace, review)) = cx.workspace().zip(cx.review()) else { return };
-    if workspace.my_role() < Some(Role::Facilitator) {
+    let permission = Permission::Agree(review.id);
+    if workspace.may(permission) == Err(Refusal::RoleTooLow(permission)) {
         return;
     }
-    let why_not = cx.read_only().or_else(|| super::agree::data::why_not(workspace, review));
+    let why_not = cx.why_not(permission);
     let button = Button::secondary(tr!("compare-agree")).icon(icon::HANDSHAKE);
-    if button.why_not(why_not).ui(ui).clicked() {
+    if button.why_not(why_not.as_deref()).ui(ui).clicked() {
         cx.push_effect(Effect::ShowQuestion(Some(question.clone())));
         cx.push_effect(Effect::Go(Screen::Agree));
     }

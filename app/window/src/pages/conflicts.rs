@@ -6,8 +6,8 @@ pub mod data;
 
 use egui::{Align, Layout, Ui};
 use muster_model::{
-    edit::Edit,
     ids::{ActionId, MemberId},
+    intent::KeepValue,
 };
 use muster_view::text::{i18n::tr, screen::Screen};
 
@@ -27,8 +27,8 @@ pub use data::ConflictsDraft;
 
 /// Button that was pressed on a conflict.
 enum ConflictAction {
-    /// Keeps a value by this edit.
-    Keep(Edit, SettledConflict),
+    /// Keeps a value.
+    Keep(Box<KeepValue>, SettledConflict),
     /// Opens the page on which a new value can be written.
     Rewrite,
     Postpone,
@@ -83,7 +83,8 @@ fn draw_case(ui: &mut Ui, case: &ConflictCase, read_only: Option<&str>) -> Optio
             if draw_value(ui, case, index, why_not)
                 && let Some(keep) = value.keep.clone()
             {
-                action = Some(ConflictAction::Keep(keep, SettledConflict::new(case, index)));
+                action =
+                    Some(ConflictAction::Keep(Box::new(keep), SettledConflict::new(case, index)));
             }
         }
         layout::rule(ui);
@@ -139,9 +140,9 @@ fn draw_value(ui: &mut Ui, case: &ConflictCase, index: usize, why_not: Option<&s
 
 fn handle_action(cx: &mut PageContext<'_>, case: &ConflictCase, action: ConflictAction) {
     match action {
-        ConflictAction::Keep(edit, settled) => {
+        ConflictAction::Keep(keep, settled) => {
             cx.drafts.conflicts.settled.insert(0, settled);
-            cx.edit(edit);
+            cx.commit(keep.as_ref());
         }
         ConflictAction::Rewrite => {
             match case.place.clone() {

@@ -5,15 +5,15 @@ pub mod data;
 use egui::{Key, Response, Ui};
 use muster_model::{
     control::op::RenameTarget,
-    edit::{Edit, GuestEdit},
+    edit::Edit,
     ids::{MemberId, ReviewId, WorkspaceId},
-    intent::{EditPlan, RemoveReview},
+    intent::{ClearAnswers, EditPlan, RemoveReview},
     names::is_same_name,
     refusal::{NamedItem, Refusal},
     rights::Permission,
 };
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, refusal};
+use muster_view::text::{i18n::tr, refusal};
 
 use super::{
     PageContext,
@@ -29,7 +29,7 @@ use crate::{
         field, text,
     },
 };
-use data::{NameForm, ReviewForm, clearing_edit};
+use data::{NameForm, ReviewForm};
 
 /// The dialog that is open, if one is.
 #[derive(Debug, Default)]
@@ -237,31 +237,26 @@ pub fn open_clearing_dialog(cx: &mut PageContext<'_>, member: MemberId) {
 fn draw_clearing_dialog(
     ui: &mut Ui,
     cx: &mut PageContext<'_>,
-    id: ReviewId,
+    review: ReviewId,
     member: MemberId,
 ) -> CorrectionDialog {
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
-    let review = workspace.reviews.get(&id);
-    let edit = review.and_then(|it| clearing_edit(workspace, it, member));
-    let Some(Edit::Answer { answers, .. } | Edit::Guest(GuestEdit::Answer { answers, .. })) = &edit
-    else {
-        return CorrectionDialog::Closed;
-    };
-    let n = answers.len();
-    let title = if workspace.me == Some(member) {
-        tr!("correct-clear-title", n = n)
-    } else {
-        let name = labels::member_label(workspace, member).name;
-        tr!("correct-clear-title-guest", n = n, name = name)
-    };
-    let confirmation = ConfirmQuestion {
-        title: &title,
-        sentences: &[&tr!("correct-clear-means", n = n)],
-        button: tr!("correct-clear-now"),
-        why_not: cx.read_only(),
-    };
-    draw_confirmation(ui, cx, &confirmation, edit.into_iter().collect())
-        .unwrap_or(CorrectionDialog::Clear(id, member))
+    let guest = (workspace.me != Some(member)).then_some(member);
+    let plan = cx.plan(&ClearAnswers { review, guest });
+    let Some(plan) = plan.ok().filter(|it| !it.is_empty()) else { return CorrectionDialog::Closed };
+    let title = tr!("correct-clear-title");
+    let result = dialog::show(ui, title, 480.0, |ui| {
+        dialog::head(ui, title, "");
+        cautions::draw_lines(ui, workspace, plan.cautions());
+        let confirm = Button::danger(tr!("correct-clear-now"));
+        dialog::choice(ui, Button::secondary(tr!("correct-cancel")), confirm)
+    });
+    match result {
+        DialogResult::Open => return CorrectionDialog::Clear(review, member),
+        DialogResult::With(true) => cx.commit_confirmed(plan),
+        DialogResult::With(false) | DialogResult::Dismissed => {}
+    }
+    CorrectionDialog::Closed
 }
 
 /// A question that the user has to confirm.

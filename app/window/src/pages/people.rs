@@ -182,19 +182,16 @@ fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToAppr
 }
 
 fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
-    let read_only = cx.read_only();
     let why_not_guest = cx.why_not(Permission::AddGuest);
-    let why_not_ask = read_only.or_else(|| {
-        let review = cx.review().map(AsRef::as_ref);
-        cx.workspace().and_then(|it| ask::data::why_not(it, review))
-    });
+    let why_not_ask = ask::why_not(cx);
     let (mut action, mut adds_guest, mut asks) = (None, false, false);
     let actions = |ui: &mut Ui| {
         let button = Button::ghost(tr!("people-guest"))
             .icon(icon::USER_PLUS)
             .why_not(why_not_guest.as_deref());
         adds_guest = button.hint(tr!("people-guest-hint")).ui(ui).clicked();
-        let button = Button::ghost(tr!("ask-title")).icon(icon::MAIL).why_not(why_not_ask);
+        let button =
+            Button::ghost(tr!("ask-title")).icon(icon::MAIL).why_not(why_not_ask.as_deref());
         asks = button.hint(tr!("ask-hint")).ui(ui).clicked();
     };
     section(ui, tr!("people-people"), actions, |ui| {

@@ -8,12 +8,8 @@ use muster_guests::{
     intake::{page::PageRequest, page_answers::PageAnswers},
     room::{self, RoomServer, intake::RoomIntake},
 };
-use muster_model::intent::EditPlan;
 use muster_model::{
-    control::op::{Role, Secrecy},
-    edit::Edit,
-    ids::WorkspaceId,
-    workspace::{Review, ReviewState, Workspace},
+    ids::WorkspaceId, intent::RecordAnswers, rights::Permission, workspace::Review,
 };
 use muster_sync::{
     answer_opener::AnswerOpener,
@@ -67,19 +63,6 @@ pub struct OpenRoom {
     shows_answers: bool,
 }
 
-/// Returns the reason why phones can't answer in a review, if so.
-pub fn why_not(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    match workspace.my_role() {
-        None => return rights::why_outside(workspace),
-        Some(Role::Observer | Role::Respondent) => return Some(tr!("room-why-not-role")),
-        Some(Role::Facilitator | Role::Owner) => {}
-    }
-    if review.secrecy == Secrecy::Strict {
-        return Some(tr!("room-why-not-strict"));
-    }
-    (review.state != ReviewState::Open).then_some(tr!("room-why-not-revealed"))
-}
-
 /// Draws the room.
 pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
     let is_full_screen = cx.state.is_full_screen();
@@ -102,11 +85,10 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             picker::chip(ui, Some(icon::MAXIMIZE), tr!("agree-full-screen"), "F", is_full_screen);
         is_toggled.set(chip.clicked());
     };
+    let mut replacement = None;
     layout::page(ui, PAGE_WIDTH, &head, actions, |ui| match &mut cx.drafts.room {
         RoomDraft::Open(room) if room.workspace == synced.workspace.id => {
-            if let Some(edit) = draw_differences(ui, room) {
-                cx.effects.push(Effect::Edit(edit));
-            }
+            replacement = draw_differences(ui, room);
             if let Some(end) = draw_open_room(ui, room, synced.sync.mode) {
                 cx.drafts.room = RoomDraft::Closed;
                 if end == RoomEnd::Reveal {
@@ -119,14 +101,17 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
             draw_start(ui, cx, synced, review);
         }
     });
+    if let Some(replacement) = replacement {
+        cx.commit(&replacement);
+    }
     if is_toggled.get() {
         cx.push_effect(Effect::SetFullScreen(!is_full_screen));
     }
 }
 
-/// Warns of the oldest difference between a phone and the recorded answers. Returns the edit that replaces these, if
+/// Warns of the oldest difference between a phone and the recorded answers. Returns the intent that replaces these, if
 /// the user consents.
-fn draw_differences(ui: &mut Ui, room: &mut OpenRoom) -> Option<Edit> {
+fn draw_differences(ui: &mut Ui, room: &mut OpenRoom) -> Option<RecordAnswers> {
     let difference = room.intake.differences.first()?;
     feedback::warning_card(ui, &difference.headline(), tr!("room-differs-about"));
     field::bare_tick(ui, &mut room.shows_answers, tr!("room-show-answers"));
@@ -213,7 +198,8 @@ fn draw_start(ui: &mut Ui, cx: &mut PageContext<'_>, synced: &SyncedWorkspace, r
     let is_offline = synced.sync.mode == NetworkMode::Off;
     let network_off =
         (is_offline && synced.sync.is_mode_chosen).then_some(tr!("room-why-not-network"));
-    let why_not = cx.read_only().or_else(|| why_not(&synced.workspace, review)).or(network_off);
+    let refused = cx.why_not(Permission::AskGuests(review.id));
+    let why_not = refused.as_deref().or(network_off);
     if matches!(cx.drafts.room, RoomDraft::Starting(..)) {
         feedback::waiting(ui, tr!("room-starting"));
     } else if Button::primary(tr!("room-start"))
@@ -283,16 +269,15 @@ fn start_server(cx: &PageContext<'_>, id: WorkspaceId, mut task: Task<AnswerOpen
 fn record_answers(cx: &mut PageContext<'_>, mut room: Box<OpenRoom>) -> RoomDraft {
     let id = room.workspace;
     let Some(synced) = cx.node_state.workspaces.get(&id) else { return RoomDraft::Closed };
-    let review = synced.workspace.reviews.get(&room.intake.review);
-    let is_open = review.is_some_and(|it| it.state == ReviewState::Open);
+    let is_open = synced.workspace.may(Permission::AskGuests(room.intake.review)).is_ok();
     if !is_open || synced.sync.address.is_none() {
         return RoomDraft::Closed;
     }
     while let Ok((answers, receipt)) = room.server.deliveries.try_recv() {
         room.intake.receive(answers, receipt);
     }
-    for edit in room.intake.take_edits(&synced.workspace, cx.now) {
-        cx.push_effect(Effect::CommitIn(id, EditPlan::unchecked(vec![edit])));
+    for plan in room.intake.take_plans(&cx.intent_context(&synced.workspace)) {
+        cx.push_effect(Effect::CommitIn(id, plan));
     }
     RoomDraft::Open(room)
 }

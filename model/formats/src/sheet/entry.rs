@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
+    answer_patch::AnswerPatch,
     evidence::Evidence,
     ids::NodeId,
 };
@@ -71,8 +72,17 @@ impl AnswerEntry {
             text: text.to_owned(),
             hint: hint.to_owned(),
         };
-        let value = self.value.clone().or_else(|| current.map(|it| it.value.clone()));
-        let Some(value) = value else {
+        let basis = match self.basis {
+            Some(BasisEntry::Given(basis)) => Some(basis),
+            Some(BasisEntry::TestedAsBefore) | None => None,
+        };
+        let mut evidence = self.evidence.clone();
+        if let (Some(evidence), Some(current)) = (&mut evidence, current) {
+            Evidence::restore_keys(evidence, &current.evidence);
+        }
+        let patch =
+            AnswerPatch { value: self.value.clone(), note: self.note.clone(), basis, evidence };
+        let Some(answer) = patch.applied_verbatim(current) else {
             let has_note = self.note.as_ref().is_some_and(|it| !it.trim().is_empty());
             let has_evidence = self.evidence.as_ref().is_some_and(|it| !it.is_empty());
             let column = match (has_note, has_evidence) {
@@ -83,24 +93,10 @@ impl AnswerEntry {
             let text = format!("there is a {column} but no answer");
             return Err(fail(column, &text, "give a level, na, dont_know or text"));
         };
-        let mut answer = match current {
-            Some(current) => Answer { basis: current.basis_for(&value), value, ..current.clone() },
-            None => Answer::new(value),
-        };
-        if let Some(note) = &self.note {
-            answer.note.clone_from(note);
-        }
-        match (self.basis, answer.basis) {
-            (None, _) | (Some(BasisEntry::TestedAsBefore), AnswerBasis::Tested(_)) => {}
-            (Some(BasisEntry::Given(basis)), _) => answer.basis = basis,
-            (Some(BasisEntry::TestedAsBefore), AnswerBasis::Claimed | AnswerBasis::Documented) => {
-                let hint = "give a date like 2026-11-21 in a column “date”";
-                return Err(fail("basis", "the day of the test is missing", hint));
-            }
-        }
-        if let Some(evidence) = &self.evidence {
-            let previous = std::mem::replace(&mut answer.evidence, evidence.clone());
-            Evidence::restore_keys(&mut answer.evidence, &previous);
+        let is_tested = matches!(answer.basis, AnswerBasis::Tested(_));
+        if self.basis == Some(BasisEntry::TestedAsBefore) && !is_tested {
+            let hint = "give a date like 2026-11-21 in a column “date”";
+            return Err(fail("basis", "the day of the test is missing", hint));
         }
         Ok(Some(answer))
     }

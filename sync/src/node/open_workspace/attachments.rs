@@ -2,11 +2,11 @@
 
 use muster_model::{
     answer::Answer,
-    edit::Edit,
     evidence::{Evidence, FileRef},
-    ids::{FileId, MemberId},
+    ids::FileId,
+    intent::{AddEvidence, EditPlan, Intent as _, IntentContext},
     refusal::Refusal,
-    workspace::ReviewState,
+    time::Date,
 };
 
 use super::{LinkId, OpenWorkspace, connections::MAX_QUEUED_FRAMES};
@@ -76,7 +76,10 @@ impl OpenWorkspace {
         self.replica.refresh()?;
         self.update_snapshot();
         let respondent = attached.guest.or(self.workspace.me).ok_or(CommandError::NoWorkspace)?;
-        let mut answer = self.current_answer(respondent, &attached)?;
+        let answer = self
+            .workspace
+            .answer_to_prove(attached.review, attached.guest, &attached.question)?
+            .clone();
         if let Some(file) = self.find_attached(&answer, &attached) {
             return Ok(Attached { file, envelopes: Vec::new() });
         }
@@ -84,31 +87,20 @@ impl OpenWorkspace {
         let key = randomness::random_bytes()?;
         let file = self.files.attach_file(respondent, &bytes, &ContentKey::from_bytes(key))?;
         let size = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        answer.evidence.push(Evidence::of_file(FileRef { id: file, key, size, name }, &kind, date));
+        let piece = Evidence::of_file(FileRef { id: file, key, size, name }, &kind, date);
         let now = clock::now();
-        let edit = Edit::correct_answer(review, guest, question, answer, now.date());
-        match self.write(|it| it.commit_edit(edit, now)) {
+        // `now` is in UTC, and the user's local date may be one day ahead.
+        let today = Date::of_days(now.date().days_since_epoch().saturating_add(1));
+        let context = IntentContext { workspace: &self.workspace, now, today };
+        let plan = AddEvidence { review, guest, question, piece }.plan(&context);
+        let edits = plan.map(EditPlan::into_edits).map_err(CommandError::from);
+        match edits.and_then(|edits| self.write(|it| it.commit_edits(edits, now))) {
             Ok(envelopes) => Ok(Attached { file, envelopes }),
             Err(err) => {
                 self.files.discard_unreferenced(file)?;
                 Err(err)
             }
         }
-    }
-
-    /// Returns the answer of `respondent` that `attached` supports, if evidence can be added to it now.
-    fn current_answer(
-        &self,
-        respondent: MemberId,
-        attached: &AttachedFile,
-    ) -> Result<Answer, CommandError> {
-        let review = self.workspace.reviews.get(&attached.review).ok_or(Refusal::NoReview)?;
-        if review.state == ReviewState::Closed {
-            return Err(Refusal::ReviewClosed.into());
-        }
-        let lane = review.lanes.get(&respondent);
-        let answer = lane.and_then(|it| it.answers.get(&attached.question)?.now.answer.as_deref());
-        Ok(answer.cloned().ok_or(Refusal::NoAnswerToProve)?)
     }
 
     /// Returns the file that `answer` already has with the same bytes, kind of evidence and date as `wanted`, if there

@@ -1,7 +1,10 @@
 //! Form for the agreed answer (level, kind of decision, reason, dissent), and the comments on the question.
 
 use egui::{Key, Ui};
-use muster_model::edit::{Decision, Edit};
+use muster_model::{
+    edit::Decision,
+    intent::{CommentOnQuestion, WithdrawAgreement},
+};
 use muster_view::text::{i18n::tr, labels};
 
 use super::data::{AgreeCard, AgreePage, AgreePlace, AgreementChoice, AgreementForm};
@@ -37,8 +40,9 @@ pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, page: &AgreePage, c
     if level.is_none() && letter.is_none() {
         return;
     }
+    let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
     let draft = &mut cx.drafts.agree;
-    let form = draft.forms.entry(place).or_default();
+    let form = draft.forms.entry(place.clone()).or_default();
     if let Some(level) = level {
         form.choose(AgreementChoice::Level(level.option.clone()));
     }
@@ -50,7 +54,7 @@ pub(super) fn handle_keys(ui: &Ui, cx: &mut PageContext<'_>, page: &AgreePage, c
             form.kind = Some(decision);
         }
     }
-    draft.needs_reason_after_key = form.lacks_reason();
+    draft.needs_reason_after_key = form.lacks_reason(&context, &place, card);
 }
 
 fn agree_place(cx: &PageContext<'_>, card: &AgreeCard) -> Option<AgreePlace> {
@@ -65,7 +69,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AgreePage, card: 
     layout::rule(ui);
     ui.add_space(theme::S);
     let read_only = cx.read_only().map(labels::capitalize);
-    match read_only.as_deref().or(page.why_not) {
+    match read_only.as_deref().or(page.why_not.as_deref()) {
         Some(reason) => {
             feedback::note_card(ui, tr!("agree-shut"), reason);
             draw_unrecorded_reason(ui, cx, &place);
@@ -99,7 +103,8 @@ fn draw_unrecorded_reason(ui: &mut Ui, cx: &mut PageContext<'_>, place: &AgreePl
 
 fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AgreeCard, place: &AgreePlace) {
     let mut form = cx.drafts.agree.forms.get(place).cloned().unwrap_or_default();
-    let lacked_reason = form.lacks_reason();
+    let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
+    let lacked_reason = form.lacks_reason(&context, place, card);
     let heading =
         if card.recorded_agreements.is_empty() { tr!("agree-what") } else { tr!("agree-anew") };
     text::heading(ui, heading);
@@ -115,7 +120,7 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AgreeCard, place: &Ag
             }
         }
     });
-    let needs_reason_after_click = form.lacks_reason() && !lacked_reason;
+    let needs_reason_after_click = form.lacks_reason(&context, place, card) && !lacked_reason;
     if std::mem::take(&mut cx.drafts.agree.needs_reason_after_key) || needs_reason_after_click {
         form::focus_next_field(ui);
     }
@@ -131,8 +136,10 @@ fn draw_form(ui: &mut Ui, cx: &mut PageContext<'_>, card: &AgreeCard, place: &Ag
         ui.add_space(theme::S);
         let back = Button::ghost(tr!("agree-take-back")).icon(icon::UNDO_2);
         if back.ui(ui).clicked() {
-            let agreed = vec![(place.question.clone(), None)];
-            cx.edit(Edit::Agree { review: place.review, agreed });
+            cx.commit(&WithdrawAgreement {
+                review: place.review,
+                question: place.question.clone(),
+            });
         }
     }
 }
@@ -147,19 +154,20 @@ pub(super) fn draw_agreement_bar(
 ) {
     let Some(place) = agree_place(cx, card) else { return };
     let form = cx.drafts.agree.forms.get(&place).cloned().unwrap_or_default();
-    let missing = cx.review().and_then(|it| form.agreement(it, &card.id).err());
+    let missing =
+        cx.workspace().and_then(|it| form.plan(&cx.intent_context(it), &place, card).err());
     ui.horizontal(|ui| {
         ui.set_min_height(theme::FIELD);
         let button =
             Button::primary(tr!("agree-record")).icon(icon::CHECK).key(tr!("help-key-ctrl-enter"));
-        if button.why_not(missing).ui(ui).clicked() {
+        if button.why_not(missing.as_deref()).ui(ui).clicked() {
             record_agreement(cx, page, card, &place);
         }
         let chosen = describe_choice(card, &form);
         if !chosen.is_empty() {
             text::strong(ui, &chosen);
         }
-        if let Some(missing) = missing {
+        if let Some(missing) = &missing {
             text::small_line(ui, missing);
         }
     });
@@ -252,16 +260,13 @@ fn record_agreement(
     place: &AgreePlace,
 ) {
     let Some(form) = cx.drafts.agree.forms.get(place) else { return };
-    let Some(review) = cx.review() else { return };
-    let Ok(agreed) = form.agreement(review, &card.id) else { return };
-    let (review, question) = (place.review, place.question.clone());
+    let Some(context) = cx.workspace().map(|it| cx.intent_context(it)) else { return };
+    let Ok(plan) = form.plan(&context, place, card) else { return };
     // A typed comment is sent as well, because the question may disappear from the list.
-    let comment = cx.drafts.agree.comments.remove(place).unwrap_or_default();
-    let text = comment.trim().to_owned();
-    if !text.is_empty() {
-        cx.edit(Edit::Comment { review, question: question.clone(), text });
+    if cx.drafts.agree.comments.get(place).is_some_and(|it| !it.trim().is_empty()) {
+        add_comment(cx, place);
     }
-    cx.edit(Edit::Agree { review, agreed: vec![(question, Some(agreed))] });
+    cx.commit_confirmed(plan);
     cx.drafts.agree.forms.remove(place);
     super::go_to_question(cx, page.next_pending(&card.id));
 }
@@ -311,9 +316,17 @@ fn draw_comments(
     let add = Button::secondary(tr!("agree-comment-add")).icon(icon::MESSAGE_SQUARE_PLUS);
     let why_not = read_only.or(empty);
     if add.why_not(why_not).ui(ui).clicked() || (is_entered && why_not.is_none()) {
-        let text = typed.trim().to_owned();
-        typed.clear();
-        let (review, question) = (place.review, place.question.clone());
-        cx.edit(Edit::Comment { review, question, text });
+        add_comment(cx, place);
     }
+}
+
+/// Saves the comment that is typed at `place`. A refused one stays in its field.
+fn add_comment(cx: &mut PageContext<'_>, place: &AgreePlace) {
+    let text = cx.drafts.agree.comments.get(place).cloned().unwrap_or_default();
+    let comment =
+        CommentOnQuestion { review: place.review, question: place.question.clone(), text };
+    if cx.plan(&comment).is_ok() {
+        cx.drafts.agree.comments.remove(place);
+    }
+    cx.commit(&comment);
 }

@@ -6,23 +6,17 @@ mod form;
 use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
-    answer::AnswerValue,
-    control::op::Role,
-    disagreement::Disagreement,
-    edit::{Agreement, Decision, Edit},
     framework::Framework,
     ids::{NodeId, ReviewId, WorkspaceId},
-    workspace::{LaneAccess, LaneView, Review, ReviewState, Workspace},
+    rights::Permission,
+    workspace::{Review, Workspace},
 };
 use muster_view::{
     review::discussion::{AgreementState, agreement_state, needs_discussion},
-    text::{i18n::tr, labels},
+    text::{labels, refusal},
 };
 
-use crate::pages::{
-    compare::data::{BlindPhaseNotice, blind_phase_notice},
-    rights,
-};
+use crate::pages::compare::data::{BlindPhaseNotice, blind_phase_notice};
 
 pub use card::{AgreeCard, AgreeLevel, QuestionComment, RecordedAgreement};
 pub use form::{AgreementChoice, AgreementForm};
@@ -56,7 +50,7 @@ pub struct AgreePage {
     /// Notice that a blind review isn't revealed yet, with those who submitted and those who didn't.
     pub blind_phase: Option<BlindPhaseNotice>,
     /// Reason why nothing can be recorded, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
     /// The listed questions, those to discuss first at the top.
     pub rows: Vec<AgreeRow>,
     /// All questions in that order, whether they are listed or not.
@@ -65,8 +59,8 @@ pub struct AgreePage {
     pub settled: usize,
     /// Number of questions with answers or an agreed answer.
     pub total: usize,
-    /// Questions without an agreed answer for which at least two people chose the same level and no answer differs.
-    pub unanimous: Vec<NodeId>,
+    /// Number of questions without an agreed answer on which all respondents are unanimous.
+    pub unanimous: usize,
 }
 
 impl AgreePage {
@@ -79,19 +73,14 @@ impl AgreePage {
         current: Option<&NodeId>,
     ) -> Self {
         let all = agree_rows(review, framework);
-        let without_agreement: BTreeSet<&NodeId> =
-            all.iter().filter(|it| it.state == AgreementState::Open).map(|it| &it.id).collect();
-        let unanimous = review
-            .disagreements
-            .iter()
-            .filter(|it| without_agreement.contains(&it.question) && is_unanimous(review, it))
-            .map(|it| it.question.clone())
-            .collect();
         Self {
             subtitle: labels::review_and_scope(workspace, review),
             blind_phase: blind_phase_notice(workspace, review),
-            why_not: why_not(workspace, review),
-            unanimous,
+            why_not: workspace
+                .may(Permission::Agree(review.id))
+                .err()
+                .map(|it| refusal::headline(&it)),
+            unanimous: review.unanimous_answers().len(),
             settled: all.iter().filter(|it| !it.state.is_pending()).count(),
             total: all.len(),
             order: all.iter().map(|it| it.id.clone()).collect(),
@@ -164,51 +153,4 @@ fn agree_rows(review: &Review, framework: &Framework) -> Vec<AgreeRow> {
         Some(AgreeRow { id: id.clone(), text, state: agreement_state(review, node), is_disputed })
     };
     answered.chain(agreed_only).filter_map(row).collect()
-}
-
-/// Returns whether at least two people chose the same level, and there is no other answer.
-fn is_unanimous(review: &Review, question: &Disagreement) -> bool {
-    let [first, rest @ ..] = question.choices.as_slice() else { return false };
-    if rest.is_empty()
-        || question.without_level() > 0
-        || rest.iter().any(|it| it.option != first.option)
-    {
-        return false;
-    }
-    // Late answers aren't among the choices, but may differ from them.
-    let has_answer = |lane: &LaneView| {
-        lane.access != LaneAccess::Sealed
-            && lane.answers.get(&question.question).is_some_and(|it| it.now.answer.is_some())
-    };
-    review.lanes.values().filter(|it| has_answer(it)).count() == question.choices.len()
-}
-
-/// Returns the edit that records the common answer to each of the `unanimous` questions as agreed.
-pub fn record_all(review: &Review, unanimous: &[NodeId]) -> Edit {
-    let agreement = |question: &NodeId| {
-        let answers = review.disagreements.iter().find(|it| it.question == *question)?;
-        let agreed = Agreement {
-            value: Some(AnswerValue::Option(answers.choices.first()?.option.clone())),
-            decision: Decision::Agreed,
-            reason: String::new(),
-            dissent: Vec::new(),
-            based_on: review.current_answers(question),
-        };
-        Some((question.clone(), Some(agreed)))
-    };
-    Edit::Agree { review: review.id, agreed: unanimous.iter().filter_map(agreement).collect() }
-}
-
-/// Returns why nothing can be agreed on, if so.
-pub fn why_not(workspace: &Workspace, review: &Review) -> Option<&'static str> {
-    let is_blind = review.is_secret();
-    match (workspace.my_role(), review.state) {
-        (None, _) => rights::why_outside(workspace),
-        (Some(Role::Observer | Role::Respondent), _) => Some(tr!("agree-not-mine")),
-        (Some(Role::Facilitator | Role::Owner), ReviewState::Closed) => Some(tr!("agree-closed")),
-        (Some(Role::Facilitator | Role::Owner), ReviewState::Open) if is_blind => {
-            Some(tr!("agree-reveal-first"))
-        }
-        (Some(Role::Facilitator | Role::Owner), ReviewState::Open | ReviewState::Revealed) => None,
-    }
 }

@@ -7,18 +7,20 @@ use muster_model::{
     answer::Answer,
     evidence::{Evidence, EvidenceContent, MAX_FILE},
     ids::{FileId, MemberId, NodeId, ReviewId},
+    intent::{AddEvidence, RecordAnswers},
+    refusal::Refusal,
 };
 use muster_sync::node::{
     command::{AttachedFile, OpenedFile},
     state::SyncedWorkspace,
 };
-use muster_view::text::{file_status, i18n::tr};
+use muster_system::local_time;
+use muster_view::text::{file_status, i18n::tr, refusal};
 use tempfile::TempDir;
 
 use super::{
     CurrentQuestion,
     data::{AnswerPlace, is_attached},
-    save_answer,
 };
 use crate::{
     bridge::requests::OpenFile,
@@ -121,7 +123,7 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
         let why_not = why_not(cx, question);
         let button = Button::secondary(tr!("answer-attach")).icon(icon::PAPERCLIP);
         let hint = tr!("answer-attach-hint");
-        if button.hint(hint).why_not(why_not).ui(ui).clicked() {
+        if button.hint(hint).why_not(why_not.as_deref()).ui(ui).clicked() {
             let chosen = files::open_with(ui.ctx(), tr!("answer-attach"), read_file);
             cx.drafts.answer.attached.chosen_file = Some((question.place.clone(), chosen));
         }
@@ -134,15 +136,16 @@ pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
 }
 
 /// Returns the reason why no file can be attached, if there is one.
-fn why_not<'a>(cx: &PageContext<'_>, question: &CurrentQuestion<'a>) -> Option<&'a str> {
-    if question.read_only.is_some() {
-        return question.read_only;
+fn why_not(cx: &PageContext<'_>, question: &CurrentQuestion<'_>) -> Option<String> {
+    if let Some(reason) = question.read_only {
+        return Some(reason.to_owned());
     }
+    // The card has an answer as soon as it is sent, and the node saves that before it attaches a file.
     if question.card.answer.is_none() {
-        return Some(tr!("answer-level-first"));
+        return Some(refusal::headline(&Refusal::NoAnswerToProve));
     }
     let is_choosing = cx.drafts.answer.attached.chosen_file.is_some();
-    (is_choosing || cx.state.attaching > 0).then_some(tr!("answer-attaching"))
+    (is_choosing || cx.state.attaching > 0).then(|| tr!("answer-attaching").to_owned())
 }
 
 fn draw_attachment(
@@ -180,7 +183,10 @@ fn draw_attachment(
         && row.index < answer.evidence.len()
     {
         answer.evidence.remove(row.index);
-        save_answer(cx, question.place, Some(answer), question.now);
+        cx.drafts.answer.replace_input(question.place, Some(answer.clone()), question.now);
+        let AnswerPlace { review, question, guest, .. } = question.place.clone();
+        let today = local_time::local_day(cx.now);
+        cx.commit(&RecordAnswers::correction(review, guest, question, answer, today));
     }
 }
 
@@ -201,7 +207,7 @@ pub fn attach_dropped(ctx: &Context, cx: &mut PageContext<'_>, path: PathBuf) {
 fn expected_kind(cx: &PageContext<'_>, review: ReviewId, question: &NodeId) -> Option<String> {
     let workspace = cx.workspace()?;
     let framework = workspace.framework_of(workspace.reviews.get(&review)?)?;
-    Some(framework.node(question)?.evidence.as_ref()?.kind.clone())
+    framework.node(question).map(AddEvidence::suggested_kind)
 }
 
 /// Passes chosen files to the node, and opens or saves the files that the node returned. Called in every frame.

@@ -43,19 +43,24 @@ pub(super) fn save_value(
     value: AnswerValue,
 ) {
     let stored = question.card.answer.as_ref();
-    let basis = stored.map(|it| it.basis_for(&value)).unwrap_or_default();
     let fields = editor::current_fields(cx, question);
     let today = local_time::local_day(cx.now);
+    let is_valid = |it: &Answer| it.future_day(today).is_none();
     let mut invalid_day = None;
-    let answer = fields.build_answer(value.clone(), basis, stored, today).or_else(|_| {
-        // A day that can't be parsed doesn't prevent saving the level. It stays in its field.
-        invalid_day = Some(fields.day.clone());
-        let without_day = AnswerFields { day: String::new(), ..fields };
-        without_day.build_answer(value, basis, stored, today)
-    });
-    let Ok(answer) = answer else { return };
+    let answer =
+        fields.build_answer(value.clone(), None, stored, today).ok().filter(is_valid).or_else(
+            || {
+                // An invalid day doesn't prevent saving the level. It stays in its field.
+                invalid_day = Some(fields.day.clone());
+                let without_day = AnswerFields { day: String::new(), ..fields };
+                without_day.build_answer(value, None, stored, today).ok()
+            },
+        );
+    let Some(answer) = answer else { return };
     // A document or test supported only the previous level. Tell the user if the basis was reset for that reason.
-    if let Some(stored) = stored.filter(|it| it.basis != basis && answer.basis == basis) {
+    if let Some(stored) =
+        stored.filter(|it| it.basis != answer.basis && answer.basis == AnswerBasis::Claimed)
+    {
         let basis = labels::describe_basis(stored.basis, &stored.evidence);
         let headline = tr!("answer-basis-dropped", basis = basis);
         let remedy = tr!("answer-basis-dropped-remedy").to_owned();
@@ -111,7 +116,8 @@ pub(super) fn choose_basis(
     };
     // The typed day is left out, because `build_answer` would otherwise change the basis to “tested”.
     let fields = AnswerFields { day: String::new(), ..editor::current_fields(cx, question) };
-    if let Ok(answer) = fields.build_answer(stored.value.clone(), basis, Some(stored), today) {
+    if let Ok(answer) = fields.build_answer(stored.value.clone(), Some(basis), Some(stored), today)
+    {
         change_answer(question, cx, answer);
     }
     if choice == BasisChoice::Tested {
@@ -123,5 +129,22 @@ pub(super) fn choose_basis(
 pub(super) fn repeat_previous_answer(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
     if let Some((_, answer)) = &question.card.previous {
         change_answer(question, cx, answer.clone());
+    }
+}
+
+/// Settles the conflict of the question with the answer at `index`.
+pub(super) fn keep_conflicting_answer(
+    question: &CurrentQuestion<'_>,
+    cx: &mut PageContext<'_>,
+    index: usize,
+) {
+    let place = question.place;
+    let conflict = cx
+        .workspace()
+        .and_then(|it| it.answer_conflict(place.review, place.guest.or(it.me)?, &place.question));
+    let keep = conflict.and_then(|it| it.keep_value(index));
+    if let (Some(keep), Some(kept)) = (keep, question.card.conflicting_answers.get(index)) {
+        cx.drafts.answer.replace_input(place, kept.answer.clone(), question.now);
+        cx.commit(&keep);
     }
 }

@@ -8,18 +8,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use muster_model::{
     answer::{Answer, AnswerValue},
     compare::succession::PreviousAnswer,
-    control::op::{Role, Secrecy},
+    control::op::Secrecy,
     framework::{Framework, Node},
     ids::{MemberId, NodeId, ReviewId, WorkspaceId},
+    progress::{Progress, required_questions},
+    refusal::Refusal,
+    rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace},
 };
 use muster_view::{
     review::questions_below,
-    text::{i18n::tr, labels},
+    text::{i18n::tr, labels, refusal},
 };
 use serde::{Deserialize, Serialize};
-
-use crate::pages::rights;
 
 pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind, answer_details};
 pub(super) use fields::is_attached;
@@ -130,6 +131,16 @@ impl<'a> AnswerContext<'a> {
         self.workspace.previous_answer(self.review, self.respondent()?, question)
     }
 
+    /// Returns the reason why the user can't change the respondent's answers, if there is one.
+    pub fn refusal(&self) -> Option<Refusal> {
+        self.workspace.may(Permission::Answer(self.review.id, self.guest)).err()
+    }
+
+    /// Returns the progress of the respondent with `questions`, including answers that aren't saved yet.
+    pub fn progress(&self, questions: &[&Node]) -> Progress {
+        Progress::count(self.framework, questions, |it| self.answer(it).is_some())
+    }
+
     /// Returns the questions assigned to the respondent.
     pub fn mine(&self) -> Vec<&'a Node> {
         let respondent = self.respondent();
@@ -191,7 +202,7 @@ impl AnswerStatus {
 /// One line of the list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AnswerLine {
-    /// Heading of a dimension, with the number of its answered questions and of all.
+    /// Heading of a dimension, with the number of its required questions that are answered, and of all.
     Dimension { title: String, answered: usize, total: usize },
     /// A question.
     Question(AnswerRow),
@@ -215,10 +226,10 @@ pub struct AnswerPage {
     pub scope: String,
     /// Lines of the list.
     pub lines: Vec<AnswerLine>,
-    /// Number of answered questions, of those assigned to the respondent.
-    pub answered: usize,
-    /// Number of questions assigned to the respondent; of all questions if none is.
-    pub total: usize,
+    /// Progress with the questions assigned to the respondent; with all questions if none is.
+    pub progress: Progress,
+    /// The questions that `progress` counts. The others are optional.
+    pub required: BTreeSet<NodeId>,
     /// Current filter.
     pub filter: AnswerFilter,
     /// Whether any question is assigned to the respondent.
@@ -226,13 +237,13 @@ pub struct AnswerPage {
     /// Guests whose answers the user can record, by name.
     pub guests: Vec<(MemberId, String)>,
     /// Reason why the user can't answer, if so.
-    pub why_not: Option<&'static str>,
+    pub why_not: Option<String>,
     /// Note on who can read the answers, or whether they still count.
     pub phase_note: Option<&'static str>,
     /// The last time the respondent submitted, if they did.
     pub submitted: Option<SubmissionRecord>,
-    /// Whether the respondent can submit now.
-    pub submit: SubmissionState,
+    /// Whether the respondent has submitted, and nothing is left to submit.
+    pub is_submitted: bool,
     /// Summary of the answers to submit.
     pub summary: AnswerSummary,
 }
@@ -246,41 +257,6 @@ pub struct SubmissionRecord {
     pub changed: usize,
 }
 
-/// Whether answers can be submitted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SubmissionState {
-    /// It is possible, for the first time or again.
-    Offered,
-    /// Nothing is left to submit.
-    Done,
-    /// It isn't possible, with the reason.
-    Refused(&'static str),
-}
-
-impl SubmissionState {
-    /// Returns the state for a respondent with `answered` answers.
-    fn new(
-        context: &AnswerContext<'_>,
-        submitted: Option<&SubmissionRecord>,
-        answered: usize,
-    ) -> Self {
-        let (review, is_open) = (context.review, context.review.state == ReviewState::Open);
-        let has_late = context.lane().is_some_and(|it| !it.late.is_empty());
-        let takes_submission = is_open || (has_late && review.can_be_amended());
-        match submitted {
-            // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if
-            // the answer was changed on a device that didn't know of the submission yet.
-            Some(it) if it.changed == 0 || !takes_submission => Self::Done,
-            Some(_) | None => match why_not(context) {
-                Some(reason) => Self::Refused(reason),
-                None if !takes_submission => Self::Refused(tr!("answer-submit-late")),
-                None if answered == 0 => Self::Refused(tr!("answer-first")),
-                None => Self::Offered,
-            },
-        }
-    }
-}
-
 /// Number of answers in each state.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct AnswerSummary {
@@ -290,10 +266,6 @@ pub struct AnswerSummary {
     pub dont_know: usize,
     /// “Not applicable”.
     pub not_applicable: usize,
-    /// Without an answer.
-    pub unanswered: usize,
-    /// With conflicting values.
-    pub conflicts: usize,
 }
 
 impl AnswerPage {
@@ -315,8 +287,14 @@ impl AnswerPage {
         listed.extend(current);
         let lines = answer_lines(context, &listed, flagged);
         let scope = labels::scope(context.workspace, context.review);
-        let answered = asked.len() - summary.unanswered;
         let submitted = last_submission(context);
+        // An answer that changes after submitting is submitted again automatically. So `changed` is above 0 only if the
+        // answer was changed on a device that didn't know of the submission yet.
+        let may_submit =
+            context.workspace.may(Permission::Submit(context.review.id, context.guest)).is_ok();
+        let is_submitted = submitted.as_ref().is_some_and(|it| it.changed == 0 || !may_submit);
+        let required = required_questions(context.framework, &asked);
+        let guests = context.workspace.guests_in(context.review);
         Self {
             scope: if scope.is_empty() {
                 context.review.title.clone()
@@ -324,14 +302,14 @@ impl AnswerPage {
                 tr!("answer-scope", review = &context.review.title, scope = scope)
             },
             lines,
-            answered,
-            total: asked.len(),
+            progress: context.progress(&asked),
+            required: required.into_iter().map(|it| it.id.clone()).collect(),
             filter,
             has_assignments,
-            guests: guests(context.workspace, context.review),
-            why_not: why_not(context),
+            guests: guests.into_iter().map(|it| (it.id, it.name.clone())).collect(),
+            why_not: context.refusal().map(|it| refusal::headline(&it)),
             phase_note: phase_note(context),
-            submit: SubmissionState::new(context, submitted.as_ref(), answered),
+            is_submitted,
             submitted,
             summary,
         }
@@ -354,7 +332,7 @@ impl AnswerPage {
         all.get(target).map(|it| (*it).clone())
     }
 
-    /// Returns the next unanswered question after `from`, continuing at the top.
+    /// Returns the next unanswered question after `from`. It continues at the top, but only for required questions.
     pub fn next_unanswered(&self, from: &NodeId) -> Option<NodeId> {
         let rows: Vec<&AnswerRow> = self
             .lines
@@ -368,6 +346,7 @@ impl AnswerPage {
         let (before, after) = rows.split_at_checked(start)?;
         let is_unanswered =
             |it: &&&AnswerRow| it.status == AnswerStatus::Unanswered && it.id != *from;
+        let before = before.iter().filter(|it| self.required.contains(&it.id));
         after.iter().chain(before).find(is_unanswered).map(|it| it.id.clone())
     }
 }
@@ -401,9 +380,10 @@ fn answer_lines(
 ) -> Vec<AnswerLine> {
     let mut lines = Vec::new();
     for dimension in context.framework.dimensions() {
-        let rows: Vec<AnswerRow> = questions_below(dimension)
-            .into_iter()
-            .filter(|it| listed.contains(&it.id))
+        let mut questions = questions_below(dimension);
+        questions.retain(|it| listed.contains(&it.id));
+        let rows: Vec<AnswerRow> = questions
+            .iter()
             .map(|it| AnswerRow {
                 id: it.id.clone(),
                 text: labels::question_title(context.framework, it),
@@ -414,9 +394,9 @@ fn answer_lines(
         if rows.is_empty() {
             continue;
         }
-        let answered = rows.iter().filter(|it| it.status != AnswerStatus::Unanswered).count();
+        let Progress { answered, total } = context.progress(&questions);
         let title = context.framework.localized(&dimension.text).to_owned();
-        lines.push(AnswerLine::Dimension { title, answered, total: rows.len() });
+        lines.push(AnswerLine::Dimension { title, answered, total });
         lines.extend(rows.into_iter().map(AnswerLine::Question));
     }
     lines
@@ -427,37 +407,15 @@ impl AnswerSummary {
         let mut summary = Self::default();
         for question in asked {
             match context.answer(&question.id).map(|it| &it.value) {
-                None => summary.unanswered += 1,
+                None => {}
                 Some(AnswerValue::DontKnow) => summary.dont_know += 1,
                 Some(AnswerValue::NotApplicable { .. }) => summary.not_applicable += 1,
                 Some(AnswerValue::Option(_) | AnswerValue::Text(_) | AnswerValue::Number(_)) => {
                     summary.answered += 1;
                 }
             }
-            summary.conflicts += usize::from(context.is_conflict(&question.id));
         }
         summary
-    }
-}
-
-/// Returns the guests whose answers the user can record in `review`, sorted by name.
-pub fn guests(workspace: &Workspace, review: &Review) -> Vec<(MemberId, String)> {
-    if workspace.my_role() < Some(Role::Facilitator) || review.secrecy == Secrecy::Strict {
-        return Vec::new();
-    }
-    let guests = workspace.members.values().filter(|it| it.guest && it.removed.is_none());
-    let mut guests: Vec<_> = guests.map(|it| (it.id, it.name.clone())).collect();
-    guests.sort_by(|(_, name), (_, other)| name.cmp(other));
-    guests
-}
-
-/// Returns the reason why the user can't answer, if there is one.
-pub fn why_not(context: &AnswerContext<'_>) -> Option<&'static str> {
-    match (context.workspace.my_role(), context.review.state) {
-        (None, _) => rights::why_outside(context.workspace),
-        (Some(Role::Observer), _) => Some(tr!("answer-observers")),
-        (Some(_), ReviewState::Closed) => Some(tr!("answer-closed")),
-        (Some(_), ReviewState::Open | ReviewState::Revealed) => None,
     }
 }
 

@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use muster_model::{
     answer::Answer,
-    edit::{Edit, GuestEdit},
     ids::{MemberId, NodeId, WorkspaceId},
     time::Date,
 };
@@ -18,10 +17,11 @@ use super::{
     AnswerPageKey, EditorField,
     attached::AttachmentDraft,
     data::{
-        self, AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace,
+        AnswerCard, AnswerContext, AnswerFields, AnswerFilter, AnswerPage, AnswerPlace,
         FieldProblem, PendingAnswers, SaveTrigger,
     },
 };
+use crate::state::undo::WrittenAnswers;
 
 /// Choices and input on Answer.
 #[derive(Debug, Default)]
@@ -72,6 +72,14 @@ impl AnswerDraft {
         self.typed.retain(|place, fields| fields.dirty || Some(place) == kept);
     }
 
+    /// Drops the input at `place`, because `answer` is sent to the node instead.
+    pub(super) fn replace_input(&mut self, place: &AnswerPlace, answer: Option<Answer>, now: f64) {
+        self.typed.remove(place);
+        self.cleared_not_applicable = None;
+        self.pending.insert(place.clone(), answer);
+        self.sent_at = now;
+    }
+
     /// Returns `place` with the answer to save for its input; an answer of `None` clears the stored one.
     ///
     /// Returns `None` if the input is invalid or changes nothing. Input that changes nothing is marked as saved.
@@ -87,11 +95,11 @@ impl AnswerDraft {
         let framework = workspace.framework_of(review)?;
         let (guest, pending) = (place.guest, &self.pending);
         let context = AnswerContext { workspace, review, framework, guest, pending };
-        if data::why_not(&context).is_some() {
+        if context.refusal().is_some() {
             return None;
         }
         let card = AnswerCard::new(&context, &place.question)?;
-        let answer = fields.apply(&card.kind, card.answer.as_ref(), today).ok()?;
+        let answer = fields.checked(framework, &card, today).ok()?;
         if answer == card.answer {
             self.note_saved(place, answer.as_ref());
             return None;
@@ -118,7 +126,7 @@ impl AnswerDraft {
         let typed = self.typed.iter().filter(|(it, fields)| context.contains(it) && fields.dirty);
         let unsaveable = typed.filter_map(|(place, fields)| {
             let card = AnswerCard::new(context, &place.question)?;
-            let problem = fields.apply(&card.kind, card.answer.as_ref(), today).err()?;
+            let problem = fields.checked(context.framework, &card, today).err()?;
             (problem != FieldProblem::NoAnswer).then(|| (place.question.clone(), problem))
         });
         unsaveable.collect()
@@ -153,15 +161,9 @@ impl AnswerDraft {
         is_cleared
     }
 
-    /// Notes that `edit` changes answers from outside this page, by Undo or Redo.
-    pub fn note_edit(&mut self, workspace: WorkspaceId, edit: &Edit, now: f64) {
-        let (guest, review, answers) = if let Edit::Answer { review, answers } = edit {
-            (None, *review, answers)
-        } else if let Edit::Guest(GuestEdit::Answer { guest, review, answers, .. }) = edit {
-            (Some(*guest), *review, answers)
-        } else {
-            return;
-        };
+    /// Notes that answers are written from outside this page, by Undo or Redo.
+    pub fn note_written(&mut self, workspace: WorkspaceId, written: WrittenAnswers<'_>, now: f64) {
+        let WrittenAnswers { guest, review, answers } = written;
         for (question, answer) in answers {
             let place = AnswerPlace { workspace, review, question: question.clone(), guest };
             if self.typed.get(&place).is_some_and(|it| !it.dirty) {

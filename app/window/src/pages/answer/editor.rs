@@ -1,7 +1,7 @@
 //! Draws the current question with its levels, and the fields for basis, comment and evidence.
 
 use egui::{Event, Key, Response, Ui};
-use muster_model::answer::{Answer, AnswerBasis, AnswerValue};
+use muster_model::answer::{AnswerBasis, AnswerValue};
 use muster_system::local_time;
 use muster_view::text::i18n::tr;
 
@@ -132,8 +132,7 @@ fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
     if question.card.conflicting_answers.is_empty() {
         return;
     }
-    // `None`: no button was pressed. `Some(None)`: the user keeps the version in which the answer was cleared.
-    let mut chosen: Option<Option<Answer>> = None;
+    let mut chosen = None;
     layout::callout(ui, theme::colors(ui).warn, icon::SPLIT, |ui| {
         let n = question.card.conflicting_answers.len();
         text::strong(ui, &tr!("answer-values", n = n));
@@ -145,7 +144,7 @@ fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
                     if index == 0 { tr!("answer-keep-this") } else { tr!("answer-keep-that") };
                 let name = format!("{label}: {}", value.text);
                 if Button::secondary(label).name(&name).ui(ui).clicked() {
-                    chosen = Some(value.answer.clone());
+                    chosen = Some(index);
                 }
                 ui.vertical(|ui| {
                     ui.spacing_mut().item_spacing.y = 0.0;
@@ -158,8 +157,8 @@ fn draw_conflict(ui: &mut Ui, cx: &mut PageContext<'_>, question: &CurrentQuesti
         }
     });
     ui.add_space(theme::S);
-    if let Some(answer) = chosen {
-        save_answer(cx, question.place, answer, question.now);
+    if let Some(index) = chosen {
+        choose::keep_conflicting_answer(question, cx, index);
     }
 }
 
@@ -432,7 +431,7 @@ fn draw_footer(
 ) {
     let problem = cx.drafts.answer.typed.get(question.place).and_then(|it| {
         let today = local_time::local_day(cx.now);
-        it.apply(&question.card.kind, question.card.answer.as_ref(), today).err()
+        it.checked(cx.framework()?, question.card, today).err()
     });
     let is_text = matches!(question.card.kind, QuestionKind::Text);
     let key = if is_text { tr!("help-key-ctrl-enter") } else { tr!("help-key-enter") };

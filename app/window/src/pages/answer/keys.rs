@@ -7,7 +7,8 @@ use muster_view::text::i18n::tr;
 use super::{
     CurrentQuestion, EditorField,
     choose::{self, BasisChoice},
-    data::{QuestionKind, SaveTrigger, SubmissionState},
+    data::{QuestionKind, SaveTrigger},
+    submit,
 };
 use crate::{
     command::Effect,
@@ -217,22 +218,24 @@ pub(super) fn next_unanswered(question: &CurrentQuestion<'_>, cx: &mut PageConte
     }
 }
 
-/// Opens the dialog for submitting if every question is answered; else explains why there is no next question.
+/// Opens the dialog for submitting if every required question is answered; else explains why there is no next question.
 fn offer_submit(question: &CurrentQuestion<'_>, cx: &mut PageContext<'_>) {
     // The question may have been answered in this frame.
     let answer = cx.drafts.answer.pending.get(question.place).unwrap_or(&question.card.answer);
-    let has_other_unanswered =
-        question.page.summary.unanswered > usize::from(question.card.answer.is_none());
-    let (headline, remedy) = match question.page.submit {
-        _ if answer.is_none() || has_other_unanswered => (tr!("answer-no-other-open"), ""),
-        SubmissionState::Offered if question.read_only.is_none() => {
-            cx.drafts.answer.is_submitting = true;
-            return;
-        }
-        SubmissionState::Offered | SubmissionState::Done => (tr!("answer-all-answered"), ""),
-        SubmissionState::Refused(reason) => (tr!("answer-all-answered"), reason),
+    let is_required = question.page.required.contains(&question.card.id);
+    let has_other_unanswered = question.page.progress.unanswered()
+        > usize::from(is_required && question.card.answer.is_none());
+    let (headline, remedy) = if (is_required && answer.is_none()) || has_other_unanswered {
+        (tr!("answer-no-other-open"), String::new())
+    } else if question.page.is_submitted {
+        (tr!("answer-all-answered"), String::new())
+    } else if let Err(reason) = submit::plan(cx) {
+        (tr!("answer-all-answered"), reason)
+    } else {
+        cx.drafts.answer.is_submitting = true;
+        return;
     };
-    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline.to_owned(), remedy.to_owned()));
+    cx.push_effect(Effect::ShowMessage(ToastKind::Done, headline.to_owned(), remedy));
 }
 
 #[cfg(test)]

@@ -4,7 +4,10 @@ use egui::{Align, ComboBox, Layout, Sense, TextStyle, Ui, Vec2};
 use muster_model::{framework::Framework, ids::NodeId};
 use muster_view::text::i18n::tr;
 
-use super::data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus, SubmissionState};
+use super::{
+    data::{AnswerFilter, AnswerLine, AnswerPage, AnswerRow, AnswerStatus},
+    submit,
+};
 use crate::{
     command::Effect,
     pages::{
@@ -34,23 +37,26 @@ pub(super) fn has_room(ui: &Ui) -> bool {
 }
 
 /// Draws the header: scope, progress, filters, and the button for submitting.
-pub(super) fn draw_head(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    page: &AnswerPage,
-    read_only: Option<&str>,
-) {
+pub(super) fn draw_head(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
     ui.spacing_mut().interact_size.y = theme::FIELD;
     layout::title_with_controls(ui, tr!("answer-title"), |ui| {
-        draw_submit(ui, cx, page, read_only);
+        draw_submit(ui, cx, page);
         if ui.available_width() > MIN_BAR_SPACE {
             ui.scope(|ui| {
                 ui.set_max_width(180.0);
-                progress::bar(ui, tr!("answer-progress"), page.answered, page.total);
+                progress::bar(
+                    ui,
+                    tr!("answer-progress"),
+                    page.progress.answered,
+                    page.progress.total,
+                );
             });
         } else {
-            let figures =
-                egui::RichText::new(format!("{} / {}", page.answered, page.total)).small();
+            let figures = egui::RichText::new(format!(
+                "{} / {}",
+                page.progress.answered, page.progress.total
+            ))
+            .small();
             ui.add(egui::Label::new(figures.color(theme::colors(ui).muted)).extend());
         }
     });
@@ -126,12 +132,8 @@ fn draw_respondent_choice(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
     picker::finish_page_list(ui, list.response, tr!("answer-whose"));
 }
 
-fn draw_submit(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage, read_only: Option<&str>) {
-    let refused = match page.submit {
-        SubmissionState::Offered | SubmissionState::Done => None,
-        SubmissionState::Refused(reason) => Some(reason),
-    };
-    if page.submit != SubmissionState::Done {
+fn draw_submit(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
+    if !page.is_submitted {
         let label = if page.submitted.is_some() {
             tr!("answer-submit-again")
         } else {
@@ -139,7 +141,8 @@ fn draw_submit(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage, read_on
         };
         let hint = tr!("answer-submit-hint");
         let button = Button::secondary(label).icon(icon::SEND).hint(hint);
-        if button.why_not(read_only.or(refused)).ui(ui).clicked() {
+        let refused = submit::plan(cx).err();
+        if button.why_not(refused.as_deref()).ui(ui).clicked() {
             cx.drafts.answer.is_submitting = true;
         }
     }

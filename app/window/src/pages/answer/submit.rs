@@ -2,15 +2,15 @@
 
 use egui::Ui;
 use muster_model::{
-    edit::{Edit, GuestEdit},
     ids::NodeId,
+    intent::{EditPlan, SubmitAnswers},
 };
 use muster_view::text::{i18n::tr, labels};
 
-use super::data::{AnswerFilter, AnswerPage, AnswerSummary, SubmissionState};
+use super::data::{AnswerFilter, AnswerPage};
 use crate::{
     command::Effect,
-    pages::PageContext,
+    pages::{PageContext, cautions},
     theme::icon,
     widgets::{Button, dialog, feedback, text},
 };
@@ -23,20 +23,29 @@ enum SubmissionAction {
     Back,
 }
 
+/// Plans the submission of the answers shown. The error is the reason why they can't be submitted.
+pub(super) fn plan(cx: &PageContext<'_>) -> Result<EditPlan, String> {
+    let review = cx.review().ok_or(tr!("answer-no-review"))?.id;
+    cx.plan(&SubmitAnswers { review, guest: cx.drafts.answer.guest })
+}
+
 /// Draws the dialog while it is open.
 pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
-    // The review may be revealed while the dialog is open.
-    cx.drafts.answer.is_submitting &= page.submit == SubmissionState::Offered;
     if !cx.drafts.answer.is_submitting {
         return;
     }
-    let Some(review) = cx.state.review(cx.node_state).map(|it| it.id) else { return };
+    // The review may be revealed while the dialog is open.
+    let (Some(workspace), Ok(plan), false) = (cx.workspace(), plan(cx), page.is_submitted) else {
+        cx.drafts.answer.is_submitting = false;
+        return;
+    };
     // Typed input that can't be saved yet, such as a note without a level.
     let unsaveable = cx.drafts.answer.unsaveable.clone();
     let result = dialog::show(ui, tr!("answer-submit"), 480.0, |ui| {
         let sentence = tr!("answer-submit-about");
         dialog::head(ui, tr!("answer-submit-title"), sentence);
-        draw_summary(ui, page.summary);
+        draw_summary(ui, page);
+        cautions::draw_lines(ui, workspace, plan.cautions());
         if !unsaveable.is_empty() {
             let names: Vec<String> = unsaveable.keys().map(|it| question_name(cx, it)).collect();
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -55,7 +64,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
                 let show = Button::ghost(tr!("answer-show-unsaveable")).ui(ui).clicked();
                 return show.then_some(SubmissionAction::ShowUnsaveable);
             }
-            let has_unanswered = page.summary.unanswered > 0;
+            let has_unanswered = page.progress.unanswered() > 0;
             let show =
                 has_unanswered && Button::ghost(tr!("answer-show-unanswered")).ui(ui).clicked();
             show.then_some(SubmissionAction::ShowUnanswered)
@@ -74,11 +83,7 @@ pub(super) fn draw_dialog(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPa
             let now = ui.input(|it| it.time);
             // All typed text is saved first, so that the submission includes it.
             super::save_typed(cx, now, |_, _| true);
-            let edit = match cx.drafts.answer.guest {
-                Some(guest) => Edit::Guest(GuestEdit::Submit { guest, review }),
-                None => Edit::Submit(review),
-            };
-            cx.push_effect(Effect::Edit(edit));
+            cx.commit_confirmed(plan);
         }
     }
     cx.drafts.answer.is_submitting = false;
@@ -92,21 +97,18 @@ fn question_name(cx: &PageContext<'_>, question: &NodeId) -> String {
 }
 
 /// Draws the number of answers of each kind.
-fn draw_summary(ui: &mut Ui, summary: AnswerSummary) {
+fn draw_summary(ui: &mut Ui, page: &AnswerPage) {
+    let summary = page.summary;
     let lines = [
         (icon::CIRCLE_CHECK, tr!("answer-sum-answered", n = summary.answered)),
         (icon::CIRCLE_HELP, tr!("answer-sum-dont-know", n = summary.dont_know)),
         (icon::CIRCLE_SLASH, tr!("answer-sum-not-applicable", n = summary.not_applicable)),
-        (icon::CIRCLE_DASHED, tr!("answer-sum-unanswered", n = summary.unanswered)),
+        (icon::CIRCLE_DASHED, tr!("answer-sum-unanswered", n = page.progress.unanswered())),
     ];
     for (mark, line) in lines {
         ui.horizontal(|ui| {
             text::icon(ui, mark);
             text::body(ui, &line);
         });
-    }
-    if summary.conflicts > 0 {
-        let headline = tr!("answer-sum-conflicts", n = summary.conflicts);
-        feedback::warning_card(ui, &headline, tr!("answer-sum-conflicts-choose"));
     }
 }

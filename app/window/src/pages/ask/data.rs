@@ -15,7 +15,6 @@ use muster_guests::intake::{
     sender::is_address,
 };
 use muster_model::{
-    control::op::Role,
     framework::Framework,
     ids::{MemberId, ReviewId},
     time::Timestamp,
@@ -25,7 +24,7 @@ use muster_sync::request_book::RequestBook;
 use muster_system::local_time;
 use muster_view::text::i18n::{self, tr};
 
-use crate::pages::{files, rights};
+use crate::pages::files;
 
 /// A member who can be asked.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -112,18 +111,6 @@ pub struct ReceivedReplies {
     pub replaces_newer: bool,
     /// Whether each reply is attached as evidence.
     pub attaches_originals: bool,
-}
-
-/// Returns the reason why the user can’t ask by mail, if there is one.
-pub fn why_not(workspace: &Workspace, review: Option<&Review>) -> Option<&'static str> {
-    match workspace.my_role() {
-        None => rights::why_outside(workspace),
-        Some(Role::Observer | Role::Respondent) => Some(tr!("ask-why-not")),
-        Some(Role::Facilitator | Role::Owner) => {
-            let is_open = review.is_some_and(|it| it.state == ReviewState::Open);
-            (!is_open).then_some(tr!("ask-no-open-review"))
-        }
-    }
 }
 
 /// Returns the members who have unanswered questions and haven’t submitted.
@@ -292,7 +279,8 @@ impl ReceivedReplies {
 
     /// Compares `responses` with the recorded answers, and makes a row for each.
     fn compare(&mut self, workspace: &Workspace, responses: Vec<ReceivedResponse>) {
-        self.preview = IntakePreview::with_history(workspace, &self.history, responses);
+        let today = local_time::local_day(self.files.now);
+        self.preview = IntakePreview::with_history(workspace, &self.history, responses, today);
         let rows = self.preview.responses.iter().map(|it| ResponseRow {
             title: describe::summarize(workspace, it),
             origin: describe::origin(&it.response),

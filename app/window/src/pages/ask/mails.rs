@@ -3,7 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use egui::{Context, Ui};
-use muster_model::control::op::Secrecy;
+use muster_model::rights::Permission;
 use muster_sync::request_book::{AskedMember, RequestBook};
 use muster_view::text::i18n::tr;
 
@@ -119,8 +119,8 @@ fn draw_other_media(
     rows: &[AskRow],
     wrong_address: Option<&str>,
 ) -> Option<RequestMedium> {
-    let strict = (cx.review()?.secrecy == Secrecy::Strict).then_some(tr!("ask-strict"));
-    let why_not = strict.or(wrong_address);
+    let refused = cx.why_not(Permission::AskGuests(cx.review()?.id));
+    let why_not = refused.as_deref().or(wrong_address);
     let no_guests = rows.iter().all(|it| !it.is_guest).then_some(tr!("ask-no-guests"));
     let mut pressed = None;
     ui.add_space(theme::S);

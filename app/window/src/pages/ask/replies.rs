@@ -3,8 +3,11 @@
 use std::{path::PathBuf, sync::Arc};
 
 use egui::{ComboBox, Context, Ui};
-use muster_model::ids::MemberId;
-use muster_sync::request_book::RequestBook;
+use muster_model::{ids::MemberId, rights::Permission};
+use muster_sync::{
+    node::command::{AttachedFile, Committed},
+    request_book::RequestBook,
+};
 use muster_view::text::{i18n::tr, screen::Screen};
 
 use super::{
@@ -17,6 +20,7 @@ use crate::{
     command::Effect,
     pages::{PageContext, files},
     state::toasts::ToastKind,
+    task::Task,
     theme::{self, icon},
     widgets::{
         Button,
@@ -89,6 +93,9 @@ pub(super) fn request_inputs(
     paths: Vec<PathBuf>,
 ) -> AskStage {
     let Some(workspace) = cx.workspace().map(|it| it.id) else { return AskStage::Opened(paths) };
+    if let Some(reason) = cx.why_not(Permission::ImportReplies) {
+        return AskStage::Failed(reason);
+    }
     cx.drafts.ask.book = cx.call(ReadRequestBook { workspace });
     cx.drafts.ask.history = cx.call(ReadGuestHistory { workspace });
     ctx.request_repaint();
@@ -164,25 +171,40 @@ pub(super) fn draw_preview(
         replies.assign(workspace, index, guest);
     }
     match result {
-        DialogResult::Open => return AskStage::Previewed(replies),
-        DialogResult::Dismissed | DialogResult::With(false) => {}
+        DialogResult::Open => AskStage::Previewed(replies),
+        DialogResult::Dismissed | DialogResult::With(false) => AskStage::Closed,
         DialogResult::With(true) => import_replies(cx, replies),
     }
-    AskStage::Closed
 }
 
-fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) {
-    let Some(workspace) = cx.workspace().map(|it| it.id) else { return };
+fn import_replies(cx: &mut PageContext<'_>, mut replies: ReceivedReplies) -> AskStage {
     if replies.replaces_newer {
         replies.preview.replace_newer();
     }
-    for edit in replies.preview.edits().into_iter().chain(replies.preview.submissions()) {
-        cx.edit(edit);
+    let originals =
+        if replies.attaches_originals { replies.preview.originals() } else { Vec::new() };
+    match cx.plan(&replies.preview.intent()) {
+        Ok(plan) => AskStage::Importing(cx.commit_task(plan), originals),
+        Err(reason) => AskStage::Failed(reason),
     }
-    if replies.attaches_originals {
-        for attached in replies.preview.originals() {
-            cx.push_effect(Effect::Attach(workspace, attached));
+}
+
+/// Attaches the `originals` once the answers are written. If those are refused, nothing changes.
+pub(super) fn finish_import(
+    cx: &mut PageContext<'_>,
+    mut task: Task<Committed>,
+    originals: Vec<AttachedFile>,
+) -> AskStage {
+    match (task.take(), cx.state.workspace) {
+        (Some(Ok(_)), Some(workspace)) => {
+            for attached in originals {
+                cx.push_effect(Effect::Attach(workspace, attached));
+            }
+            AskStage::Closed
         }
+        (Some(Err(failure)), _) => AskStage::Failed(failure.headline),
+        (Some(Ok(_)), None) => AskStage::Closed,
+        (None, _) => AskStage::Importing(task, originals),
     }
 }
 

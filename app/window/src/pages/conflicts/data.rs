@@ -6,19 +6,20 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    edit::{Agreement, Edit},
+    edit::Agreement,
     framework::{Framework, Node},
     ids::{ActionId, MemberId, NodeId, ReviewId},
+    intent::KeepValue,
     plan::{ActionField, AuthoredEntry},
+    rights::Permission,
     workspace::{
         Review, Workspace,
         conflict::{
             Conflict, ConflictContent, ConflictSubject, ConflictingField, ConflictingValue,
-            ResolveRefusal,
         },
     },
 };
-use muster_view::text::{i18n::tr, labels, screen::Screen};
+use muster_view::text::{i18n::tr, labels, refusal, screen::Screen};
 
 use crate::pages::answer::data::answer_details;
 
@@ -91,8 +92,8 @@ pub struct ConflictValue {
     pub details: String,
     /// Author, device and time.
     pub source: String,
-    /// Edit that keeps this value, if the user can choose.
-    pub keep: Option<Edit>,
+    /// Intent to keep this value.
+    pub keep: Option<KeepValue>,
 }
 
 impl ConflictsPage {
@@ -134,15 +135,9 @@ impl ConflictCase {
             }
             ConflictSubject::Agreed => (None, tr!("conflicts-agreed").to_owned(), Screen::Agree),
         };
-        let why_not = workspace.resolve_refusal(conflict).map(|it| match it {
-            ResolveRefusal::ForeignAnswer(member) => {
-                tr!("conflicts-only-theirs", name = labels::member_label(workspace, member).name)
-            }
-            ResolveRefusal::NotFacilitator => tr!("conflicts-facilitator").to_owned(),
-        });
+        let why_not = workspace.may(conflict.permission()).err().map(|it| refusal::headline(&it));
         let value = |(index, it): (usize, &ConflictingValue)| {
-            let keep = conflict.keep_value(index).filter(|_| why_not.is_none());
-            conflict_value(workspace, framework, node, it, keep)
+            conflict_value(workspace, framework, node, it, conflict.keep_value(index))
         };
         Some(Self {
             place: ConflictPlace::Answer(conflict.review, conflict.question.clone(), member),
@@ -157,7 +152,7 @@ impl ConflictCase {
 
     /// Describes a field of an action with conflicting values.
     fn from_field(workspace: &Workspace, conflicts: &ConflictingField) -> Self {
-        let may_resolve = workspace.may_resolve();
+        let refusal = workspace.may(Permission::ChooseForGroup).err();
         let framework = workspace.reviews.values().find(|it| it.assessment == conflicts.assessment);
         let framework = framework.and_then(|it| workspace.framework_of(it));
         let value = |(index, it): (usize, &AuthoredEntry)| ConflictValue {
@@ -170,7 +165,7 @@ impl ConflictCase {
                 describe_author(workspace, it.by),
                 labels::format_moment(it.at)
             ),
-            keep: conflicts.keep_value(index).filter(|_| may_resolve),
+            keep: conflicts.keep_value(index),
         };
         let field = labels::action_field(conflicts.field);
         let assessment = workspace.assessments.get(&conflicts.assessment);
@@ -182,7 +177,7 @@ impl ConflictCase {
             question: tr!("conflicts-action", field = field, title = &conflicts.title),
             explanation: tr!("conflicts-action-torn").to_owned(),
             values: conflicts.values.iter().enumerate().map(value).collect(),
-            why_not: (!may_resolve).then(|| tr!("conflicts-facilitator").to_owned()),
+            why_not: refusal.map(|it| refusal::headline(&it)),
             page: Screen::Plan,
         }
     }
@@ -202,7 +197,7 @@ fn conflict_value(
     framework: &Framework,
     node: &Node,
     version: &ConflictingValue,
-    keep: Option<Edit>,
+    keep: Option<KeepValue>,
 ) -> ConflictValue {
     let (text, details) = match &version.content {
         ConflictContent::Answer(answer) => (

@@ -1,13 +1,11 @@
 //! Model of the dialogs that correct something: typed names and dates.
 
 use muster_model::{
-    answer::AnswerRoute,
     control::op::RenameTarget,
-    edit::{Edit, GuestEdit},
-    ids::{MemberId, NodeId, ReviewId},
+    ids::ReviewId,
     intent::{Corrections, Rename, SetDue},
     time::Date,
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{Review, Workspace},
 };
 use muster_view::text::{day, labels};
 
@@ -86,30 +84,5 @@ impl ReviewForm {
             names: names.into_iter().filter_map(NameForm::rename).collect(),
             due: (due != self.original_due).then_some(SetDue { review: self.review, due }),
         })
-    }
-}
-
-/// Returns the edit that clears all answers of `member` in `review`.
-///
-/// The member has to be the user, or a guest whose answers the user can record. After the reveal answers can't be
-/// cleared.
-pub fn clearing_edit(workspace: &Workspace, review: &Review, member: MemberId) -> Option<Edit> {
-    let is_guest = workspace.may_record_for(member);
-    if review.state != ReviewState::Open || !(is_guest || workspace.me == Some(member)) {
-        return None;
-    }
-    let lane = review.lanes.get(&member)?;
-    let answered =
-        lane.answers.iter().filter(|(_, it)| it.now.answer.is_some() || it.is_conflict());
-    let answers: Vec<(NodeId, _)> = answered.map(|(id, _)| (id.clone(), None)).collect();
-    if answers.is_empty() {
-        None
-    } else if is_guest {
-        // Route and date are required, but have no effect if the answer is cleared.
-        let (route, date) = (AnswerRoute::Interview, review.opened.date());
-        let (guest, review) = (member, review.id);
-        Some(Edit::Guest(GuestEdit::Answer { guest, review, answers, route, date }))
-    } else {
-        Some(Edit::Answer { review: review.id, answers })
     }
 }

@@ -1,10 +1,10 @@
 //! Content of Home: a card for each workspace, and the workspaces that can't be opened.
 
-use std::{cmp::Reverse, collections::BTreeSet, path::PathBuf};
+use std::{cmp::Reverse, path::PathBuf};
 
 use muster_model::{
     control::op::{RenameTarget, Secrecy},
-    ids::{NodeId, WorkspaceId},
+    ids::WorkspaceId,
     rights::Permission,
     time::Timestamp,
     workspace::{Review, ReviewState, Workspace},
@@ -171,13 +171,8 @@ fn workspace_status(synced: &SyncedWorkspace, review: Option<&Review>) -> Worksp
 fn own_progress(workspace: &Workspace, review: &Review) -> Option<(usize, usize)> {
     let me = workspace.me.filter(|_| !workspace.has_sealed_answers(review.id))?;
     let framework = workspace.framework_of(review)?;
-    let assigned: BTreeSet<NodeId> =
-        review.questions_of(framework, me).into_iter().map(|it| it.id.clone()).collect();
-    let lane = review.lanes.get(&me);
-    let answered = assigned.iter().filter(|id| {
-        lane.and_then(|it| it.answers.get(*id)).is_some_and(|it| it.now.answer.is_some())
-    });
-    (!assigned.is_empty()).then(|| (answered.count(), assigned.len()))
+    let progress = review.progress_of(framework, me);
+    (progress.total > 0).then_some((progress.answered, progress.total))
 }
 
 fn members_by_seniority(workspace: &Workspace) -> Vec<(String, usize)> {

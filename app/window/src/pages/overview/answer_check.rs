@@ -4,8 +4,8 @@
 //! is an *alarm* on the lane. The user's changes are *lost* if they expired, such as after a change of role.
 
 use muster_model::{
-    control::op::Role,
     ids::{MemberId, NodeId, ReviewId},
+    rights::Permission,
     workspace::{LaneView, Review, ReviewState, Workspace, amendments::LateRemedy},
 };
 use muster_view::text::{explain::describe_alarm, i18n::tr, labels, late, remarks};
@@ -109,7 +109,6 @@ fn late_note(lane: &LaneView, other: Option<&String>) -> Option<String> {
 
 /// Returns the user's changes that no longer count, each with a question to answer again if that is still possible.
 pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
-    let can_answer = workspace.my_role() >= Some(Role::Respondent);
     let describe = |expired: &muster_model::workspace::ExpiredChanges| {
         let review = expired.review.and_then(|id| workspace.reviews.get(&id));
         let framework = review.and_then(|it| workspace.framework_of(it));
@@ -133,7 +132,7 @@ pub fn lost_changes(workspace: &Workspace) -> Vec<LostChanges> {
                 format!("{reason} {}", tr!("overview-lost-about-more", names = names, n = others))
             }
         };
-        let answerable = review.filter(|it| can_answer && it.state != ReviewState::Closed);
+        let answerable = review.filter(|it| workspace.may(Permission::Answer(it.id, None)).is_ok());
         LostChanges {
             headline: tr!("overview-lost", n = expired.changes, title = &expired.title),
             sentence,

@@ -6,6 +6,7 @@ use muster_model::{
     control::op::{RenameTarget, Role, Secrecy},
     framework::{Framework, Node},
     ids::{NodeId, ReviewId},
+    progress::required_questions,
     rights::Permission,
     time::Date,
     workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
@@ -404,19 +405,15 @@ fn own_step(
     if !has_lost && context.lane().is_some_and(|it| it.submitted.is_some()) {
         return None;
     }
-    let assigned = context.mine();
-    let unanswered = assigned.iter().filter(|it| context.answer(&it.id).is_none()).count();
-    if unanswered > 0 {
-        let headline = tr!("overview-open", n = unanswered);
+    let progress = context.progress(&context.mine());
+    if progress.unanswered() > 0 {
+        let headline = tr!("overview-open", n = progress.unanswered());
         let sentence = context.sealed_note().unwrap_or(tr!("overview-keyboard"));
-        let button = if unanswered == assigned.len() {
-            tr!("overview-answer")
-        } else {
-            tr!("overview-answer-on")
-        };
+        let button =
+            if progress.answered == 0 { tr!("overview-answer") } else { tr!("overview-answer-on") };
         return Some(next_page_step(&headline, sentence, button, Screen::Answer));
     }
-    if !assigned.is_empty() {
+    if progress.is_complete() {
         let sentence = tr!("overview-submit-means");
         return Some(next_page_step(
             tr!("overview-all-answered"),
@@ -477,7 +474,8 @@ fn open_review_step(
 
 /// Returns the progress of each dimension: of the whole group once the user may see it, before that their own.
 fn dimension_progress(context: &AnswerContext<'_>) -> Vec<DimensionProgress> {
-    let assigned: BTreeSet<&NodeId> = context.mine().into_iter().map(|it| &it.id).collect();
+    let required = required_questions(context.framework, &context.mine());
+    let assigned: BTreeSet<&NodeId> = required.into_iter().map(|it| &it.id).collect();
     let is_hidden = context.review.sealed
         || compare::data::blind_phase_notice(context.workspace, context.review).is_some();
     let result = context.review.result.as_ref().filter(|_| !is_hidden);

@@ -2,17 +2,16 @@
 
 use muster_model::{
     ids::MemberId,
+    intent::ClearAnswers,
+    progress::Progress,
     workspace::{LaneAccess, Workspace},
 };
-use muster_view::{
-    review::participation,
-    text::{
-        i18n::tr,
-        labels::{self, PersonLabel},
-    },
+use muster_view::text::{
+    i18n::tr,
+    labels::{self, PersonLabel},
 };
 
-use crate::pages::{answer::data::AnswerContext, correct::data::clearing_edit};
+use crate::pages::answer::data::AnswerContext;
 
 /// Largest number of assigned dimensions that are listed by name.
 const MAX_NAMED: usize = 3;
@@ -53,8 +52,7 @@ pub(super) fn people_progress(
         let role = workspace.members.get(&label.id).map_or("", |it| labels::role(it.role));
         PersonProgress {
             is_me: Some(label.id) == workspace.me,
-            can_clear: context
-                .is_some_and(|it| clearing_edit(workspace, it.review, label.id).is_some()),
+            can_clear: context.is_some_and(|it| can_clear(it, label.id)),
             role,
             dimensions: context.map(|it| describe_assignments(it, label.id)).unwrap_or_default(),
             progress: context
@@ -101,8 +99,15 @@ fn respondent_progress(context: &AnswerContext<'_>, member: MemberId) -> Respond
     if is_hidden {
         return RespondentProgress::Answering(None);
     }
-    match participation::answer_progress(context.review, context.framework, lane) {
-        (_, 0) => RespondentProgress::Unassigned,
-        progress => RespondentProgress::Answering(Some(progress)),
+    match context.review.progress_of(context.framework, member) {
+        Progress { total: 0, .. } => RespondentProgress::Unassigned,
+        Progress { answered, total } => RespondentProgress::Answering(Some((answered, total))),
     }
+}
+
+/// Returns whether `member` has answers that the user can withdraw.
+fn can_clear(context: &AnswerContext<'_>, member: MemberId) -> bool {
+    let guest = (context.workspace.me != Some(member)).then_some(member);
+    let clear = ClearAnswers { review: context.review.id, guest };
+    clear.questions(context.workspace).is_ok_and(|it| !it.is_empty())
 }

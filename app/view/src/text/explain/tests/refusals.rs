@@ -162,7 +162,6 @@ fn refusals_exist_in_both_languages() {
         Refusal::NotAdmitted,
         Refusal::MemberRemoved,
         Refusal::DeviceRevoked,
-        Refusal::OnlyFacilitatorsAgree,
         Refusal::AgreedBeforeReveal,
         Refusal::NothingToExclude,
         Refusal::FormerMember { name: text("Ben") },

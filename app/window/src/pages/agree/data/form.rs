@@ -1,14 +1,18 @@
 //! Form for the agreed answer of a question: what the group agreed on, and how.
 
+use super::{AgreeCard, AgreePlace};
+
 use std::collections::BTreeMap;
 
 use muster_model::{
     answer::AnswerValue,
-    edit::{Agreement, Decision},
-    ids::{MemberId, NodeId, OptionId},
-    workspace::Review,
+    edit::Decision,
+    framework::answer_check::AnswerError,
+    ids::{MemberId, OptionId},
+    intent::{Agree, EditPlan, Intent as _, IntentContext},
+    refusal::Refusal,
 };
-use muster_view::text::i18n::tr;
+use muster_view::text::{i18n::tr, refusal};
 use serde::{Deserialize, Serialize};
 
 /// The answer that the group agrees on.
@@ -41,45 +45,63 @@ impl AgreementForm {
         }
     }
 
-    /// Returns the agreement to record, or a sentence about what is still missing.
-    pub fn agreement(&self, review: &Review, question: &NodeId) -> Result<Agreement, &'static str> {
-        let Some(decision) = self.kind else {
-            return Err(match self.choice {
-                None => tr!("agree-lacks-both"),
-                Some(_) => tr!("agree-lacks-kind"),
-            });
-        };
-        let reason = self.reason.trim().to_owned();
-        let value = match &self.choice {
-            // A question that is left open has no answer, even if one was chosen in the form.
-            _ if decision == Decision::LeftOpen => None,
-            Some(AgreementChoice::Level(option)) => Some(AnswerValue::Option(option.clone())),
-            Some(AgreementChoice::NotApplicable) if reason.is_empty() => {
-                return Err(tr!("agree-lacks-na-reason"));
-            }
+    /// Returns the intent to record the form; `None` until the kind of decision is chosen.
+    fn intent(&self, place: &AgreePlace, card: &AgreeCard) -> Option<Agree> {
+        let (decision, reason) = (self.kind?, self.reason.clone());
+        // A question that is left open has no answer, even if one was chosen in the form.
+        let value = match self.choice.clone().filter(|_| decision != Decision::LeftOpen) {
+            Some(AgreementChoice::Level(option)) => Some(AnswerValue::Option(option)),
             Some(AgreementChoice::NotApplicable) => {
                 Some(AnswerValue::NotApplicable { reason: reason.clone() })
             }
-            None => return Err(tr!("agree-lacks-level")),
+            None => None,
         };
-        if decision == Decision::Facilitator && reason.is_empty() {
-            return Err(tr!("agree-lacks-reason"));
-        }
-        let dissent = self.dissent.iter().map(|(who, it)| (*who, it.trim().to_owned())).collect();
-        let based_on = review.current_answers(question);
-        Ok(Agreement { value, decision, reason, dissent, based_on })
+        // Dissent that was ticked for another level is no longer shown, so it isn't recorded either.
+        let shown = self.choice.as_ref().map(|it| card.dissenters(it)).unwrap_or_default();
+        let dissent = shown
+            .iter()
+            .filter_map(|it| Some((it.id, self.dissent.get(&it.id)?.clone())))
+            .collect();
+        Some(Agree {
+            review: place.review,
+            question: place.question.clone(),
+            value,
+            decision,
+            reason,
+            dissent,
+        })
+    }
+
+    /// Returns the plan that records the form, or a sentence about what is still missing.
+    pub fn plan(
+        &self,
+        context: &IntentContext<'_>,
+        place: &AgreePlace,
+        card: &AgreeCard,
+    ) -> Result<EditPlan, String> {
+        let no_kind =
+            if self.choice.is_some() { tr!("agree-lacks-kind") } else { tr!("agree-lacks-both") };
+        self.intent(place, card).ok_or(no_kind)?.plan(context).map_err(|it| {
+            // The usual sentence names the question by its id.
+            if matches!(it, Refusal::Answer(AnswerError::NoReason(_))) {
+                return tr!("agree-lacks-na-reason").to_owned();
+            }
+            refusal::headline(&it)
+        })
     }
 
     /// Returns whether the agreed answer that is chosen needs a reason and has none.
-    pub fn lacks_reason(&self) -> bool {
-        let needs_reason = match &self.choice {
-            None => false,
-            Some(AgreementChoice::NotApplicable) => {
-                self.kind.is_some_and(|it| it != Decision::LeftOpen)
-            }
-            Some(AgreementChoice::Level(_)) => self.kind == Some(Decision::Facilitator),
-        };
-        needs_reason && self.reason.trim().is_empty()
+    pub fn lacks_reason(
+        &self,
+        context: &IntentContext<'_>,
+        place: &AgreePlace,
+        card: &AgreeCard,
+    ) -> bool {
+        let refusal = self.intent(place, card).and_then(|it| it.plan(context).err());
+        matches!(
+            refusal,
+            Some(Refusal::DecisionWithoutReason | Refusal::Answer(AnswerError::NoReason(_)))
+        )
     }
 
     /// Returns whether anything was chosen or typed.

@@ -5,14 +5,17 @@
 
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
+    answer_patch::AnswerPatch,
     evidence::Evidence,
+    framework::{Framework, answer_check::AnswerError},
+    intent::check_answer,
     scoring::Exact,
     time::Date,
 };
 use muster_view::text::{day, i18n::tr, number::parse_typed_number};
 use serde::{Deserialize, Serialize};
 
-use super::QuestionKind;
+use super::{AnswerCard, QuestionKind};
 
 /// Event that causes unsaved input to be saved.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
@@ -167,8 +170,25 @@ impl AnswerFields {
         self.save_trigger = save_trigger;
     }
 
+    /// Applies the input to the answer of `card`, and checks it for the mistakes that the user can correct in a field.
+    /// Returns `None` if the input clears the answer.
+    pub fn checked(
+        &self,
+        framework: &Framework,
+        card: &AnswerCard,
+        today: Date,
+    ) -> Result<Option<Answer>, FieldProblem> {
+        let answer = self.apply(&card.kind, card.answer.as_ref(), today)?;
+        match answer.as_ref().and_then(|it| check_answer(framework, &card.id, it, today).err()) {
+            Some(AnswerError::NoReason(_)) => Err(FieldProblem::NoReason),
+            Some(AnswerError::InFuture(..)) => Err(FieldProblem::FutureDay),
+            // Any other mistake is shown as a message when the answer is saved.
+            Some(_) | None => Ok(answer),
+        }
+    }
+
     /// Applies the input to the `stored` answer. Returns `None` if the input clears the answer.
-    pub fn apply(
+    fn apply(
         &self,
         kind: &QuestionKind,
         stored: Option<&Answer>,
@@ -177,37 +197,32 @@ impl AnswerFields {
         let Some(value) = self.merged_with(stored).answer_value(kind, stored)? else {
             return Ok(None);
         };
-        let basis = stored.map(|it| it.basis_for(&value)).unwrap_or_default();
-        self.build_answer(value, basis, stored, today).map(Some)
+        self.build_answer(value, None, stored, today).map(Some)
     }
 
-    /// Builds an answer from `value` and `basis`, the typed note and evidence, and the attachments of `stored`.
+    /// Builds an answer from `value`, a chosen `basis`, the typed note and evidence, and the rest of `stored`.
     ///
     /// If the user typed a day, the basis is a test on that day.
     pub fn build_answer(
         &self,
         value: AnswerValue,
-        basis: AnswerBasis,
+        basis: Option<AnswerBasis>,
         stored: Option<&Answer>,
         today: Date,
     ) -> Result<Answer, FieldProblem> {
         let fields = self.merged_with(stored);
-        let is_test = matches!(basis, AnswerBasis::Tested(_));
-        let is_day_typed = self.based_on.as_ref().is_none_or(|it| it.day != self.day);
-        let basis = if !fields.day.trim().is_empty() && (is_test || is_day_typed) {
-            AnswerBasis::Tested(parse_test_day(&fields.day, today)?)
-        } else {
-            basis
-        };
-        let typed = fields.evidence.lines().map(str::trim).filter(|it| !it.is_empty());
+        let typed = fields.evidence.lines().map(|it| Evidence::new(it.trim()));
         let attached = stored.into_iter().flat_map(|it| &it.evidence).filter(|it| is_attached(it));
-        Ok(Answer {
-            value,
-            note: fields.note.trim().to_owned(),
-            basis,
-            evidence: typed.map(Evidence::new).chain(attached.cloned()).collect(),
-            recording: stored.and_then(|it| it.recording),
-        })
+        let evidence = Some(typed.chain(attached.cloned()).collect());
+        let patch = AnswerPatch { value: Some(value), note: Some(fields.note), basis, evidence };
+        let mut answer = patch.applied_to(stored).ok_or(FieldProblem::NoAnswer)?;
+        let is_test = matches!(answer.basis, AnswerBasis::Tested(_));
+        let is_day_typed = self.based_on.as_ref().is_none_or(|it| it.day != self.day);
+        if !fields.day.trim().is_empty() && (is_test || is_day_typed) {
+            let day = day::parse_relative_day(&fields.day, today).ok_or(FieldProblem::NotADay)?;
+            answer.basis = AnswerBasis::Tested(day);
+        }
+        Ok(answer)
     }
 
     /// Returns the value that the input stands for; `None` if the question isn't answered.
@@ -216,11 +231,7 @@ impl AnswerFields {
         kind: &QuestionKind,
         stored: Option<&Answer>,
     ) -> Result<Option<AnswerValue>, FieldProblem> {
-        if let Some(reason) = &self.reason {
-            let reason = reason.trim().to_owned();
-            if reason.is_empty() {
-                return Err(FieldProblem::NoReason);
-            }
+        if let Some(reason) = self.reason.clone() {
             return Ok(Some(AnswerValue::NotApplicable { reason }));
         }
         let text = self.text.trim();
@@ -262,12 +273,6 @@ impl AnswerFields {
     }
 }
 
-/// Parses the day of a test, such as `2026-03-31`, `yesterday` or `2 weeks ago`. It can't be after `today`.
-fn parse_test_day(typed: &str, today: Date) -> Result<Date, FieldProblem> {
-    let day = day::parse_relative_day(typed, today).ok_or(FieldProblem::NotADay)?;
-    if day > today { Err(FieldProblem::FutureDay) } else { Ok(day) }
-}
-
 /// Returns whether a piece of evidence is an attachment rather than a typed line.
 ///
 /// An attachment is stored with data that isn't displayed, such as the key of a file, so its stored text differs from
@@ -290,6 +295,30 @@ mod tests {
 
     fn today() -> Date {
         Date::new(2026, 12, 22).unwrap()
+    }
+
+    /// Checks `fields` as the input for a question with levels.
+    fn check(
+        fields: &AnswerFields,
+        stored: Option<&Answer>,
+    ) -> Result<Option<Answer>, FieldProblem> {
+        let card = AnswerCard {
+            id: "staffing.capacity".parse().unwrap(),
+            parent_titles: String::new(),
+            reference: String::new(),
+            text: String::new(),
+            guidance: String::new(),
+            kind: QuestionKind::Levels(Vec::new()),
+            answer: stored.cloned(),
+            chosen: None,
+            na_why_not: None,
+            previous: None,
+            evidence: String::new(),
+            conflicting_answers: Vec::new(),
+            is_saving: false,
+        };
+        let framework = muster_model::framework::shipped_framework("five-dimensions").unwrap();
+        fields.checked(&framework, &card, today())
     }
 
     #[test]
@@ -316,11 +345,10 @@ mod tests {
 
     #[test]
     fn not_applicable_needs_a_reason() {
-        let levels = QuestionKind::Levels(Vec::new());
         let mut fields = AnswerFields { reason: Some("  ".to_owned()), ..AnswerFields::default() };
-        assert_eq!(fields.apply(&levels, None, today()), Err(FieldProblem::NoReason));
+        assert_eq!(check(&fields, None), Err(FieldProblem::NoReason));
         fields.reason = Some(" No ships ".to_owned());
-        let answer = fields.apply(&levels, None, today()).unwrap().unwrap();
+        let answer = check(&fields, None).unwrap().unwrap();
         assert_eq!(answer.value, AnswerValue::NotApplicable { reason: "No ships".to_owned() });
     }
 
@@ -361,7 +389,7 @@ mod tests {
         let claimed = Answer::new(AnswerValue::DontKnow);
         let answer = |day: &str| {
             let fields = AnswerFields { day: day.to_owned(), ..AnswerFields::new(Some(&claimed)) };
-            fields.apply(&QuestionKind::Text, Some(&claimed), today()).map(|it| it.unwrap().basis)
+            check(&fields, Some(&claimed)).map(|it| it.unwrap().basis)
         };
         let tested = |day: &str| Ok(AnswerBasis::Tested(day.parse().unwrap()));
         assert_eq!(answer(""), Ok(AnswerBasis::Claimed));

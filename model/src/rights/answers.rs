@@ -1,0 +1,163 @@
+//! Rights that concern answers, guests' answers and agreed answers.
+
+use super::Permission;
+use crate::{
+    answer::Answer,
+    control::{
+        fold::RejectReason,
+        op::{Role, Secrecy},
+    },
+    ids::{MemberId, NodeId, ReviewId},
+    refusal::Refusal,
+    workspace::{Member, Review, ReviewState, Workspace, conflict::ConflictSubject},
+};
+
+impl Member {
+    /// Returns whether the member is still in the workspace, with a role that answers.
+    pub fn may_answer(&self) -> bool {
+        self.removed.is_none() && self.role >= Role::Respondent
+    }
+
+    /// Returns whether the member's devices can decrypt what guests send.
+    pub fn reads_replies(&self) -> bool {
+        self.removed.is_none() && self.role >= Role::Facilitator
+    }
+}
+
+impl Review {
+    /// Returns whether `member` can take part. A strict review has no guests: the facilitator who records their answers
+    /// would know them before the reveal.
+    pub fn admits(&self, member: &Member) -> bool {
+        member.may_answer() && !(member.guest && self.secrecy == Secrecy::Strict)
+    }
+}
+
+impl Workspace {
+    /// Looks up a guest, who may have been removed. Other members are refused: they answer on their own devices.
+    pub fn guest(&self, id: MemberId) -> Result<&Member, Refusal> {
+        let member = self.members.get(&id).ok_or(RejectReason::NoSuchMember)?;
+        if member.guest {
+            Ok(member)
+        } else {
+            Err(Refusal::NotAGuest { name: member.name.clone() })
+        }
+    }
+
+    /// Returns whether `member` is a guest and the user's role allows recording for guests, in any review.
+    pub fn may_record_for(&self, member: MemberId) -> bool {
+        self.is_guest(member) && self.my_role() >= Some(Role::Facilitator)
+    }
+
+    /// Returns the guests whose answers in `review` the user can read and, until it is closed, record. They are sorted
+    /// by name.
+    pub fn guests_in(&self, review: &Review) -> Vec<&Member> {
+        let mut guests: Vec<&Member> = self.members.values().collect();
+        guests.retain(|it| self.may_record_for(it.id) && review.admits(it));
+        guests.sort_by_key(|it| it.name.to_lowercase());
+        guests
+    }
+
+    /// Returns the answer of the user, or of `guest`, if the user may add evidence to it or remove some.
+    pub fn answer_to_prove(
+        &self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+        question: &NodeId,
+    ) -> Result<&Answer, Refusal> {
+        self.may(Permission::Answer(review, guest))?;
+        let answer = self.review(review)?.answer_of(self.respondent(guest)?, question);
+        answer.ok_or(Refusal::NoAnswerToProve)
+    }
+
+    /// Returns `guest`, or else the user.
+    pub(crate) fn respondent(&self, guest: Option<MemberId>) -> Result<MemberId, Refusal> {
+        guest.or(self.me).ok_or(Refusal::NotAdmitted)
+    }
+
+    /// Checks that `review` takes answers of the user, or of `guest`. Answers after the reveal are kept as late ones.
+    pub(super) fn takes_answers(
+        &self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+    ) -> Result<(), Refusal> {
+        let review = self.unclosed_review(review)?;
+        let Some(guest) = guest else { return Ok(()) };
+        let guest = self.guest(guest)?;
+        if guest.removed.is_some() {
+            return Err(RejectReason::MemberRemoved.into());
+        }
+        if review.admits(guest) { Ok(()) } else { Err(Refusal::StrictHasNoGuests) }
+    }
+
+    /// Checks that the user may submit, and that it has an effect. After the reveal it has one only for late answers that a facilitator
+    /// can still accept.
+    pub(super) fn may_submit(
+        &self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+    ) -> Result<(), Refusal> {
+        self.may(Permission::Answer(review, guest))?;
+        let review = self.review(review)?;
+        let lane = review.lanes.get(&self.respondent(guest)?);
+        let has_late = lane.is_some_and(|it| !it.late.is_empty());
+        let has_effect = review.state == ReviewState::Open || (has_late && review.can_be_amended());
+        if has_effect { Ok(()) } else { Err(Refusal::AnsweringEnded) }
+    }
+
+    /// Checks that the user may answer, and that a change still counts.
+    pub(super) fn may_change_counted(
+        &self,
+        review: ReviewId,
+        guest: Option<MemberId>,
+    ) -> Result<(), Refusal> {
+        self.may(Permission::Answer(review, guest))?;
+        self.awaits_answers(review, Refusal::AnswersFixed)
+    }
+
+    /// Checks that `review` is neither closed nor revealed. `if_revealed` is the refusal for the latter.
+    pub(super) fn awaits_answers(
+        &self,
+        review: ReviewId,
+        if_revealed: Refusal,
+    ) -> Result<(), Refusal> {
+        let is_open = self.unclosed_review(review)?.state == ReviewState::Open;
+        if is_open { Ok(()) } else { Err(if_revealed) }
+    }
+
+    /// Checks that `review` takes agreed answers. Every member can read them, so a secret review takes none.
+    pub(super) fn takes_agreements(&self, review: ReviewId) -> Result<(), Refusal> {
+        let is_secret = self.unclosed_review(review)?.is_secret();
+        if is_secret { Err(Refusal::AgreedBeforeReveal) } else { Ok(()) }
+    }
+
+    /// Checks that the user may ask for answers, and that `review` has guests.
+    pub(super) fn may_ask_guests(&self, review: ReviewId) -> Result<(), Refusal> {
+        self.may(Permission::Ask(review))?;
+        let is_strict = self.review(review)?.secrecy == Secrecy::Strict;
+        if is_strict { Err(Refusal::StrictHasNoGuests) } else { Ok(()) }
+    }
+
+    /// Checks that the user may choose between the values of a conflict. A member's own answer is theirs alone.
+    pub(super) fn may_choose(
+        &self,
+        review: ReviewId,
+        subject: ConflictSubject,
+    ) -> Result<(), Refusal> {
+        let guest = match subject {
+            ConflictSubject::Agreed => {
+                self.may(Permission::ChooseForGroup)?;
+                return self.unclosed_review(review).map(drop);
+            }
+            ConflictSubject::GuestAnswer(guest) => {
+                self.may(Permission::ChooseForGroup)?;
+                Some(guest)
+            }
+            ConflictSubject::Answer(member) if self.me == Some(member) => None,
+            ConflictSubject::Answer(member) => {
+                let member = self.members.get(&member).ok_or(RejectReason::NoSuchMember)?;
+                return Err(Refusal::ForeignAnswer { name: member.name.clone() });
+            }
+        };
+        self.may_change_counted(review, guest)
+    }
+}
