@@ -204,6 +204,34 @@ pub enum Edit {
     },
 }
 
+impl Edit {
+    /// Returns the review whose answers, agreed answers, comments or signatures the edit changes, if it does.
+    pub fn changed_review(&self) -> Option<ReviewId> {
+        let (Self::Answer { review, .. }
+        | Self::Guest(GuestEdit::Answer { review, .. } | GuestEdit::Submit { review, .. })
+        | Self::Agree { review, .. }
+        | Self::Comment { review, .. }
+        | Self::Submit(review)
+        | Self::AskToSign { review, .. }
+        | Self::SignOff { review, .. }) = self
+        else {
+            return None;
+        };
+        Some(*review)
+    }
+
+    /// Returns the assessment whose settings or plan the edit changes, if it does.
+    pub fn changed_assessment(&self) -> Option<AssessmentId> {
+        let (Self::Set { assessment, .. }
+        | Self::Plan { assessment, .. }
+        | Self::CommentAction { assessment, .. }) = self
+        else {
+            return None;
+        };
+        Some(*assessment)
+    }
+}
+
 /// A facilitator's change for a guest: a member without Muster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GuestEdit {

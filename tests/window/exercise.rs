@@ -8,10 +8,10 @@ use muster_model::{
     workspace::{Review, Workspace},
 };
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, command::Effect};
+use muster_window::app::App;
 
 use super::{
-    go_to,
+    commit_unchecked, go_to,
     journeys::is_saved,
     open_new_workspace, press, press_anywhere, shows,
     test_review::{framework, level, node_id},
@@ -39,17 +39,17 @@ fn open_answered_review(window: &mut Harness<'_, App>) {
     let framework = framework();
     let (pack, title, scope) = (framework.canonical_bytes(), "Security".to_owned(), String::new());
     let create = Edit::CreateAssessment { pack, title, scope };
-    window.state_mut().push_effect(Effect::Edit(create));
+    window.state_mut().push_effect(commit_unchecked(create));
     wait_until(window, |it| !workspace(it).assessments.is_empty());
     let assessment = *workspace(window).assessments.keys().next().unwrap();
     let (title, secrecy) = ("2026 H2".to_owned(), Secrecy::Open);
     let open = Edit::OpenReview { assessment, title, secrecy, due: None, assignments: Vec::new() };
-    window.state_mut().push_effect(Effect::Edit(open));
+    window.state_mut().push_effect(commit_unchecked(open));
     wait_until(window, |it| workspace(it).current_review().is_some());
     let questions = framework.questions().into_iter().filter(|it| it.scale.is_some());
     let answers = questions.map(|it| (it.id.clone(), Some(level(4)))).collect();
     let answer = Edit::Answer { review: review(window).id, answers };
-    window.state_mut().push_effect(Effect::Edit(answer));
+    window.state_mut().push_effect(commit_unchecked(answer));
     wait_until(window, |it| tier(it).is_some() && is_saved(it));
 }
 
@@ -119,7 +119,7 @@ fn an_exercise_also_marks_the_answer_of_a_guest_as_tested() {
     let mut window = open_new_workspace(folder.path());
     open_answered_review(&mut window);
     let add = GuestEdit::Add { name: "Ben".to_owned(), dimensions: Vec::new() };
-    window.state_mut().push_effect(Effect::Edit(Edit::Guest(add)));
+    window.state_mut().push_effect(commit_unchecked(Edit::Guest(add)));
     wait_until(&mut window, |it| workspace(it).members.len() == 2);
     let guest = workspace(&window).members.values().find(|it| it.guest).unwrap().id;
     let record = GuestEdit::Answer {
@@ -129,7 +129,7 @@ fn an_exercise_also_marks_the_answer_of_a_guest_as_tested() {
         route: AnswerRoute::Mail,
         date: "2026-03-01".parse().unwrap(),
     };
-    window.state_mut().push_effect(Effect::Edit(Edit::Guest(record)));
+    window.state_mut().push_effect(commit_unchecked(Edit::Guest(record)));
     wait_until(&mut window, |it| review(it).lanes.contains_key(&guest) && is_saved(it));
 
     go_to(&mut window, Screen::Plan);

@@ -70,6 +70,7 @@ use egui_kittest::{
     Harness,
     kittest::{By, NodeT as _, Queryable as _},
 };
+use muster_model::{edit::Edit, intent::EditPlan};
 use muster_sync::node::{self, command::NodeOptions, state::NodeState};
 use muster_view::text::{
     advice::{Advice, english_refusal},
@@ -78,6 +79,7 @@ use muster_view::text::{
 use muster_window::{
     app::App,
     bridge::{NodeBridge, NodeThread, Request},
+    command::Effect,
     theme,
 };
 
@@ -211,6 +213,11 @@ fn shows(harness: &Harness<'_, App>, name: &str) -> bool {
 /// Returns whether the page has a widget whose name contains `text`.
 fn shows_text(harness: &Harness<'_, App>, text: &str) -> bool {
     harness.query_all_by_label_contains(text).next().is_some()
+}
+
+/// Returns the effect that writes `edit` without an intent, to set the scene of a test.
+fn commit_unchecked(edit: Edit) -> Effect {
+    Effect::Commit(EditPlan::unchecked(vec![edit]))
 }
 
 /// Clicks the widget called `name` and runs the window until it settles.

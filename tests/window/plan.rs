@@ -29,7 +29,7 @@ use muster_window::{
 };
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
     fake_node::{FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere, press_key,
     press_shortcut, shows, shows_text,
@@ -384,7 +384,7 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let pack = shipped_frameworks().remove(0).canonical_bytes();
     let create =
         Edit::CreateAssessment { pack, title: "Security".to_owned(), scope: String::new() };
-    window.state_mut().push_effect(Effect::Edit(create));
+    window.state_mut().push_effect(commit_unchecked(create));
     let first = |it: &Harness<'_, App>| {
         let node_state = it.state().node_state();
         node_state
@@ -403,7 +403,7 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
         due: None,
         assignments: Vec::new(),
     };
-    window.state_mut().push_effect(Effect::Edit(open));
+    window.state_mut().push_effect(commit_unchecked(open));
     let review = |it: &Harness<'_, App>| {
         let node_state = it.state().node_state();
         node_state
@@ -415,10 +415,10 @@ fn open_review_with_gap(folder: &tempfile::TempDir) -> Harness<'static, App> {
     wait_until(&mut window, |it| review(it).is_some());
     let review = review(&window).unwrap();
     let answers = vec![(node_id("leadership.ownership"), Some(level(2)))];
-    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     let target_level = Some(TargetLevel::Option("level4".parse().unwrap()));
     let settings = vec![Setting::Target { node: node_id("leadership.ownership"), target_level }];
-    window.state_mut().push_effect(Effect::Edit(Edit::Set {
+    window.state_mut().push_effect(commit_unchecked(Edit::Set {
         assessment,
         review: Some(review),
         settings,
@@ -487,7 +487,7 @@ fn undo_right_after_an_edit_reverts_only_that_edit() {
     // Undo follows immediately, before the change is saved.
     let answers = vec![(question.clone(), Some(level(4)))];
     let review = stored_review(&window).id;
-    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Undo));
     window.state_mut().push_effect(Effect::Run(WindowCommand::Redo));
     let has_answer = |it: &Harness<'_, App>, expected: Answer| {
@@ -513,7 +513,7 @@ fn a_step_to_the_next_tier_becomes_a_stored_action() {
     let with_levels = questions.iter().filter(|it| framework.scale_of(it).is_some());
     let answers: Vec<_> = with_levels.map(|it| (it.id.clone(), Some(level(2)))).collect();
     let (all, review) = (answers.len(), stored_review(&window).id);
-    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     wait_until(&mut window, |it| {
         stored_review(it).lanes.values().map(|it| it.counted.len()).sum::<usize>() == all
     });

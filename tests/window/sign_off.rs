@@ -11,11 +11,11 @@ use muster_model::{
     workspace::{Review, ReviewState, Workspace},
 };
 use muster_view::text::screen::Screen;
-use muster_window::{app::App, command::Effect};
+use muster_window::app::App;
 
 use super::{
-    SMALL_SIZES, assert_fits, go_to, open_new_workspace, open_sized, open_workspace_on, press,
-    press_anywhere, shows, shows_text,
+    SMALL_SIZES, assert_fits, commit_unchecked, go_to, open_new_workspace, open_sized,
+    open_workspace_on, press, press_anywhere, shows, shows_text,
     test_review::{MARA, TestReview, level},
     type_into, wait_until,
 };
@@ -37,10 +37,10 @@ fn open_answered_review(folder: &tempfile::TempDir) -> Harness<'static, App> {
     let mut window = open_new_workspace(&folder.path().join("data"));
     let pack = shipped_frameworks().remove(0).canonical_bytes();
     let (title, scope) = ("Programme".to_owned(), String::new());
-    window.state_mut().push_effect(Effect::Edit(Edit::CreateAssessment { pack, title, scope }));
+    window.state_mut().push_effect(commit_unchecked(Edit::CreateAssessment { pack, title, scope }));
     wait_until(&mut window, |it| workspace(it).is_some_and(|it| !it.assessments.is_empty()));
     let assessment = *workspace(&window).unwrap().assessments.keys().next().unwrap();
-    window.state_mut().push_effect(Effect::Edit(Edit::OpenReview {
+    window.state_mut().push_effect(commit_unchecked(Edit::OpenReview {
         assessment,
         title: "2026 H2".to_owned(),
         secrecy: Secrecy::Open,
@@ -59,7 +59,7 @@ fn answer(window: &mut Harness<'_, App>, level: &str) {
     let new_answer = Answer::new(AnswerValue::Option(level.parse().unwrap()));
     let question = "leadership.ownership".parse().unwrap();
     let answers = vec![(question, Some(new_answer.clone()))];
-    window.state_mut().push_effect(Effect::Edit(Edit::Answer { review, answers }));
+    window.state_mut().push_effect(commit_unchecked(Edit::Answer { review, answers }));
     wait_until(window, |it| {
         let lanes = self::review(it).unwrap().lanes.values();
         lanes

@@ -23,7 +23,7 @@ use muster_window::{
 };
 
 use super::{
-    DEFAULT_SIZE, SMALL_SIZES, assert_fits,
+    DEFAULT_SIZE, SMALL_SIZES, assert_fits, commit_unchecked,
     fake_node::{self, FakeNode, NO_REQUESTS, NOW, set_own_role},
     go_to, happens, open, open_new_workspace, open_sized, open_workspace_on, press, press_anywhere,
     shows, shows_text,
@@ -210,7 +210,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
         title: "Plants".to_owned(),
         scope: String::new(),
     };
-    window.state_mut().push_effect(Effect::Edit(create));
+    window.state_mut().push_effect(commit_unchecked(create));
     wait_until(&mut window, |it| {
         it.state().node_state().workspaces.values().any(|it| !it.workspace.assessments.is_empty())
     });
@@ -223,7 +223,7 @@ fn with_a_real_node_targets_and_settings_are_stored_and_can_be_undone() {
         due: None,
         assignments: Vec::new(),
     };
-    window.state_mut().push_effect(Effect::Edit(open));
+    window.state_mut().push_effect(commit_unchecked(open));
     wait_until(&mut window, |it| review(it).is_some());
     go_to(&mut window, Screen::Targets);
 

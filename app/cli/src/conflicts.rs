@@ -15,7 +15,7 @@ use muster_model::{
     },
 };
 use muster_system::local_time;
-use muster_view::text::labels;
+use muster_view::text::{i18n::tr, labels};
 use serde_json::{Value, json};
 
 use super::{

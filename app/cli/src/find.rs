@@ -10,7 +10,6 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use muster_formats::sheet;
 use muster_model::{
-    control::op::Role,
     exercise::{Scenario, shipped_scenarios},
     framework::{Baseline, Framework, LocalizedText, Node, ScaleOption, settings::AvailableTarget},
     ids::{Name, NodeId, ReviewId, WorkspaceId},
@@ -506,11 +505,7 @@ pub(super) fn full_name(framework: &Framework) -> String {
 
 /// Returns the members who can answer questions: all except observers.
 pub(super) fn respondents(workspace: &Workspace) -> Vec<&Member> {
-    let mut all: Vec<&Member> = workspace
-        .members
-        .values()
-        .filter(|it| it.role != Role::Observer && it.removed.is_none())
-        .collect();
+    let mut all: Vec<&Member> = workspace.members.values().filter(|it| it.may_answer()).collect();
     all.sort_by_key(|it| it.seniority);
     all
 }

@@ -24,7 +24,7 @@ use self::print::{ResultDetail, ResultPrinter};
 use muster_system::local_time;
 use muster_view::{
     review::results::{self, ResultsPage},
-    text::{explain::describe_alarm, i18n::tr, result_json},
+    text::{explain::describe_alarm, result_json},
 };
 
 use super::{
@@ -260,5 +260,5 @@ impl ResultCommand {
 
 /// Returns the error for a review whose result can't be computed on this device.
 pub(crate) fn no_result() -> Failure {
-    Failure::failed(tr!("results-sign-no-result"), "Sync first: part of the review is not here")
+    Failure::failed("There is no result yet", "Sync first: part of the review is not here")
 }

@@ -13,9 +13,9 @@ use std::{
 
 use muster_model::{
     answer::{Answer, AnswerRoute},
-    edit::{Edit, GuestEdit},
+    edit::Edit,
     framework::{Framework, Node},
-    ids::{AssessmentId, EnvelopeId, MemberId, NodeId, ReviewId, WorkspaceId},
+    ids::{AssessmentId, MemberId, NodeId, ReviewId, WorkspaceId},
     intent::{Caution, EditPlan, Intent, IntentContext, RecordAnswers},
     rights::Permission,
     setting::ReviewSettings,
@@ -484,43 +484,20 @@ impl CliSession {
         Ok(committed)
     }
 
-    /// Changes the workspace. Returns once the change is on disk.
-    pub(super) async fn edit(
-        &self,
-        workspace: WorkspaceId,
-        edit: Edit,
-    ) -> Result<Vec<EnvelopeId>, Failure> {
-        Ok(self.commit_confirmed(workspace, EditPlan::unchecked(vec![edit])).await?.envelopes)
-    }
-
     /// Names the review or plan that an edit changes if there are several assessments or open reviews, so that the user
     /// notices a mistake.
     fn describe_ambiguous_object(&self, workspace: WorkspaceId, edit: &Edit) -> Option<String> {
         let node_state = self.node_state();
         let workspace = &node_state.workspaces.get(&workspace)?.workspace;
         let has_several_assessments = workspace.latest_assessments().len() > 1;
-        if let Edit::Answer { review, .. }
-        | Edit::Guest(GuestEdit::Answer { review, .. } | GuestEdit::Submit { review, .. })
-        | Edit::Agree { review, .. }
-        | Edit::Comment { review, .. }
-        | Edit::Submit(review)
-        | Edit::AskToSign { review, .. }
-        | Edit::SignOff { review, .. } = edit
-        {
+        if let Some(review) = edit.changed_review() {
             let open = workspace.reviews.values().filter(|it| it.state != ReviewState::Closed);
             let is_ambiguous = has_several_assessments || open.count() > 1;
-            let review = workspace.reviews.get(review).filter(|_| is_ambiguous);
+            let review = workspace.reviews.get(&review).filter(|_| is_ambiguous);
             return review.map(|it| labels::review_title(workspace, it));
         }
-        if let Edit::Set { assessment, .. }
-        | Edit::Plan { assessment, .. }
-        | Edit::CommentAction { assessment, .. } = edit
-        {
-            let assessment =
-                workspace.assessments.get(assessment).filter(|_| has_several_assessments);
-            return assessment.map(|it| format!("“{}”", it.title));
-        }
-        None
+        let assessment = workspace.assessments.get(&edit.changed_assessment()?)?;
+        has_several_assessments.then(|| format!("“{}”", assessment.title))
     }
 
     /// Prints events to standard error if `--verbose` is set. Never returns.

@@ -261,7 +261,10 @@ fn list_workspaces(session: &CliSession, out: &mut CliOutput) -> Result<(), Fail
             workspace.name.clone(),
             workspace.id.short(),
             workspace.own_member().map_or_else(String::new, |it| it.name.clone()),
-            workspace.own_member().map_or("not admitted yet", |it| labels::role_within(it.role)).to_owned(),
+            workspace
+                .own_member()
+                .map_or("not admitted yet", |it| labels::role_within(it.role))
+                .to_owned(),
             review.map_or_else(String::new, |it| it.title.clone()),
             network_mode::mode_within(synced.sync.mode),
         ]);

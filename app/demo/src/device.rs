@@ -7,9 +7,8 @@ use std::{
 };
 
 use muster_model::{
-    edit::Edit,
-    ids::{EnvelopeId, WorkspaceId},
-    intent::{EditPlan, Intent, IntentContext},
+    ids::WorkspaceId,
+    intent::{Intent, IntentContext},
     workspace::{Review, Workspace},
 };
 use muster_sync::node::{
@@ -73,16 +72,6 @@ impl DemoDevice {
         command(&self.node)
             .await
             .map_err(|err| DemoError::Command(self.person.name.to_owned(), err))
-    }
-
-    /// Changes the workspace.
-    pub(super) async fn edit(
-        &self,
-        workspace: WorkspaceId,
-        edit: Edit,
-    ) -> Result<Vec<EnvelopeId>, DemoError> {
-        let plan = EditPlan::unchecked(vec![edit]);
-        Ok(self.run(async |node| node.commit(workspace, plan).await).await?.envelopes)
     }
 
     /// Carries out an intent, and accepts its cautions.

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use muster_model::{
     answer::Answer,
     control::op::Secrecy,
-    edit::{Agreement, Decision, Edit},
+    edit::Decision,
     framework::Framework,
     ids::{NodeId, WorkspaceId},
-    intent::{CloseReview, Reveal},
+    intent::{Agree, CloseReview, RecordAnswers, Reveal, SubmitAnswers},
 };
 use muster_sync::node::clock;
 
@@ -116,8 +116,8 @@ async fn save_answers(
         let answer = play::build_answer(framework, &demo_answer, now)?;
         answers.push((play::find_node(demo_answer.question)?, Some(answer)));
     }
-    device.edit(workspace, Edit::Answer { review, answers }).await?;
-    device.edit(workspace, Edit::Submit(review)).await?;
+    device.commit(workspace, RecordAnswers { review, source: None, answers }).await?;
+    device.commit(workspace, SubmitAnswers { review, guest: None }).await?;
     Ok(())
 }
 
@@ -126,19 +126,16 @@ async fn save_agreement(
     facilitator: &DemoDevice,
     framework: &Framework,
 ) -> Result<(), DemoError> {
-    let review = facilitator.review(workspace)?;
-    let question = play::find_node(AGREED_QUESTION)?;
     let demo_answer = DemoAnswer::plain(AGREED_QUESTION, DemoStatement::Level("2"));
-    let agreement = Agreement {
+    let agree = Agree {
+        review: facilitator.review(workspace)?.id,
+        question: play::find_node(AGREED_QUESTION)?,
         value: Some(play::build_answer(framework, &demo_answer, clock::now())?.value),
         decision: Decision::Majority,
         reason: "There is a plan; it has not reached the piers.".to_owned(),
         dissent: Vec::new(),
-        based_on: review.current_answers(&question),
     };
-    let agreed = vec![(question, Some(agreement))];
-    facilitator.edit(workspace, Edit::Agree { review: review.id, agreed }).await?;
-    Ok(())
+    facilitator.commit(workspace, agree).await
 }
 
 /// Returns the level `by` steps below `level`, at least the first.

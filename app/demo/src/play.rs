@@ -10,12 +10,11 @@ use muster_formats::sheet;
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerValue},
     control::op::Secrecy,
-    edit::Edit,
     framework::{self, Framework},
     ids::{MemberId, NodeId, WorkspaceId},
     intent::{
-        CreateAssessment, CreateTicket, IntentContext, Invitee, OpenReview, Reveal,
-        ReviewedAssessment,
+        CreateAssessment, CreateTicket, IntentContext, Invitee, OpenReview, RecordAnswers, Reveal,
+        ReviewedAssessment, SubmitAnswers,
     },
     time::Timestamp,
     workspace::Workspace,
@@ -265,9 +264,9 @@ async fn answer_offline(
         for demo_answer in person.answers {
             let answer = build_answer(&framework, demo_answer, clock::now())?;
             let answers = vec![(find_node(demo_answer.question)?, Some(answer))];
-            device.edit(workspace, Edit::Answer { review, answers }).await?;
+            device.commit(workspace, RecordAnswers { review, source: None, answers }).await?;
         }
-        device.edit(workspace, Edit::Submit(review)).await?;
+        device.commit(workspace, SubmitAnswers { review, guest: None }).await?;
         let n = person.answers.len();
         report_step(&format!("{} answers {n} questions offline and submits", person.name));
         device.stop().await;

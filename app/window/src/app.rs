@@ -217,7 +217,7 @@ impl App {
     pub fn receive(&mut self, ctx: &egui::Context, input: &mut egui::RawInput) {
         if std::mem::take(&mut self.is_drawn) {
             let will_change_view = self.drafts.answer.has_requested_field()
-                || self.effects.iter().any(|it| !matches!(it, Effect::Edit(_) | Effect::Commit(_)));
+                || self.effects.iter().any(|it| !matches!(it, Effect::Commit(_)));
             // Keys are never held back for two frames in a row. Otherwise a page that pushes an effect in every frame
             // would never get any.
             self.holds_keys = will_change_view && !self.holds_keys;

@@ -7,10 +7,9 @@ pub mod screen;
 
 use std::path::PathBuf;
 
-use muster_model::intent::EditPlan;
 use muster_model::{
-    edit::Edit,
     ids::{NodeId, ReviewId, WorkspaceId},
+    intent::EditPlan,
 };
 use muster_sync::node::{
     command::{AttachedFile, Committed, NetworkMode, Relay},
@@ -39,8 +38,6 @@ pub use screen::ScreenGroup;
 /// An action that the user requested with a click, a key or the palette.
 #[derive(Debug)]
 pub enum Effect {
-    /// Changes the workspace shown.
-    Edit(Edit),
     /// Writes a plan to the workspace shown.
     Commit(EditPlan),
     /// Writes a plan to the workspace shown, and hands the result to the page.
@@ -106,8 +103,7 @@ impl Effect {
     pub fn is_saved_before_closing(&self) -> bool {
         matches!(
             self,
-            Self::Edit(_)
-                | Self::Commit(_)
+            Self::Commit(_)
                 | Self::CommitAndRespond(..)
                 | Self::CommitIn(..)
                 | Self::Attach(..)

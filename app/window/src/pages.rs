@@ -13,7 +13,6 @@ pub mod ask;
 pub mod assign;
 pub mod bundles;
 pub mod cautions;
-pub mod clock_check;
 pub mod compare;
 pub mod conflicts;
 pub mod correct;
@@ -52,7 +51,6 @@ pub mod welcome;
 use std::{mem::swap, sync::Arc};
 
 use muster_model::{
-    edit::Edit,
     framework::Framework,
     ids::WorkspaceId,
     intent::{EditPlan, Intent, IntentContext},
@@ -213,11 +211,6 @@ impl<'a> PageContext<'a> {
         let task = self.call(request);
         self.push_effect(Effect::ReportFailure(task));
     }
-
-    /// Queues a change to the current workspace.
-    pub fn edit(&mut self, edit: Edit) {
-        self.effects.push(Effect::Edit(edit));
-    }
 }
 
 /// The state that each page keeps between frames, such as unsaved input. Drawing may change nothing else.
@@ -245,8 +238,6 @@ pub struct PageDrafts {
     pub early_reading: early_reading::EarlyReadingDraft,
     /// The question about the cautions of a plan, which any page can raise.
     pub cautions: cautions::CautionsDraft,
-    /// The question about a doubtful clock, which any page can raise.
-    pub clock: clock_check::ClockDraft,
     /// On Compare.
     pub compare: compare::CompareDraft,
     /// On Agree.
@@ -370,7 +361,6 @@ pub fn ui(screen: Screen, ui: &mut egui::Ui, cx: &mut PageContext<'_>) {
     ask::ui(ui, cx);
     correct::ui(ui, cx);
     cautions::ui(ui, cx);
-    clock_check::ui(ui, cx);
     // These texts wait in their drafts while another page is shown.
     let has_note = !cx.drafts.invite.note.trim().is_empty()
         && cx.drafts.invite.ticket.poll().value().is_none();

@@ -38,7 +38,6 @@ overview-end-means =
     Spätere Antworten bleiben erhalten, zählen aber nicht. Das Ergebnis lässt sich freigeben. Das lässt sich nicht
     zurücknehmen.
 overview-close-means = Nichts darin lässt sich mehr beantworten oder vereinbaren. Das lässt sich nicht zurücknehmen.
-overview-not-yet = Abbrechen
 overview-have-submitted = { $n ->
     [one] { $n } Person hat abgegeben.
    *[other] { $n } Personen haben abgegeben.

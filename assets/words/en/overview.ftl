@@ -36,7 +36,6 @@ overview-close-now = Close now
 overview-reveal-means = All members will see each other's answers. This can't be undone.
 overview-end-means = Later answers are kept, but do not count. The result can then be signed. This can't be undone.
 overview-close-means = No more answers or agreements can be recorded. This can't be undone.
-overview-not-yet = Cancel
 overview-have-submitted = { $n ->
     [one] { $n } person submitted.
    *[other] { $n } people submitted.

@@ -3,10 +3,11 @@
 use muster_model::{
     answer::{Answer, AnswerBasis, AnswerRoute},
     framework::Framework,
+    refusal::Refusal,
     workspace::{ReviewState, Workspace},
 };
 use muster_sync::answer_opener::OpenAnswersError;
-use muster_view::text::{explain::describe_answer_error, i18n::tr, labels};
+use muster_view::text::{explain::describe_answer_error, i18n::tr, labels, refusal};
 
 use super::{
     ReceivedResponse, UnreadLine, UnreadReason,
@@ -91,7 +92,7 @@ pub fn obstacle(workspace: &Workspace, preview: &PreviewedResponse) -> Option<St
         IntakeObstacle::UnclearReview => tr!("ask-which-review").to_owned(),
         IntakeObstacle::NotAGuest => tr!("ask-not-a-guest", name = name),
         IntakeObstacle::Removed => tr!("ask-removed", name = name),
-        IntakeObstacle::Strict => tr!("ask-strict").to_owned(),
+        IntakeObstacle::Strict => refusal::headline(&Refusal::StrictHasNoGuests),
         IntakeObstacle::NotOpen => {
             let review = workspace.reviews.get(&preview.response.review);
             tr!("ask-not-open", review = review.map_or("", |it| it.title.as_str()))

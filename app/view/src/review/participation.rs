@@ -1,4 +1,4 @@
-//! Progress of a respondent, and the members who were asked a question and gave no answer.
+//! Members who were asked a question and gave no answer.
 
 use muster_model::{
     framework::Node,

@@ -1,6 +1,6 @@
 //! Performs the effects of the pages and the commands of the window.
 
-use muster_model::{edit::Edit, intent::EditPlan};
+use muster_model::intent::EditPlan;
 use muster_sync::node::command::{Committed, NetworkMode};
 use muster_view::text::{advice::Advice, i18n::tr, screen::Screen};
 
@@ -22,7 +22,6 @@ impl App {
     pub(super) fn perform(&mut self, ctx: &egui::Context, effect: Effect) {
         let now = ctx.input(|it| it.time);
         match effect {
-            Effect::Edit(edit) => self.edit(edit, now),
             Effect::Commit(plan) => self.commit(plan, None, now),
             Effect::CommitAndRespond(plan, responder) => self.commit(plan, Some(responder), now),
             Effect::CommitIn(workspace, plan) => {
@@ -79,14 +78,6 @@ impl App {
                 // If the language changed, framework texts are translated at the start of the next frame.
                 ctx.request_repaint();
             }
-        }
-    }
-
-    /// Makes a change that the user can undo.
-    fn edit(&mut self, edit: Edit, now: f64) {
-        let Some(workspace) = self.state.workspace(&self.node_state) else { return };
-        if let Some(edit) = self.drafts.clock.admit(workspace, edit, self.bridge.now()) {
-            self.commit(EditPlan::unchecked(vec![edit]), None, now);
         }
     }
 

@@ -5,7 +5,6 @@ pub mod data;
 use egui::{Key, Response, Ui};
 use muster_model::{
     control::op::RenameTarget,
-    edit::Edit,
     ids::{MemberId, ReviewId, WorkspaceId},
     intent::{ClearAnswers, EditPlan, RemoveReview},
     names::is_same_name,
@@ -242,58 +241,12 @@ fn draw_clearing_dialog(
 ) -> CorrectionDialog {
     let Some(workspace) = cx.workspace() else { return CorrectionDialog::Closed };
     let guest = (workspace.me != Some(member)).then_some(member);
-    let plan = cx.plan(&ClearAnswers { review, guest });
-    let Some(plan) = plan.ok().filter(|it| !it.is_empty()) else { return CorrectionDialog::Closed };
-    let title = tr!("correct-clear-title");
-    let result = dialog::show(ui, title, 480.0, |ui| {
-        dialog::head(ui, title, "");
-        cautions::draw_lines(ui, workspace, plan.cautions());
-        let confirm = Button::danger(tr!("correct-clear-now"));
-        dialog::choice(ui, Button::secondary(tr!("correct-cancel")), confirm)
-    });
-    match result {
-        DialogResult::Open => return CorrectionDialog::Clear(review, member),
-        DialogResult::With(true) => cx.commit_confirmed(plan),
-        DialogResult::With(false) | DialogResult::Dismissed => {}
-    }
-    CorrectionDialog::Closed
-}
-
-/// A question that the user has to confirm.
-struct ConfirmQuestion<'a> {
-    title: &'a str,
-    sentences: &'a [&'a str],
-    button: &'a str,
-    why_not: Option<&'a str>,
-}
-
-/// Draws the question, and queues `edits` if the user confirms. Returns `None` while the dialog stays open, else
-/// [`CorrectionDialog::Closed`].
-fn draw_confirmation(
-    ui: &mut Ui,
-    cx: &mut PageContext<'_>,
-    confirmation: &ConfirmQuestion<'_>,
-    edits: Vec<Edit>,
-) -> Option<CorrectionDialog> {
-    let result = dialog::show(ui, confirmation.title, 480.0, |ui| {
-        dialog::head(ui, confirmation.title, "");
-        for sentence in confirmation.sentences.iter().filter(|it| !it.is_empty()) {
-            text::body(ui, sentence);
-        }
-        if let Some(reason) = confirmation.why_not {
-            text::small(ui, reason);
-        }
-        let confirm = Button::danger(confirmation.button).why_not(confirmation.why_not);
-        dialog::choice(ui, Button::secondary(tr!("correct-cancel")), confirm)
-    });
-    match result {
-        DialogResult::Open => return None,
-        DialogResult::With(true) => {
-            for edit in edits {
-                cx.edit(edit);
-            }
-        }
-        DialogResult::With(false) | DialogResult::Dismissed => {}
-    }
-    Some(CorrectionDialog::Closed)
+    let confirmation = Confirmation {
+        title: tr!("correct-clear-title"),
+        meaning: "",
+        button: Button::danger(tr!("correct-clear-now")),
+    };
+    let stays_open =
+        cautions::confirm(ui, cx, confirmation, &ClearAnswers { review, guest }, |_| {});
+    if stays_open { CorrectionDialog::Clear(review, member) } else { CorrectionDialog::Closed }
 }

@@ -182,6 +182,7 @@ fn draw_approvals(ui: &mut Ui, cx: &mut PageContext<'_>, devices: &[DeviceToAppr
 }
 
 fn draw_people(ui: &mut Ui, cx: &mut PageContext<'_>, page: &PeoplePage) {
+    let read_only = cx.read_only();
     let why_not_guest = cx.why_not(Permission::AddGuest);
     let why_not_ask = ask::why_not(cx);
     let (mut action, mut adds_guest, mut asks) = (None, false, false);

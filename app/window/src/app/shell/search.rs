@@ -14,7 +14,6 @@ use crate::{
     pages::{
         PageContext,
         correct::{self, CorrectionDialog},
-        rights,
     },
     theme::icon::{self, Icon},
     widgets::{
@@ -125,11 +124,8 @@ fn why_not_allowed(cx: &PageContext<'_>, command: WindowCommand) -> Option<Strin
     let needed = [
         (Screen::NewReview, Some(Permission::OpenReview)),
         (Screen::Assign, review.map(Permission::Assign)),
+        (Screen::Room, review.map(Permission::AskGuests)),
     ];
-    if command == WindowCommand::Go(Screen::Room) {
-        return rights::why_not_facilitator(cx.workspace()?, tr!("room-why-not-role"))
-            .map(str::to_owned);
-    }
     let (_, permission) = needed.into_iter().find(|(it, _)| command == WindowCommand::Go(*it))?;
     cx.why_not(permission?)
 }

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::op::{RenameTarget, Role, Secrecy},
+    control::op::{RenameTarget, Secrecy},
     framework::{Framework, Node},
     ids::{NodeId, ReviewId},
     progress::required_questions,
     rights::Permission,
     time::Date,
-    workspace::{OwnAnswersAccess, Review, ReviewState, Workspace},
+    workspace::{Member, OwnAnswersAccess, Review, ReviewState, Workspace},
 };
 use muster_sync::ticket::verification_words;
 use muster_view::{
@@ -300,12 +300,13 @@ fn next_step(
             &labels::capitalize(&explain::describe_removal(reason)),
         );
     }
-    let Some(role) = workspace.my_role() else {
+    let Some(me) = workspace.own_member() else {
         let words = verification_words(workspace.id, &workspace.device);
         let sentence = tr!("overview-let-in-words", words = words);
         return waiting_step(tr!("overview-let-in"), &sentence);
     };
-    if role == Role::Owner && !requests.is_empty() {
+    let mut waiting_devices = workspace.requests.keys();
+    if waiting_devices.any(|it| workspace.may(Permission::DecideRequest(*it)).is_ok()) {
         let headline = tr!("overview-requests", n = requests.len());
         let sentence = tr!("overview-requests-words");
         return next_page_step(&headline, sentence, tr!("overview-decide"), Screen::People);
@@ -321,7 +322,7 @@ fn next_step(
             Screen::Results,
         ),
         ReviewState::Revealed => revealed_step(workspace, context),
-        ReviewState::Open => own_step(context, role, conflicts)
+        ReviewState::Open => own_step(context, me, conflicts)
             .unwrap_or_else(|| open_review_step(workspace, context, controls)),
     }
 }
@@ -388,10 +389,10 @@ fn no_review_step(workspace: &Workspace) -> NextStep {
 /// Returns the next step for the user's own answers, unless they are submitted.
 fn own_step(
     context: &AnswerContext<'_>,
-    role: Role,
+    me: &Member,
     conflicts: &[(NodeId, String)],
 ) -> Option<NextStep> {
-    if role == Role::Observer {
+    if !me.may_answer() {
         return Some(waiting_step(tr!("overview-observer"), tr!("overview-observer-means")));
     }
     if !conflicts.is_empty() {
