@@ -9,69 +9,56 @@
 //! **Invariant:** planning is pure and cheap, so the window can plan in every frame. The snapshot may be out of date by
 //! the time that a plan is written; the replica and the fold check each edit again.
 
-mod caution;
-mod set_due;
-
-// Assessments and reviews.
-mod assessment;
-mod end_review;
-mod open_review;
-mod remove_review;
-mod rename;
-mod sign_off;
-pub use self::{
-    assessment::{CreateAssessment, DestroyAssessment, Migrate},
-    end_review::{AcceptLate, CloseReview, Reveal},
-    open_review::{Assign, OpenReview, ReviewedAssessment},
-    remove_review::{RemoveReview, RestoreReview},
-    rename::{Corrections, Rename},
-    sign_off::{AskToSign, SignOff},
-};
-
-// Answers and agreed answers.
-mod agree;
-mod import_answers;
-mod keep_value;
-mod record_answers;
-mod submit_answers;
-pub use self::{
-    agree::{Agree, AgreeOnUnanimous, CommentOnQuestion, WithdrawAgreement},
-    import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
-    keep_value::KeepValue,
-    record_answers::{
-        AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers, check_answer,
-    },
-    submit_answers::SubmitAnswers,
-};
-
-// Members, devices and invitations.
 mod add_guest;
+mod agree;
+mod assessment;
+mod caution;
+mod change_actions;
 mod change_device;
 mod change_member;
-mod invite;
-pub use self::{
-    add_guest::AddGuest,
-    change_device::{ApproveDevice, RevokeDevice},
-    change_member::{RemoveMember, SetRole, SetTeam},
-    invite::{
-        CreateTicket, DecideRequest, Invitee, PlannedInvitation, RenewInvitation, RevokeInvitation,
-    },
-};
-
-// Targets, actions and exercises.
-mod change_actions;
 mod change_settings;
+mod end_review;
+mod import_answers;
+mod invite;
+mod keep_value;
+mod open_review;
+mod record_answers;
+mod remove_review;
+mod rename;
 mod run_exercise;
-pub use self::{
-    change_actions::{ChangeActions, CommentOnAction},
-    change_settings::ChangeSettings,
-    run_exercise::{EndExercise, MarkTested, NoteDecision, StartExercise},
-};
+mod set_due;
+mod sign_off;
+mod submit_answers;
 
 #[cfg(test)]
 mod tests;
 
-pub use self::{caution::Caution, set_due::SetDue};
+pub use self::{
+    add_guest::AddGuest,
+    agree::{Agree, AgreeOnUnanimous, CommentOnQuestion, WithdrawAgreement},
+    assessment::{CreateAssessment, DestroyAssessment, Migrate},
+    caution::Caution,
+    change_actions::{ChangeActions, CommentOnAction},
+    change_device::{ApproveDevice, RevokeDevice},
+    change_member::{RemoveMember, SetRole, SetTeam},
+    change_settings::ChangeSettings,
+    end_review::{AcceptLate, CloseReview, Reveal},
+    import_answers::{ImportReplies, ImportSheet, SheetDoubt, SheetOrigin},
+    invite::{
+        CreateTicket, DecideRequest, Invitee, PlannedInvitation, RenewInvitation, RevokeInvitation,
+    },
+    keep_value::KeepValue,
+    open_review::{Assign, OpenReview, ReviewedAssessment},
+    record_answers::{
+        AddEvidence, AnswersToConfirm, ClearAnswers, GuestSource, RecordAnswers, check_answer,
+    },
+    remove_review::{RemoveReview, RestoreReview},
+    rename::{Corrections, Rename},
+    run_exercise::{EndExercise, MarkTested, NoteDecision, StartExercise},
+    set_due::SetDue,
+    sign_off::{AskToSign, SignOff},
+    submit_answers::SubmitAnswers,
+};
 use crate::{
     edit::Edit,
     refusal::Refusal,

@@ -26,8 +26,6 @@ use crate::{
 /// Something that a member may want to do. Front ends ask for it before they offer a control or read any input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Permission {
-    /// Moving or removing the due date of a review.
-    SetDue(ReviewId),
     // Assessments and reviews.
     /// Creating an assessment, also as the successor of one with another version of its framework.
     CreateAssessment,
@@ -35,6 +33,8 @@ pub enum Permission {
     DestroyAssessment(AssessmentId),
     /// Opening a review of any assessment.
     OpenReview,
+    /// Moving or removing the due date of a review.
+    SetDue(ReviewId),
     /// Changing who answers what in a review.
     Assign(ReviewId),
     /// Revealing a review, or ending answering in one without secrecy.
@@ -127,23 +127,25 @@ impl Workspace {
     /// # Errors
     ///
     /// Returns the first obstacle: this device isn't a member's, the role is too low, or the state doesn't allow it.
+    #[expect(
+        clippy::too_many_lines,
+        clippy::match_same_arms,
+        reason = "one arm for each permission, grouped by subject"
+    )]
     pub fn may(&self, permission: Permission) -> Result<(), Refusal> {
         let role = self.current_role()?;
         let at_least = |needed: Role| {
             if role >= needed { Ok(()) } else { Err(Refusal::RoleTooLow(permission)) }
         };
         match permission {
-            Permission::SetDue(review) => {
-                at_least(Role::Facilitator)?;
-                self.unclosed_review(review).map(drop)
-            } // Assessments and reviews.
+            // Assessments and reviews.
             Permission::CreateAssessment | Permission::OpenReview | Permission::AskToSign(_) => {
                 at_least(Role::Facilitator)
             }
             Permission::DestroyAssessment(id) => {
                 at_least(Role::Owner).and(self.check_reviews_closed(id))
             }
-            Permission::Assign(id) | Permission::CloseReview(id) => {
+            Permission::Assign(id) | Permission::SetDue(id) | Permission::CloseReview(id) => {
                 at_least(Role::Facilitator).and(self.unclosed_review(id).map(drop))
             }
             Permission::Reveal(id) => at_least(Role::Facilitator).and(self.check_revealable(id)),

@@ -389,6 +389,15 @@ fn show_previous_answer(
     out.line(format!("Last time: {text}{changed}"))
 }
 
+fn describe_missing_answer(context: &ReviewContext) -> String {
+    match (&context.guest, context.sealed_note()) {
+        (Some(_), Some(note)) => note.to_owned(),
+        (Some(guest), None) => format!("There is no answer of {} yet.", guest.name),
+        (None, Some(note)) => format!("Not answered on this device. {note}"),
+        (None, None) => "You have not answered this yet.".to_owned(),
+    }
+}
+
 fn show_answer(
     context: &ReviewContext,
     question: &Node,
@@ -399,12 +408,7 @@ fn show_answer(
     show_question(&context.framework, question, out)?;
     let versions = answer_versions(state);
     if versions.iter().all(|it| it.answer.is_none()) && versions.len() < 2 {
-        out.line(match (&context.guest, context.sealed_note()) {
-            (Some(_), Some(note)) => note.to_owned(),
-            (Some(guest), None) => format!("There is no answer of {} yet.", guest.name),
-            (None, Some(note)) => format!("Not answered on this device. {note}"),
-            (None, None) => "You have not answered this yet.".to_owned(),
-        })?;
+        out.line(describe_missing_answer(context))?;
     }
     let mut json: Vec<Value> = Vec::new();
     for (number, version) in (1..).zip(&versions) {

@@ -97,7 +97,7 @@ impl AgreeCommand {
         let saved = committed.envelopes;
         match &agreed {
             None if saved.is_empty() => {
-                out.line(format!("{name}: nothing is agreed on, so nothing changed"))?
+                out.line(format!("{name}: nothing is agreed on, so nothing changed"))?;
             }
             None => out.line(format!("{name}: the agreed answer was withdrawn"))?,
             Some(it) => {

@@ -439,7 +439,7 @@ async fn dispatch_command(
     match command {
         CliCommand::Completions { shell } => print_completions(shell, out)?,
         CliCommand::Man => {
-            out.raw(man::write_manual(build_command(), &window.shortcuts()).as_bytes())?
+            out.raw(man::write_manual(build_command(), &window.shortcuts()).as_bytes())?;
         }
         CliCommand::Demo(demo) => {
             return Ok(demo.run(out).await?.map_or(NextAction::Nothing, NextAction::Window));

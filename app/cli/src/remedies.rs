@@ -103,8 +103,6 @@ pub(super) fn for_caution(caution: &Caution) -> Option<&'static str> {
             "--with-answers takes the answers out too."
         }
         Caution::LastDevice(_) => "`muster members reinvite NAME` creates the ticket.",
-
-        // Targets, actions and exercises.
         _ => return None,
     })
 }

@@ -166,8 +166,8 @@ async fn serve_requests(
                 }
                 Some(call) => drop(tasks.spawn(handler.clone().run(call))),
             },
-            changed = node_state.changed() => {
-                if changed.is_err() { break }
+            update = node_state.changed() => {
+                if update.is_err() { break }
                 wake();
             }
             event = events.recv() => match event {

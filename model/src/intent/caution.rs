@@ -118,5 +118,4 @@ pub enum Caution {
     LastDevice(MemberId),
     /// The device is approved, which is safe only if its verification words were compared.
     UnverifiedDevice(DeviceId),
-    // Targets, actions and exercises.
 }

@@ -95,7 +95,7 @@ pub(super) async fn import_answers(
     match mode {
         // A dry run asks nothing, so its cautions are printed as notes.
         SheetImportMode::Preview => {
-            session::confirm_cautions(workspace, plan.cautions(), UserConsent::Given)?
+            session::confirm_cautions(workspace, plan.cautions(), UserConsent::Given)?;
         }
         SheetImportMode::Apply => drop(session.commit(workspace, &import, source.consent).await?),
     }

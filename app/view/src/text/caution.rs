@@ -14,6 +14,7 @@ use super::{advice::Advice, i18n::tr, labels, remarks, xray};
 
 /// Describes a caution. The headline has no full stop. The remedy names the consequence or the alternative, in words
 /// that fit both front ends, and may be empty.
+#[expect(clippy::too_many_lines, reason = "one arm for each caution")]
 pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
     match caution {
         Caution::Clock(doubt) => {
@@ -21,7 +22,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         }
         Caution::PastDue(day) => {
             Advice::new(tr!("caution-past-due", day = labels::format_day(*day)), "")
-        } // Assessments and reviews.
+        }
+
+        // Assessments and reviews.
         Caution::Destroys { title, reviews } => Advice::new(
             tr!("caution-destroys", title = title, n = *reviews),
             tr!("caution-destroys-means"),
@@ -116,7 +119,6 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::ThisDevice => Advice::new(tr!("caution-this-device"), ""),
         Caution::LastDevice(member) => members::last_device(workspace, *member),
         Caution::UnverifiedDevice(device) => members::unverified_device(workspace, *device),
-        // Targets, actions and exercises.
     }
 }
 

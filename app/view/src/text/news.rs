@@ -1,5 +1,7 @@
-//! Notifications about changes that arrived from other members: events that concern all members, closed reviews whose
-//! result changed, admissions that have no effect, and members who joined too late to answer.
+//! Notifications about changes that arrived from other members.
+//!
+//! They cover events that concern all members, closed reviews whose result changed, admissions that have no effect, and
+//! members who joined too late to answer.
 
 use muster_model::{
     control::{fold::RejectReason, history_event::EventKind},
@@ -58,8 +60,10 @@ pub fn describe_new_events(before: &Workspace, current: &Workspace) -> Vec<Strin
     current.events.iter().filter(is_new).map(|it| explain::describe_event(&it.what)).collect()
 }
 
-/// Describes the side effects of changes between two snapshots: changed results of closed reviews, admissions without
-/// effect, devices and recovery codes that the user has to act on and, for facilitators, members who joined too late to answer.
+/// Describes the side effects of changes between two snapshots.
+///
+/// These are changed results of closed reviews, admissions without effect, devices and recovery codes that the user has
+/// to act on and, for facilitators, members who joined too late to answer.
 pub fn describe_side_effects(before: &Workspace, current: &Workspace) -> Vec<String> {
     let mut sentences: Vec<String> = current
         .reviews

@@ -17,6 +17,7 @@ use crate::{
 pub(super) type SavedDrafts = BTreeMap<WorkspaceId, SavedDraft>;
 
 #[derive(Debug)]
+#[expect(clippy::large_enum_variant, reason = "there is one for each workspace")]
 pub(super) enum SavedDraft {
     /// The node reads the draft. If that fails, the draft is never replaced.
     Reading(Task<Vec<u8>>),

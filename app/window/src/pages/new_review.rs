@@ -149,11 +149,8 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
                     }
                     NewReviewStep::Check => {
                         draw_summary(ui, &page);
-                        cautions::draw_lines(
-                            ui,
-                            workspace,
-                            plan.as_ref().map_or(&[], EditPlan::cautions),
-                        );
+                        let lines = plan.as_ref().map_or(&[][..], EditPlan::cautions);
+                        cautions::draw_lines(ui, workspace, lines);
                     }
                 }
             },

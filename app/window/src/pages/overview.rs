@@ -510,7 +510,7 @@ fn draw_close_dialog(
         button: Button::danger(tr!("overview-close-now")).icon(icon::LOCK),
     };
     cautions::confirm(ui, cx, confirmation, &CloseReview { review }, |ui| {
-        draw_submissions(ui, controls)
+        draw_submissions(ui, controls);
     })
 }
 

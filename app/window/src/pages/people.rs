@@ -112,7 +112,7 @@ pub fn draw_requests(ui: &mut Ui, cx: &mut PageContext<'_>, requests: &[JoinRequ
             text::small(ui, tr!("people-requests-about"));
             for request in requests {
                 card(ui, |ui| {
-                    draw_request(ui, cx, request, read_only.or(request.why_not.as_deref()))
+                    draw_request(ui, cx, request, read_only.or(request.why_not.as_deref()));
                 });
                 ui.add_space(theme::XS);
             }

@@ -176,7 +176,7 @@ fn handle_button(
     match pressed {
         None => {}
         Some(SignOffButton::Sign) => {
-            draft.signing = Some(SignOff::suggested(shown.workspace, shown.review))
+            draft.signing = Some(SignOff::suggested(shown.workspace, shown.review));
         }
         Some(SignOffButton::ToggleChoice) => draft.is_choosing = !draft.is_choosing,
         Some(SignOffButton::AskMember(member)) => {
@@ -230,7 +230,7 @@ fn draw_signing_dialog(
         dialog::DialogResult::Dismissed | dialog::DialogResult::With(false) => {}
         // The note may have changed in this frame.
         dialog::DialogResult::With(true) => {
-            cx.commit_confirmed(cx.plan(&signing).unwrap_or_default())
+            cx.commit_confirmed(cx.plan(&signing).unwrap_or_default());
         }
     }
 }
