@@ -73,8 +73,8 @@ fn title_and_due_date_are_corrected_in_one_dialog() {
     replace_text(&mut window, "Title", "2030 H1");
     press(&mut window, "Save");
     let requested = fake_node.requested();
-    assert_eq!(requested.len(), 1, "{requested:?}");
-    assert!(requested[0].contains("Rename") && requested[0].contains("SetDue"), "{requested:?}");
+    assert_eq!(requested.len(), 2, "{requested:?}");
+    assert!(requested[0].contains("Rename") && requested[1].contains("SetDue"), "{requested:?}");
 }
 
 #[test]

@@ -37,7 +37,7 @@ const VIEWERS: [Viewer; 5] = [
 ];
 
 const REMOVED_DEVICE: &str =
-    "This device is no longer in the workspace; data it already received stays readable";
+    "You were removed from this workspace: existing data stays readable, but nothing can be added";
 
 fn set_viewer(workspace: &mut Workspace, viewer: Viewer) {
     let me = workspace.me.unwrap();
@@ -98,10 +98,15 @@ fn explanation(screen: Screen, viewer: Viewer) -> Option<&'static str> {
             "Only facilitators and owners can edit the plan; the owner of an action can set its status"
         }
         (Screen::Overview, Removed) => "This device is no longer in the workspace",
-        (Screen::NewReview | Screen::Assign | Screen::Targets | Screen::Plan, Removed) => {
-            "You were removed from this workspace: existing data stays readable, but nothing can be added"
-        }
-        (Screen::Answer | Screen::Agree, Removed) => REMOVED_DEVICE,
+        (
+            Screen::NewReview
+            | Screen::Assign
+            | Screen::Answer
+            | Screen::Agree
+            | Screen::Targets
+            | Screen::Plan,
+            Removed,
+        ) => REMOVED_DEVICE,
         (_, Removed) => {
             "You are no longer in this workspace. Jonas Weber removed you from this workspace; existing data stays"
         }

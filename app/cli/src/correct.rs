@@ -18,15 +18,22 @@ use super::{
     session::{CliSession, ReviewContext},
 };
 
-/// Saves a new name, and returns it as it is stored.
-async fn write_name<'a>(
+/// Saves a new name, and returns it as members see it: without characters that can't be shown on a line.
+async fn write_name(
     session: &CliSession,
     workspace: &Workspace,
     of: RenameTarget,
-    to: &'a str,
-) -> Result<&'a str, Failure> {
+    to: &str,
+) -> Result<String, Failure> {
     session.commit(workspace, &Rename { of, to: to.to_owned() }, UserConsent::Missing).await?;
-    Ok(to.trim())
+    Ok(stored_name(session, workspace, of))
+}
+
+/// Returns the name that `of` has now, which may be later than the snapshot `workspace`.
+fn stored_name(session: &CliSession, workspace: &Workspace, of: RenameTarget) -> String {
+    let node_state = session.node_state();
+    let stored = node_state.workspaces.get(&workspace.id).and_then(|it| it.workspace.name_of(of));
+    stored.unwrap_or_default().to_owned()
 }
 
 /// Renames a workspace for all members.
@@ -96,13 +103,13 @@ pub(super) async fn rename_assessment(
     let names = names.into_iter().filter_map(|(of, to)| Some(Rename { of, to: to?.to_owned() }));
     let corrections = Corrections { names: names.collect(), due: None };
     session.commit(workspace, &corrections, UserConsent::Missing).await?;
-    let new_title = title.unwrap_or(&assessment.title).trim();
-    let new_scope = scope.unwrap_or(&assessment.scope).trim();
+    let new_title = stored_name(session, workspace, RenameTarget::Assessment(id));
+    let new_scope = stored_name(session, workspace, RenameTarget::Scope(id));
     if title.is_some() {
         out.line(format!("Renamed the assessment “{}” to “{new_title}”", assessment.title))?;
     }
     if scope.is_some() {
-        out.line(match new_scope {
+        out.line(match new_scope.as_str() {
             "" => format!("“{new_title}” has no scope any more"),
             scope => format!("The scope of “{new_title}” is “{scope}”"),
         })?;

@@ -8,7 +8,7 @@ mod sidebar;
 mod status;
 
 use egui::{Frame, Id, Margin, Panel, Rect, Stroke, Ui, UiBuilder, Vec2};
-use muster_model::{control::op::Role, workspace::Workspace};
+use muster_model::rights::Permission;
 use muster_sync::node::state::SyncedWorkspace;
 use muster_view::text::{explain, help, i18n::tr, labels, screen::Screen};
 
@@ -143,9 +143,15 @@ fn draw_hint(ui: &mut Ui, cx: &mut PageContext<'_>) {
     if text.is_empty() || layout::has_little_height(ui) || !cx.state.settings.shows_hint(screen) {
         return;
     }
-    let is_for_facilitators = matches!(screen, Screen::Assign | Screen::Agree | Screen::Targets);
-    let role = cx.workspace().and_then(Workspace::my_role);
-    if is_for_facilitators && !matches!(role, Some(Role::Facilitator | Role::Owner)) {
+    // These hints explain controls that only some members have.
+    let review = cx.review().map(|it| it.id);
+    let needed = [
+        (Screen::Assign, review.map(Permission::Assign)),
+        (Screen::Agree, review.map(Permission::Agree)),
+        (Screen::Targets, Some(Permission::SetTargets(review))),
+    ];
+    let needed = needed.into_iter().find(|it| it.0 == screen).and_then(|it| it.1);
+    if cx.workspace().zip(needed).is_some_and(|(workspace, it)| workspace.may(it).is_err()) {
         return;
     }
     Panel::top("hint").frame(Frame::new()).show_separator_line(false).resizable(false).show(

@@ -352,7 +352,7 @@ fn revealed_step(workspace: &Workspace, context: &AnswerContext<'_>) -> NextStep
                 Screen::Results,
             )
         }
-        (pending, _) if workspace.may(Permission::CloseReview(context.review.id)).is_err() => {
+        (pending, _) if workspace.may(Permission::Agree(context.review.id)).is_err() => {
             let headline = tr!("overview-disagree", n = pending);
             let sentence = tr!("overview-facilitator-leads");
             next_page_step(&headline, sentence, tr!("overview-compare"), Screen::Compare)
