@@ -16,7 +16,8 @@ use muster_model::{
     ids::{DeviceId, EnvelopeId, InviteId},
     time::Timestamp,
     workspace::{
-        HistoryLine, JoinRequest, LaneView, Review, ReviewAlarm, ReviewState, warning::DeviceExit,
+        HistoryLine, JoinRequest, LaneAccess, LaneView, Review, ReviewAlarm, ReviewState,
+        warning::DeviceExit,
     },
 };
 use muster_sync::node::{command::NetworkMode, state::NodeState};
@@ -90,12 +91,24 @@ fn a_facilitator_sees_who_has_not_submitted() {
 }
 
 #[test]
-fn before_a_blind_reveal_the_progress_of_others_is_hidden() {
+fn the_progress_in_sealed_answers_is_hidden() {
     let test_review = answer_everything(blind()).answer(JONAS, "leadership.ownership", level(5));
     let (window, _) = open_page(test_review.node_state());
     assert_eq!(window.query_all_by_label("Not submitted yet").count(), 3);
     assert!(!shows_text(&window, "Jonas Weber, answered"));
     assert!(shows_text(&window, "Mara Okafor, answered: "));
+}
+
+#[test]
+fn before_a_blind_reveal_only_facilitators_see_the_progress_of_others() {
+    for (role, is_shown) in [(Role::Facilitator, true), (Role::Respondent, false)] {
+        let mut test_review = as_role(blind(), role);
+        let jonas = person(&test_review.workspace, JONAS);
+        test_review.review.lanes.get_mut(&jonas).unwrap().access = LaneAccess::Readable;
+        let test_review = test_review.answer(JONAS, "leadership.ownership", level(5));
+        let (window, _) = open_page(test_review.node_state());
+        assert_eq!(shows_text(&window, "Jonas Weber, answered: 1 of "), is_shown, "{role:?}");
+    }
 }
 
 #[test]

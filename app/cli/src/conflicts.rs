@@ -3,19 +3,20 @@
 
 use clap::Subcommand;
 use muster_model::{
-    framework::{Framework, Node},
+    framework::Node,
     plan::ActionField,
-    refusal::Refusal,
     rights::Permission,
     workspace::{
-        Review, ReviewState, Workspace,
+        ReviewState, Workspace,
         conflict::{
             Conflict, ConflictContent, ConflictSubject, ConflictingField, ConflictingValue,
         },
     },
 };
-use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels};
+use muster_view::{
+    review::conflicts::{ConflictCase, ConflictPlace, conflict_cases},
+    text::{i18n::tr, labels},
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -87,27 +88,11 @@ impl ConflictsCommand {
 }
 
 fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Failure> {
-    let all = workspace.conflicts();
-    let mut json = Vec::new();
-    for conflict in &all {
-        let Some(review) = workspace.reviews.get(&conflict.review) else { continue };
-        let framework = workspace.framework_of(review).map(AsRef::as_ref);
-        let node = framework.and_then(|it| it.node(&conflict.question));
-        let name = node.map_or_else(|| conflict.question.to_string(), labels::short_name);
-        let title = framework.zip(node).map_or("", |(framework, it)| framework.localized(&it.text));
-        out.line(format!("{}, {name}  {title}", review.title))?;
-        let refusal = workspace.may(conflict.permission()).err();
-        out.line(format!("  {}", describe_subject(workspace, conflict, refusal.as_ref())))?;
-        for (number, version) in (1..).zip(&conflict.values) {
-            let text = describe_value(workspace, framework, node, &version.content);
-            out.line(format!("  {number}: {text} ({})", describe_author(workspace, version)))?;
-        }
-        json.push(conflict_json(workspace, review, conflict));
-    }
-    let fields = workspace.conflicting_fields();
-    for it in &fields {
-        json.push(list_field_conflict(workspace, it, out)?);
-    }
+    let cases = conflict_cases(workspace);
+    cases.iter().try_for_each(|it| print_case(it, out))?;
+    let mut json: Vec<Value> =
+        workspace.conflicts().iter().map(|it| conflict_json(workspace, it)).collect();
+    json.extend(workspace.conflicting_fields().iter().map(|it| field_json(workspace, it)));
     let unlisted = labels::unlisted_conflicts(workspace);
     for it in &unlisted {
         out.line(it)?;
@@ -120,10 +105,7 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
         "hidden_until_reveal": workspace.hidden_conflicts(),
         "frozen_by_reveal": workspace.fixed_conflicts(),
     }))?;
-    let own_answers = all.iter().filter(|it| workspace.may(it.permission()).is_ok()).count();
-    let own_fields =
-        if workspace.may(Permission::ChooseForGroup).is_ok() { fields.len() } else { 0 };
-    let waiting = own_answers + own_fields;
+    let waiting = cases.iter().filter(|it| it.why_not.is_none()).count();
     if waiting == 0 {
         return Ok(());
     }
@@ -132,44 +114,41 @@ fn list_conflicts(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fail
     Err(Failure::decision(format!("{n} for your choice"), remedy))
 }
 
-/// Prints a conflicting field of an action, and returns it as JSON.
-fn list_field_conflict(
-    workspace: &Workspace,
-    conflict: &ConflictingField,
-    out: &mut CliOutput,
-) -> Result<Value, Failure> {
+/// Prints a conflict with the arguments that name it, and its numbered values.
+fn print_case(case: &ConflictCase, out: &mut CliOutput) -> Result<(), Failure> {
+    let arguments = match &case.place {
+        ConflictPlace::Answer(_, question, _) => question.to_string(),
+        ConflictPlace::Action(action, field) => format!("{} --field {field}", action.short()),
+    };
+    out.line(format!("{}: {} ({arguments})", case.location, case.question))?;
+    out.line(format!("  {}", case.explanation))?;
+    for (number, value) in (1..).zip(&case.values) {
+        let separator = if value.details.is_empty() { "" } else { " · " };
+        out.line(format!(
+            "  {number}: {}{separator}{} ({})",
+            value.text, value.details, value.source
+        ))?;
+    }
+    case.why_not.iter().try_for_each(|it| out.line(format!("  {it}")))
+}
+
+fn field_json(workspace: &Workspace, conflict: &ConflictingField) -> Value {
     let review = workspace.reviews.values().find(|review| review.assessment == conflict.assessment);
     let framework = review.and_then(|it| workspace.framework_of(it));
-    out.line(format!(
-        "Plan, {} “{}”: {}",
-        conflict.action.short(),
-        conflict.title,
-        conflict.field
-    ))?;
-    out.line(if workspace.may(Permission::ChooseForGroup).is_ok() {
-        "  set differently by two at once"
-    } else {
-        "  set differently by two at once; a facilitator chooses"
-    })?;
     let mut values = Vec::new();
     for (number, authored) in (1..).zip(&conflict.values) {
         let text = framework.map_or_else(String::new, |framework| {
             labels::describe_entry(workspace, framework, &authored.entry)
         });
         let by = authored.by.map(|by| labels::member_name(workspace, by));
-        let author = by.as_deref().unwrap_or("somebody");
-        out.line(format!(
-            "  {number}: {text} ({author}, {})",
-            local_time::format_minute(authored.at)
-        ))?;
         values.push(json!({
             "number": number, "by": authored.by, "name": by, "at": authored.at, "value": text,
         }));
     }
-    Ok(json!({
+    json!({
         "kind": "action", "assessment": conflict.assessment, "action": conflict.action, "title": conflict.title,
         "field": conflict.field, "can_resolve": workspace.may(Permission::ChooseForGroup).is_ok(), "values": values,
-    }))
+    })
 }
 
 /// Settles a conflicting field of an action with the value `number`.
@@ -235,9 +214,15 @@ async fn keep_value(
     })?;
     let version = number.checked_sub(1).and_then(|it| conflict.values.get(it));
     let saved = session.commit(workspace, &keep, UserConsent::Missing).await?.envelopes;
-    let framework = Some(context.framework.as_ref());
-    let kept = version.map(|it| describe_value(workspace, framework, node, &it.content));
-    let kept = kept.unwrap_or_default();
+    let kept = match version.map(|it| &it.content) {
+        Some(ConflictContent::Answer(Some(it))) => {
+            labels::describe_full_answer(&context.framework, node, it)
+        }
+        Some(ConflictContent::Agreed(it)) => {
+            labels::describe_agreement(workspace, &context.framework, node, it.as_ref())
+        }
+        Some(ConflictContent::Answer(None)) | None => tr!("words-taken-back").to_owned(),
+    };
     let others = format!("the others stay in `muster history --question {name}`");
     out.line(format!("{name}: {kept}. Saved here; {others}"))?;
     out.json(json!({ "question": conflict.question, "kept": number, "saved": saved }))
@@ -255,62 +240,12 @@ fn nothing_to_choose(state: ReviewState) -> Failure {
     Failure::failed("There is nothing to choose for this question", remedy)
 }
 
-/// Describes whose value is in conflict, and who can resolve it.
-fn describe_subject(
-    workspace: &Workspace,
-    conflict: &Conflict,
-    refusal: Option<&Refusal>,
-) -> String {
-    match (conflict.subject, refusal) {
-        (ConflictSubject::Answer(_), None) => {
-            "your answer, written on two of your devices".to_owned()
-        }
-        (ConflictSubject::Answer(member), Some(_)) => {
-            let name = labels::member_name(workspace, member);
-            format!("the answer of {name}, who alone can choose")
-        }
-        (ConflictSubject::GuestAnswer(member), refusal) => {
-            let name = labels::member_name(workspace, member);
-            let who = if refusal.is_some() { "; a facilitator chooses" } else { "" };
-            format!("the answer of {name}, recorded by two at once{who}")
-        }
-        (ConflictSubject::Agreed, None) => "the agreed answer, written by two at once".to_owned(),
-        (ConflictSubject::Agreed, Some(_)) => {
-            "the agreed answer, written by two at once; a facilitator chooses".to_owned()
-        }
-    }
-}
-
-fn describe_value(
-    workspace: &Workspace,
-    framework: Option<&Framework>,
-    node: Option<&Node>,
-    content: &ConflictContent,
-) -> String {
-    let Some(framework) = framework else { return "(its framework is not here yet)".to_owned() };
-    match content {
-        ConflictContent::Answer(Some(answer)) => {
-            labels::describe_full_answer(framework, node, answer)
-        }
-        ConflictContent::Answer(None) => tr!("words-taken-back").to_owned(),
-        ConflictContent::Agreed(agreed) => {
-            labels::describe_agreement(workspace, framework, node, agreed.as_ref())
-        }
-    }
-}
-
-fn describe_author(workspace: &Workspace, version: &ConflictingValue) -> String {
-    let by = labels::author_name(workspace, version.by);
-    let device = device_name(workspace, version).unwrap_or("unknown device");
-    format!("{by}, {device}, {}", local_time::format_minute(version.at))
-}
-
 fn device_name<'a>(workspace: &'a Workspace, version: &ConflictingValue) -> Option<&'a str> {
     let mut devices = workspace.members.values().flat_map(|it| &it.devices);
     devices.find(|it| Some(it.device) == version.device).map(|it| it.name.as_str())
 }
 
-fn conflict_json(workspace: &Workspace, review: &Review, conflict: &Conflict) -> Value {
+fn conflict_json(workspace: &Workspace, conflict: &Conflict) -> Value {
     let (kind, member) = match conflict.subject {
         ConflictSubject::Answer(member) | ConflictSubject::GuestAnswer(member) => {
             ("answer", Some(member))
@@ -334,7 +269,7 @@ fn conflict_json(workspace: &Workspace, review: &Review, conflict: &Conflict) ->
         values.push(value);
     }
     json!({
-        "review": review.id, "question": conflict.question, "kind": kind, "member": member,
+        "review": conflict.review, "question": conflict.question, "kind": kind, "member": member,
         "can_resolve": workspace.may(conflict.permission()).is_ok(), "values": values,
     })
 }

@@ -28,7 +28,7 @@ use muster_system::local_time;
 use muster_view::text::{
     advice::{self, english_refusal},
     i18n::tr,
-    labels, news,
+    labels, members, news,
 };
 use qrcode::{
     EcLevel, QrCode,
@@ -270,14 +270,13 @@ fn list_invitations(workspace: &Workspace, out: &mut CliOutput) -> Result<(), Fa
         vec![["id", "role", "uses left", "expires", "for", ""].map(str::to_owned).into()];
     let mut json = Vec::new();
     for invite in workspace.invites.values() {
-        let state = if invite.revoked { "revoked" } else { "" };
         rows.push(vec![
             invite.id.short(),
             labels::role_within(invite.role).to_owned(),
             invite.uses_left.to_string(),
             local_time::format_minute(invite.expires),
             invite.note.clone(),
-            state.to_owned(),
+            members::why_unusable(invite, clock::now()).unwrap_or_default(),
         ]);
         json.push(json!({
             "id": invite.id, "role": invite.role, "uses_left": invite.uses_left,

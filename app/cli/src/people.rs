@@ -9,12 +9,11 @@ use muster_model::{
     intent::{AddGuest, Assign, DecideRequest, RemoveMember, SetTeam},
     names::is_same_name,
     rights::Permission,
-    time::Timestamp,
     workspace::{JoinRequest, Member, Workspace},
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket};
 use muster_system::local_time;
-use muster_view::text::{explain, i18n::tr, labels, marked_devices, recording, remarks};
+use muster_view::text::{explain, i18n::tr, labels, marked_devices, members, remarks};
 use serde_json::{Value, json};
 
 use super::{
@@ -293,18 +292,16 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
     let mut rows = vec![header];
     let mut json = Vec::new();
     for member in all {
-        let mut peers = synced.sync.peers.values().filter(|it| it.member == member.id);
-        let online = peers.clone().any(|it| it.online);
-        let last_seen = peers.clone().filter_map(|it| it.last_seen).max();
-        let has_everything = peers.any(|it| it.has_everything);
+        let peers = || members::peers(&synced.sync, member);
+        let online = peers().any(|it| it.online);
+        let last_seen = peers().filter_map(|it| it.last_seen).max();
+        let has_everything = peers().any(|it| it.has_everything);
         let is_me = workspace.me == Some(member.id);
-        let presence = if online {
-            "here now".to_owned()
+        let presence = if is_me && member.removed.is_none() {
+            "this is you".to_owned()
         } else {
-            describe_absence(workspace, member, last_seen)
+            members::describe_presence(workspace, &synced.sync, member, local_time::format_minute)
         };
-        let presence = if is_me { "this is you".to_owned() } else { presence };
-        let presence = explain_removal(workspace, member).unwrap_or(presence);
         let mut devices: Vec<&str> = member.own_devices().map(|it| it.name.as_str()).collect();
         devices.extend(member.guest.then_some("guest"));
         let mut row = vec![
@@ -341,19 +338,6 @@ fn list_members(synced: &SyncedWorkspace, out: &mut CliOutput) -> Result<(), Fai
     let waiting = list_requests(workspace, out)?;
     let marked = list_marked_devices(workspace, out)?;
     out.json(json!({ "members": json, "requests": waiting, "marked_devices": marked }))
-}
-
-/// Describes a member who isn't connected now.
-fn describe_absence(
-    workspace: &Workspace,
-    member: &Member,
-    last_seen: Option<Timestamp>,
-) -> String {
-    match last_seen {
-        Some(at) => local_time::format_minute(at),
-        None if member.guest => recording::describe_recorders(workspace, member),
-        None => "never from this device".to_owned(),
-    }
 }
 
 /// Prints the devices whose user is in doubt, with the verification words of those that concern the user. Returns the
@@ -399,15 +383,10 @@ fn list_requests(workspace: &Workspace, out: &mut CliOutput) -> Result<Vec<Value
 
 /// Describes a request to join, with its verification words.
 fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
-    let invite = workspace.invites.get(&request.invite);
-    let role = match invite.map(|it| (it.member, it.role)) {
-        Some((Some(_), _)) => " with a new device".to_owned(),
-        Some((None, role)) => format!(" as {}", labels::role_within(role)),
-        None => String::new(),
-    };
+    let role = members::describe_request(workspace, request);
     let name = workspace.requester_name(request);
     let words = ticket::verification_words(workspace.id, &request.card.device);
-    format!("{name} asks to be let in{role}. Their device shows: {words}")
+    format!("{name} asks to be let in {role}. Their device shows: {words}")
 }
 
 /// Returns a warning for each name that several members have, and for names that look alike.
@@ -435,20 +414,6 @@ pub(super) fn warn_of_namesakes(workspace: &Workspace) -> Vec<String> {
         warnings.push(format!("{sentence}. Tell them apart: `muster members rename {id} NAME`"));
     }
     warnings
-}
-
-/// Explains why a person is no longer a member; `None` for members.
-fn explain_removal(workspace: &Workspace, member: &Member) -> Option<String> {
-    let it = member.removed?;
-    Some(if it.by == member.id {
-        format!("left {}", local_time::local_day(it.at))
-    } else {
-        format!(
-            "removed by {} on {}",
-            labels::member_name(workspace, it.by),
-            local_time::local_day(it.at)
-        )
-    })
 }
 
 /// Returns the team of a member, followed by any other teams that were set for them concurrently.

@@ -17,10 +17,13 @@ use muster_model::{
     refusal::Refusal,
     rights::Permission,
     time::Date,
-    workspace::{Assessment, LaneAccess, LaneView, Review, ReviewState, Workspace},
+    workspace::{Assessment, LaneView, Review, ReviewState, Workspace},
 };
 use muster_system::local_time;
-use muster_view::text::{explain::describe_alarm, i18n::tr, labels};
+use muster_view::{
+    review::participation::shows_progress,
+    text::{explain::describe_alarm, i18n::tr, labels},
+};
 use serde_json::{Value, json};
 
 use super::{
@@ -332,20 +335,18 @@ fn answer_progress(context: &ReviewContext, lane: &LaneView) -> (usize, usize) {
 
 fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
     let (answered, assigned) = answer_progress(context, lane);
-    let known_progress = match assigned {
-        0 => format!("{answered}, none assigned"),
-        assigned => format!("{answered} of {assigned}"),
-    };
-    let unknown_progress = format!("? of {assigned}");
     let is_me = context.workspace().me == Some(lane.member);
-    let (progress, remark) = match lane.access {
-        _ if is_me && context.workspace().has_sealed_answers(context.review.id) => {
-            (unknown_progress, "this is you; earlier answers can't be read here")
-        }
-        LaneAccess::Sealed if is_me => (known_progress, "this is you"),
-        LaneAccess::Mine => (known_progress, "this is you"),
-        LaneAccess::Readable => (known_progress, ""),
-        LaneAccess::Sealed => (unknown_progress, "sealed"),
+    let is_shown = shows_progress(context.workspace(), &context.review, lane);
+    let progress = match assigned {
+        _ if !is_shown => format!("? of {assigned}"),
+        0 => format!("{answered}, none assigned"),
+        _ => format!("{answered} of {assigned}"),
+    };
+    let remark = match (is_me, is_shown) {
+        (true, true) => "this is you",
+        (true, false) => "this is you; earlier answers can't be read here",
+        (false, true) => "",
+        (false, false) => "sealed",
     };
     let submitted_at = lane
         .submitted
@@ -372,7 +373,7 @@ fn lane_row(context: &ReviewContext, lane: &LaneView) -> Vec<String> {
 
 fn lane_json(context: &ReviewContext, lane: &LaneView) -> Value {
     let (answered, assigned) = answer_progress(context, lane);
-    let answered = (lane.access != LaneAccess::Sealed).then_some(answered);
+    let answered = shows_progress(context.workspace(), &context.review, lane).then_some(answered);
     json!({
         "member": lane.member,
         "name": labels::member_name(context.workspace(), lane.member),

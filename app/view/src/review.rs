@@ -2,6 +2,7 @@
 
 pub mod action_title;
 pub mod comparison;
+pub mod conflicts;
 pub mod crosswalk_reading;
 pub mod discussion;
 pub mod early_access;
@@ -16,7 +17,7 @@ use muster_model::{
     framework::{Framework, Node},
     gaps::{self, Gaps, NextRung},
     plan::{self, Action},
-    scoring::Lift,
+    scoring::{self, Lift},
     workspace::{Review, Workspace},
 };
 
@@ -59,6 +60,26 @@ pub fn ranked_gaps(
         plan::link_gaps(&mut gaps, plan);
     }
     gaps
+}
+
+/// Goals that actions can lead to.
+#[derive(Debug, Default)]
+pub struct NextGoals {
+    /// Answers that would lead to the next tier.
+    pub lift: Option<Lift>,
+    /// The next rung of each ladder.
+    pub next_rungs: Vec<NextRung>,
+}
+
+impl NextGoals {
+    /// Finds the goals, which can be slow. A secret review has none: they would reveal something about its answers.
+    pub fn new(framework: &Framework, review: &Review) -> Self {
+        let (Some(inputs), false) = (&review.inputs, review.is_secret()) else {
+            return Self::default();
+        };
+        let next_rungs = gaps(framework, review).next_rungs;
+        Self { lift: scoring::find_lift(framework, inputs).ok(), next_rungs }
+    }
 }
 
 /// Returns the names of the tiers and rungs that `action` helps to reach.

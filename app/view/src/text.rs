@@ -12,6 +12,7 @@ pub mod i18n;
 pub mod labels;
 pub mod late;
 pub mod marked_devices;
+pub mod members;
 pub mod migration;
 pub mod network_mode;
 pub mod news;

@@ -1,40 +1,24 @@
 //! Output of actions: a list, or one action with all details.
 
 use muster_model::{
-    gaps::NextRung,
     plan::{self, Action, ActionEntry, ActionField, ActionStep, AuthoredEntry, Grade},
-    scoring::{self, Lift},
     time::Date,
 };
 use muster_system::local_time;
 use muster_view::{
-    review,
+    review::{self, NextGoals},
     text::{i18n::tr, labels},
 };
 use serde_json::{Value, json};
 
 use super::{CliOutput, Failure, ListActions, PlanningContext, current_plan};
 
-/// Next tiers, and the answers that would lead to them. They show which tiers an action helps to reach.
-struct ActionOutlook {
-    lift: Option<Lift>,
-    next_rungs: Vec<NextRung>,
+fn next_goals(planning: &PlanningContext) -> NextGoals {
+    planning.review.as_ref().map(|it| NextGoals::new(&planning.framework, it)).unwrap_or_default()
 }
 
-impl ActionOutlook {
-    fn new(planning: &PlanningContext) -> Self {
-        let review = planning.review.as_ref().filter(|it| !it.is_secret());
-        let Some(review) = review else { return Self { lift: None, next_rungs: Vec::new() } };
-        let inputs = review.inputs.as_deref();
-        Self {
-            lift: inputs.and_then(|it| scoring::find_lift(&planning.framework, it).ok()),
-            next_rungs: review::gaps(&planning.framework, review).next_rungs,
-        }
-    }
-
-    fn tiers_helped(&self, planning: &PlanningContext, action: &Action) -> Vec<String> {
-        review::tiers_helped(action, &planning.framework, self.lift.as_ref(), &self.next_rungs)
-    }
+fn tiers_helped(planning: &PlanningContext, action: &Action, goals: &NextGoals) -> Vec<String> {
+    review::tiers_helped(action, &planning.framework, goals.lift.as_ref(), &goals.next_rungs)
 }
 
 /// Returns the value of a field on one line.
@@ -75,10 +59,10 @@ pub(super) fn list_actions(
     };
     let all = current_plan(planning).map(plan::ActionPlan::ranked_actions).unwrap_or_default();
     let shown: Vec<&Action> = all.iter().copied().filter(is_listed).collect();
-    let outlook = ActionOutlook::new(planning);
+    let goals = next_goals(planning);
     let header = ["id", "action", "owner", "due", "impact", "effort", "status", "leads to"];
     let mut rows = vec![header.map(str::to_owned).to_vec()];
-    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of, &outlook)));
+    rows.extend(shown.iter().map(|it| action_row(planning, it, as_of, &goals)));
     if all.is_empty() {
         out.line(
             "Nothing is planned yet. `muster action add TITLE --gap QUESTION` adds an action.",
@@ -101,7 +85,7 @@ pub(super) fn list_actions(
     }
     print_conflicts(planning, &shown, out)?;
     let json: Vec<Value> =
-        shown.iter().map(|it| action_json_with(planning, it, as_of, &outlook)).collect();
+        shown.iter().map(|it| action_json_with(planning, it, as_of, &goals)).collect();
     out.json(json!({ "as_of": as_of, "actions": json, "all": all.len() }))
 }
 
@@ -109,7 +93,7 @@ fn action_row(
     planning: &PlanningContext,
     action: &Action,
     today: Date,
-    outlook: &ActionOutlook,
+    goals: &NextGoals,
 ) -> Vec<String> {
     let grade = |it: Option<Grade>| it.map_or("-", labels::grade).to_owned();
     let or_dash = |it: String| if it.is_empty() { "-".to_owned() } else { it };
@@ -126,7 +110,7 @@ fn action_row(
         grade(action.impact),
         grade(action.effort),
         labels::status(action.status).to_owned(),
-        or_dash(outlook.tiers_helped(planning, action).join(", ")),
+        or_dash(tiers_helped(planning, action, goals).join(", ")),
     ]
 }
 
@@ -165,7 +149,7 @@ pub(super) fn show_action(
     today: Date,
     out: &mut CliOutput,
 ) -> Result<(), Failure> {
-    let outlook = ActionOutlook::new(planning);
+    let goals = next_goals(planning);
     out.line(&action.title)?;
     out.line("")?;
     let mut rows = vec![vec!["id".to_owned(), action.id.to_string()]];
@@ -178,7 +162,7 @@ pub(super) fn show_action(
             rows.push(vec![field_name(field).to_owned(), format!("{value}{overdue_mark}")]);
         }
     }
-    let tiers_helped = outlook.tiers_helped(planning, action).join(", ");
+    let tiers_helped = tiers_helped(planning, action, &goals).join(", ");
     if !tiers_helped.is_empty() {
         rows.push(vec!["leads to".to_owned(), tiers_helped]);
     }
@@ -199,7 +183,7 @@ pub(super) fn show_action(
             comment.by.map_or_else(String::new, |it| labels::member_name(planning.workspace(), it));
         out.line(format!("{} {by}: {}", local_time::format_minute(comment.at), comment.text))?;
     }
-    out.json(action_json_with(planning, action, today, &outlook))
+    out.json(action_json_with(planning, action, today, &goals))
 }
 
 fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
@@ -221,14 +205,14 @@ fn history_row(planning: &PlanningContext, step: &ActionStep) -> Vec<String> {
 
 /// Returns an action as JSON. The help text of [`ListActions`] documents the keys.
 pub(super) fn action_json(planning: &PlanningContext, action: &Action, today: Date) -> Value {
-    action_json_with(planning, action, today, &ActionOutlook::new(planning))
+    action_json_with(planning, action, today, &next_goals(planning))
 }
 
 fn action_json_with(
     planning: &PlanningContext,
     action: &Action,
     today: Date,
-    outlook: &ActionOutlook,
+    goals: &NextGoals,
 ) -> Value {
     let value =
         |it: &ActionEntry| labels::describe_entry(planning.workspace(), &planning.framework, it);
@@ -260,7 +244,7 @@ fn action_json_with(
         "owner_name": action.owner.as_ref().map(|it| labels::action_owner(planning.workspace(), it)),
         "due": action.due, "effort": action.effort, "impact": action.impact, "status": labels::status_key(action.status),
         "closed": action.status.closed_on(), "overdue": action.is_overdue(today),
-        "tiers_helped": outlook.tiers_helped(planning, action), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
+        "tiers_helped": tiers_helped(planning, action, goals), "conflicts": conflicts.collect::<serde_json::Map<_, _>>(),
         "history": history, "comments": comments, "has_newer_content": action.has_newer_content,
     })
 }

@@ -174,6 +174,16 @@ pub fn role_within(role: Role) -> &'static str {
     }
 }
 
+/// Returns a role with its article, if the language has one.
+pub fn role_with_article(role: Role) -> &'static str {
+    match role {
+        Role::Observer => tr!("explain-a-role-observer"),
+        Role::Respondent => tr!("explain-a-role-respondent"),
+        Role::Facilitator => tr!("explain-a-role-facilitator"),
+        Role::Owner => tr!("explain-a-role-owner"),
+    }
+}
+
 /// Describes the permissions of a role.
 pub fn role_means(role: Role) -> &'static str {
     match role {
@@ -405,6 +415,16 @@ pub fn describe_basis<T>(basis: AnswerBasis, evidence: &[T]) -> String {
         }
         AnswerBasis::Tested(date) => tr!("words-basis-tested", day = format_day(date)),
     }
+}
+
+/// Returns basis, note and evidence of `answer` in words.
+pub fn answer_details(answer: &Answer) -> String {
+    let mut parts = vec![describe_basis(answer.basis, &answer.evidence)];
+    if !answer.note.is_empty() {
+        parts.push(tr!("words-quoted", text = &answer.note));
+    }
+    parts.extend(answer.evidence.iter().map(super::file_status::describe_evidence));
+    parts.join(" · ")
 }
 
 /// Returns the short reference and text of `question` on one line.

@@ -9,7 +9,10 @@ use muster_model::{
     ids::{ActionId, MemberId},
     intent::KeepValue,
 };
-use muster_view::text::{i18n::tr, screen::Screen};
+use muster_view::{
+    review::conflicts::{ConflictCase, ConflictPlace, ConflictValue},
+    text::{i18n::tr, screen::Screen},
+};
 
 use super::PageContext;
 use crate::{
@@ -21,7 +24,7 @@ use crate::{
         text,
     },
 };
-use data::{ConflictCase, ConflictPlace, ConflictValue, ConflictsPage, SettledConflict};
+use data::{ConflictsPage, SettledConflict};
 
 pub use data::ConflictsDraft;
 

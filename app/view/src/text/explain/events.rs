@@ -1,8 +1,7 @@
 //! Sentences about the events of a workspace, such as “Ana opened the review “H2””.
 
-use muster_model::control::{
-    history_event::{EventKind as Kind, HistoryEvent, InviteDescription, NameSummary, RenamedItem},
-    op::Role,
+use muster_model::control::history_event::{
+    EventKind as Kind, HistoryEvent, InviteDescription, NameSummary, RenamedItem,
 };
 
 use crate::text::{i18n::tr, labels};
@@ -14,7 +13,7 @@ pub fn describe_event(it: &HistoryEvent) -> String {
     match &it.kind {
         Kind::Founded(name) => tr!("explain-founded", who = who, name = name),
         Kind::Invited(role, 1) => {
-            tr!("explain-invited", who = who, role = role_with_article(*role))
+            tr!("explain-invited", who = who, role = labels::role_with_article(*role))
         }
         Kind::Invited(role, n) => {
             tr!("explain-invited-many", who = who, role = labels::role_within(*role), n = *n)
@@ -44,7 +43,12 @@ pub fn describe_event(it: &HistoryEvent) -> String {
         Kind::SetKey => tr!("explain-set-key", who = who),
         Kind::ChangedKey => tr!("explain-changed-key", who = who),
         Kind::ChangedRole(name, role) => {
-            tr!("explain-made-role", who = who, name = name, role = role_with_article(*role))
+            tr!(
+                "explain-made-role",
+                who = who,
+                name = name,
+                role = labels::role_with_article(*role)
+            )
         }
         Kind::Left => tr!("explain-left", who = who),
         Kind::Removed(name) => tr!("explain-removed", who = who, name = name),
@@ -250,17 +254,7 @@ fn describe_invitation(it: &InviteDescription) -> String {
         InviteDescription::Somebody => tr!("explain-whose-somebody").to_owned(),
         InviteDescription::Noted(note) => note.clone(),
         InviteDescription::DeviceOf(name) => tr!("explain-whose-device", name = name),
-        InviteDescription::Role(role) => role_with_article(*role).to_owned(),
-    }
-}
-
-/// Returns a role with its article, if the language has one.
-fn role_with_article(role: Role) -> &'static str {
-    match role {
-        Role::Observer => tr!("explain-a-role-observer"),
-        Role::Respondent => tr!("explain-a-role-respondent"),
-        Role::Facilitator => tr!("explain-a-role-facilitator"),
-        Role::Owner => tr!("explain-a-role-owner"),
+        InviteDescription::Role(role) => labels::role_with_article(*role).to_owned(),
     }
 }
 

@@ -22,7 +22,7 @@ use muster_view::{
 };
 use serde::{Deserialize, Serialize};
 
-pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind, answer_details};
+pub use card::{AnswerCard, AnswerLevel, ConflictingAnswer, QuestionKind};
 pub(super) use fields::is_attached;
 pub use fields::{AnswerFields, FieldProblem, SaveTrigger};
 

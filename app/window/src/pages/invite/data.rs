@@ -12,7 +12,7 @@ use muster_model::{
 };
 use muster_sync::{node::state::SyncedWorkspace, ticket::Ticket};
 use muster_system::local_time;
-use muster_view::text::{i18n::tr, labels, refusal};
+use muster_view::text::{i18n::tr, labels, members, refusal};
 
 use crate::{
     pages::{files, people::data as people},
@@ -251,25 +251,8 @@ fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> Inv
         }
         None => labels::role(invite.role).to_owned(),
     };
-    let (state, is_valid) = if invite.revoked {
-        (tr!("invite-revoked").to_owned(), false)
-    } else if invite.uses_left == 0 {
-        (tr!("invite-used").to_owned(), false)
-    } else if invite.expires <= now {
-        (
-            tr!("invite-expired", day = labels::format_day(local_time::local_day(invite.expires))),
-            false,
-        )
-    } else {
-        (
-            tr!(
-                "invite-uses-left",
-                n = invite.uses_left,
-                day = labels::format_day(local_time::local_day(invite.expires))
-            ),
-            true,
-        )
-    };
+    let unusable = members::why_unusable(invite, now);
+    let day = labels::format_day(local_time::local_day(invite.expires));
     InvitationRow {
         id: invite.id,
         audience: if invite.note.is_empty() {
@@ -277,8 +260,8 @@ fn invitation_row(workspace: &Workspace, invite: &Invite, now: Timestamp) -> Inv
         } else {
             tr!("invite-invited-noted", whom = whom, note = &invite.note, by = by)
         },
-        state,
-        is_valid,
+        is_valid: unusable.is_none(),
+        state: unusable.unwrap_or_else(|| tr!("invite-uses-left", n = invite.uses_left, day = day)),
         why_not: people::why_not(workspace, Permission::RevokeInvitation(invite.id)),
     }
 }
@@ -297,7 +280,7 @@ impl NewTicket {
             Some(it) if it.expires <= now => tr!("invite-ticket-expired").to_owned(),
             Some(it) => describe_rights(workspace, &it.terms()),
         };
-        let is_valid = invite.is_none_or(|it| !it.revoked && it.uses_left > 0 && it.expires > now);
+        let is_valid = invite.is_none_or(|it| members::why_unusable(it, now).is_none());
         let has_no_address = ticket.hosts.iter().all(|it| it.sockets.is_empty());
         let warning = if has_no_address { tr!("invite-no-address") } else { "" };
         Some(Self { text: ticket.to_string(), sentence, warning: warning.to_owned(), is_valid })

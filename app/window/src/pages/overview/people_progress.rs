@@ -1,14 +1,12 @@
 //! Progress of each person in the review, as Overview shows it.
 
-use muster_model::{
-    ids::MemberId,
-    intent::ClearAnswers,
-    progress::Progress,
-    workspace::{LaneAccess, Workspace},
-};
-use muster_view::text::{
-    i18n::tr,
-    labels::{self, PersonLabel},
+use muster_model::{ids::MemberId, intent::ClearAnswers, progress::Progress, workspace::Workspace};
+use muster_view::{
+    review::participation::shows_progress,
+    text::{
+        i18n::tr,
+        labels::{self, PersonLabel},
+    },
 };
 
 use crate::pages::answer::data::AnswerContext;
@@ -91,12 +89,7 @@ fn respondent_progress(context: &AnswerContext<'_>, member: MemberId) -> Respond
     if let Some((at, _)) = &lane.submitted {
         return RespondentProgress::Submitted(labels::format_moment(*at));
     }
-    let is_hidden = match lane.access {
-        LaneAccess::Mine => context.workspace.has_sealed_answers(context.review.id),
-        LaneAccess::Sealed => true,
-        LaneAccess::Readable => context.review.is_secret(),
-    };
-    if is_hidden {
+    if !shows_progress(context.workspace, context.review, lane) {
         return RespondentProgress::Answering(None);
     }
     match context.review.progress_of(context.framework, member) {

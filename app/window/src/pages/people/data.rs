@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use muster_model::{
-    control::op::{AuthoredOperation, DeviceCard, Role},
+    control::op::DeviceCard,
     ids::{DeviceId, MemberId},
     refusal::Refusal,
     rights::Permission,
@@ -16,18 +16,19 @@ use muster_model::{
 use muster_sync::{
     node::{
         command::{DeviceAddress, NetworkMode},
-        exchanges::{ExchangeOutcome, ExchangeRecord, Transport},
+        exchanges::{ExchangeOutcome, ExchangeRecord},
         state::{PeerDevice, SyncState, SyncedWorkspace},
     },
     ticket,
 };
-use muster_system::local_time;
 use muster_view::text::{
     advice::{self, Advice},
     explain,
     i18n::tr,
     labels::{self, PersonLabel},
-    marked_devices, recording, refusal, remarks,
+    marked_devices,
+    members::{describe_online, describe_presence, describe_request, peers, transport_label},
+    refusal, remarks,
 };
 
 use super::member_actions::data::MemberAction;
@@ -136,21 +137,6 @@ pub struct DeviceRow {
     pub revoke: OfferedAction,
 }
 
-/// Presence of a member.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Presence {
-    /// The user of this device.
-    Here,
-    /// Connected now, through this transport.
-    Online(Option<Transport>),
-    /// Not connected now. Holds the time since the last connection, as text.
-    Seen(String),
-    /// A guest. Holds the phrase that names the members who record their answers.
-    RecordedBy(String),
-    /// Never connected to this device.
-    Never,
-}
-
 /// Whether a member has received the changes of this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReceivedState {
@@ -246,18 +232,18 @@ impl PersonRow {
         let member = workspace.members.get(&label.id)?;
         let is_me = Some(label.id) == workspace.me;
         let devices = member.own_devices().map(|it| device_row(workspace, sync, it, now)).collect();
+        let role = labels::role(member.role);
         let presence =
-            if is_me { Presence::Here } else { person_presence(workspace, sync, member, now) };
-        let (subtitle, received) = match member.removed {
-            None => {
-                let received = match (is_me, member.guest) {
-                    (true, _) => ReceivedState::OwnDevice,
-                    (false, true) => ReceivedState::Guest,
-                    (false, false) => received_state(sync, member),
-                };
-                (format!("{} · {}", labels::role(member.role), presence.describe()), received)
-            }
-            Some(removed) => (describe_leaving(workspace, member, removed), ReceivedState::Removed),
+            describe_presence(workspace, sync, member, |at| sync_status::format_ago(at, now));
+        let subtitle = match member.removed {
+            None => format!("{role} · {presence}"),
+            Some(_) => tr!("people-former", role = role, gone = presence),
+        };
+        let received = match member.removed {
+            Some(_) => ReceivedState::Removed,
+            None if is_me => ReceivedState::OwnDevice,
+            None if member.guest => ReceivedState::Guest,
+            None => received_state(sync, member),
         };
         let member_actions: &[MemberAction] = match (is_me, member.removed.is_some()) {
             (true, _) => &[MemberAction::ChangeRole(label.id), MemberAction::Remove(label.id)],
@@ -299,17 +285,6 @@ impl OfferedAction {
     }
 }
 
-/// Describes when and by whom a former member was removed.
-fn describe_leaving(workspace: &Workspace, member: &Member, removed: AuthoredOperation) -> String {
-    let (role, day) =
-        (labels::role(member.role), labels::format_day(local_time::local_day(removed.at)));
-    if removed.by == member.id {
-        return tr!("people-left", role = role, day = day);
-    }
-    let by = labels::member_label(workspace, removed.by).name;
-    tr!("people-removed", role = role, by = by, day = day)
-}
-
 /// Returns the revoked invitations that have uses left and haven't expired, such as those of a removed member.
 fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvitation> {
     let renewable = workspace.invites.values().filter(|it| it.is_renewable(now));
@@ -339,19 +314,6 @@ fn invalid_invitations(workspace: &Workspace, now: Timestamp) -> Vec<InvalidInvi
     renewable.map(describe).collect()
 }
 
-impl Presence {
-    /// Describes the presence in a few words.
-    pub fn describe(&self) -> String {
-        match self {
-            Self::Here => tr!("people-here").to_owned(),
-            Self::Online(transport) => describe_online(*transport),
-            Self::Seen(ago) => tr!("people-seen", ago = ago),
-            Self::RecordedBy(text) => text.clone(),
-            Self::Never => tr!("people-never").to_owned(),
-        }
-    }
-}
-
 impl ReceivedState {
     /// Describes the state in a few words.
     pub fn describe(self) -> String {
@@ -366,29 +328,6 @@ impl ReceivedState {
     }
 }
 
-/// Returns the known sync state of each device of `member`.
-fn peers<'a>(sync: &'a SyncState, member: &'a Member) -> impl Iterator<Item = &'a PeerDevice> {
-    member.devices.iter().filter_map(|it| sync.peers.get(&it.device))
-}
-
-fn person_presence(
-    workspace: &Workspace,
-    sync: &SyncState,
-    member: &Member,
-    now: Timestamp,
-) -> Presence {
-    if member.guest {
-        return Presence::RecordedBy(recording::describe_recorders(workspace, member));
-    }
-    if let Some(online) = peers(sync, member).find(|it| it.online) {
-        return Presence::Online(online.transport);
-    }
-    match peers(sync, member).filter_map(|it| it.last_seen).max() {
-        Some(at) => Presence::Seen(sync_status::format_ago(at, now)),
-        None => Presence::Never,
-    }
-}
-
 fn received_state(sync: &SyncState, member: &Member) -> ReceivedState {
     if peers(sync, member).any(|it| it.has_everything) {
         return ReceivedState::Everything;
@@ -398,24 +337,6 @@ fn received_state(sync: &SyncState, member: &Member) -> ReceivedState {
     match known.map(|it| it.lacks).min().unwrap_or(0).max(sync.only_here) {
         0 => ReceivedState::Unknown,
         lacks => ReceivedState::Lacks(lacks),
-    }
-}
-
-/// Returns the label of a transport.
-fn transport_label(transport: Transport) -> &'static str {
-    match transport {
-        Transport::ThisMachine => tr!("people-way-this-machine"),
-        Transport::SameNetwork => tr!("people-way-same-network"),
-        Transport::Direct => tr!("people-way-direct"),
-        Transport::Relay => tr!("people-way-relay"),
-        Transport::Bundle => tr!("people-way-bundle"),
-    }
-}
-
-fn describe_online(transport: Option<Transport>) -> String {
-    match transport {
-        Some(transport) => tr!("people-online-way", way = transport_label(transport)),
-        None => tr!("people-online").to_owned(),
     }
 }
 
@@ -495,25 +416,12 @@ pub fn why_unreachable(sync: &SyncState) -> Option<&'static str> {
 
 /// Returns the join requests that wait for a decision.
 pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
-    let all = workspace.requests.values().map(|it| {
-        let invite = workspace.invites.get(&it.invite);
-        let description = match invite.map(|it| (it.role, it.member, it.by)) {
-            None => tr!("people-wish-unknown").to_owned(),
-            Some((_, Some(member), _)) => {
-                tr!("people-wish-device", name = labels::member_label(workspace, member).name)
-            }
-            Some((role, None, by)) => {
-                let by = labels::member_label(workspace, by).name;
-                tr!("people-wish-role", role = role_with_article(role), by = by)
-            }
-        };
-        JoinRequestRow {
-            device: it.card.device,
-            name: workspace.requester_name(it).to_owned(),
-            description,
-            words: ticket::verification_words(workspace.id, &it.card.device),
-            why_not: why_not(workspace, Permission::DecideRequest(it.card.device)),
-        }
+    let all = workspace.requests.values().map(|it| JoinRequestRow {
+        device: it.card.device,
+        name: workspace.requester_name(it).to_owned(),
+        description: describe_request(workspace, it),
+        words: ticket::verification_words(workspace.id, &it.card.device),
+        why_not: why_not(workspace, Permission::DecideRequest(it.card.device)),
     });
     all.collect()
 }
@@ -521,16 +429,6 @@ pub fn join_requests(workspace: &Workspace) -> Vec<JoinRequestRow> {
 /// Returns the reason why the user doesn't have `permission`, if so.
 pub fn why_not(workspace: &Workspace, permission: Permission) -> Option<String> {
     workspace.may(permission).err().map(|it| refusal::headline(&it))
-}
-
-/// Returns a role with its article: `a respondent`.
-pub fn role_with_article(role: Role) -> &'static str {
-    match role {
-        Role::Observer => tr!("people-role-observer"),
-        Role::Respondent => tr!("people-role-respondent"),
-        Role::Facilitator => tr!("people-role-facilitator"),
-        Role::Owner => tr!("people-role-owner"),
-    }
 }
 
 impl ExchangeLine {

@@ -4,13 +4,12 @@ use std::sync::Arc;
 
 use egui::Ui;
 use muster_model::{
-    framework::Framework,
-    gaps::{self, NextRung},
-    scoring::{self, Lift, ScoringInputs},
-    setting::ReviewSettings,
-    workspace::Review,
+    framework::Framework, scoring::ScoringInputs, setting::ReviewSettings, workspace::Review,
 };
-use muster_view::text::i18n::{Locale, current_locale};
+use muster_view::{
+    review::NextGoals,
+    text::i18n::{Locale, current_locale},
+};
 
 use crate::pages::files::{self, BackgroundTask};
 
@@ -21,15 +20,6 @@ pub(super) struct NextGoalsSearch {
     /// Inputs of `latest`.
     latest_key: Option<SearchKey>,
     running: Option<(SearchKey, BackgroundTask<NextGoals>)>,
-}
-
-/// Goals that actions can lead to.
-#[derive(Debug, Default)]
-pub(super) struct NextGoals {
-    /// Answers that would lead to the next tier.
-    pub(super) lift: Option<Lift>,
-    /// The next rung of each ladder.
-    pub(super) next_rungs: Vec<NextRung>,
 }
 
 /// Inputs of the computation. It is repeated only if these change.
@@ -49,7 +39,7 @@ impl NextGoalsSearch {
     }
 
     /// Stores the result of a finished computation, and starts another one if answers or targets have changed.
-    pub(super) fn update(&mut self, ui: &Ui, framework: &Arc<Framework>, review: &Review) {
+    pub(super) fn update(&mut self, ui: &Ui, framework: &Arc<Framework>, review: &Arc<Review>) {
         let result = self.running.as_ref().and_then(|it| it.1.result());
         if let Some(result) = result
             && let Some((key, _)) = self.running.take()
@@ -57,7 +47,7 @@ impl NextGoalsSearch {
             self.latest = Arc::new(result.and_then(Result::ok).unwrap_or_default());
             self.latest_key = Some(key);
         }
-        // During a blind phase, goals would reveal something about the answers.
+        // Goals that were found earlier must not stay on screen for a review that has none.
         let (Some(inputs), false) = (&review.inputs, review.is_secret()) else {
             *self = Self::default();
             return;
@@ -71,18 +61,8 @@ impl NextGoalsSearch {
         if self.latest_key.as_ref() == Some(&key) || self.running.is_some() {
             return;
         }
-        let (framework, inputs) = (Arc::clone(framework), Arc::clone(inputs));
-        let result = review.result.clone();
-        let targets = review.settings.targets();
-        let compute = move || {
-            let gaps = result
-                .map(|it| gaps::find_gaps(&framework, &inputs, &targets, &it))
-                .unwrap_or_default();
-            Some(Ok(NextGoals {
-                lift: scoring::find_lift(&framework, &inputs).ok(),
-                next_rungs: gaps.next_rungs,
-            }))
-        };
+        let (framework, review) = (Arc::clone(framework), Arc::clone(review));
+        let compute = move || Some(Ok(NextGoals::new(&framework, &review)));
         self.running = Some((key, files::run_in_background(ui.ctx().clone(), compute)));
     }
 }

@@ -252,7 +252,7 @@ fn conflicting_answers(context: &AnswerContext<'_>, node: &Node) -> Vec<Conflict
         .chain(conflicting_values)
         .map(|it| ConflictingAnswer {
             text: labels::describe_answer(context.framework, node, it.answer.as_deref()),
-            details: it.answer.as_deref().map(answer_details).unwrap_or_default(),
+            details: it.answer.as_deref().map(labels::answer_details).unwrap_or_default(),
             source: format!(
                 "{}, {}",
                 labels::device_name(context.workspace, it.device),
@@ -261,14 +261,4 @@ fn conflicting_answers(context: &AnswerContext<'_>, node: &Node) -> Vec<Conflict
             answer: it.answer.as_deref().cloned(),
         })
         .collect()
-}
-
-/// Returns basis, note and evidence of `answer` in words.
-pub fn answer_details(answer: &Answer) -> String {
-    let mut parts = vec![labels::describe_basis(answer.basis, &answer.evidence)];
-    if !answer.note.is_empty() {
-        parts.push(tr!("words-quoted", text = &answer.note));
-    }
-    parts.extend(answer.evidence.iter().map(muster_view::text::file_status::describe_evidence));
-    parts.join(" · ")
 }

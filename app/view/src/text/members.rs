@@ -1,0 +1,90 @@
+//! Members, requests to join and invitations, as the window and the command line list them.
+
+use muster_model::{
+    time::Timestamp,
+    workspace::{Invite, JoinRequest, Member, Workspace},
+};
+use muster_sync::node::{
+    exchanges::Transport,
+    state::{PeerDevice, SyncState},
+};
+use muster_system::local_time;
+
+use crate::text::{i18n::tr, labels, recording};
+
+/// Returns the known sync state of each device of `member`.
+pub fn peers<'a>(sync: &'a SyncState, member: &'a Member) -> impl Iterator<Item = &'a PeerDevice> {
+    member.devices.iter().filter_map(|it| sync.peers.get(&it.device))
+}
+
+/// Describes in a few words whether `member` is connected, or when they were removed. For a guest, it names the members
+/// who record their answers. `format_time` formats the time of the last connection.
+pub fn describe_presence(
+    workspace: &Workspace,
+    sync: &SyncState,
+    member: &Member,
+    format_time: impl Fn(Timestamp) -> String,
+) -> String {
+    if let Some(removed) = member.removed {
+        let day = labels::format_day(local_time::local_day(removed.at));
+        if removed.by == member.id {
+            return tr!("people-left", day = day);
+        }
+        let by = labels::member_label(workspace, removed.by).name;
+        return tr!("people-removed", by = by, day = day);
+    }
+    let online = peers(sync, member).find(|it| it.online);
+    match (online, peers(sync, member).filter_map(|it| it.last_seen).max()) {
+        _ if workspace.me == Some(member.id) => tr!("people-here").to_owned(),
+        _ if member.guest => recording::describe_recorders(workspace, member),
+        (Some(peer), _) => describe_online(peer.transport),
+        (None, Some(at)) => tr!("people-seen", ago = format_time(at)),
+        (None, None) => tr!("people-never").to_owned(),
+    }
+}
+
+/// Returns the label of a transport.
+pub fn transport_label(transport: Transport) -> &'static str {
+    match transport {
+        Transport::ThisMachine => tr!("people-way-this-machine"),
+        Transport::SameNetwork => tr!("people-way-same-network"),
+        Transport::Direct => tr!("people-way-direct"),
+        Transport::Relay => tr!("people-way-relay"),
+        Transport::Bundle => tr!("people-way-bundle"),
+    }
+}
+
+/// Describes a member or device that is connected now.
+pub fn describe_online(transport: Option<Transport>) -> String {
+    match transport {
+        Some(transport) => tr!("people-online-way", way = transport_label(transport)),
+        None => tr!("people-online").to_owned(),
+    }
+}
+
+/// Describes the invitation behind a request to join: `as a respondent, invited by Ana`.
+pub fn describe_request(workspace: &Workspace, request: &JoinRequest) -> String {
+    let invite = workspace.invites.get(&request.invite);
+    match invite.map(|it| (it.role, it.member, it.by)) {
+        None => tr!("people-wish-unknown").to_owned(),
+        Some((_, Some(member), _)) => {
+            tr!("people-wish-device", name = labels::member_label(workspace, member).name)
+        }
+        Some((role, None, by)) => {
+            let by = labels::member_label(workspace, by).name;
+            tr!("people-wish-role", role = labels::role_with_article(role), by = by)
+        }
+    }
+}
+
+/// Returns the reason why no device can join with `invite` at `now`, if so.
+pub fn why_unusable(invite: &Invite, now: Timestamp) -> Option<String> {
+    if invite.revoked {
+        Some(tr!("invite-revoked").to_owned())
+    } else if invite.uses_left == 0 {
+        Some(tr!("invite-used").to_owned())
+    } else {
+        let day = labels::format_day(local_time::local_day(invite.expires));
+        (invite.expires <= now).then(|| tr!("invite-expired", day = day))
+    }
+}
