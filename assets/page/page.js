@@ -8,6 +8,8 @@ const data = JSON.parse(document.getElementById("data").textContent);
 /** The questions that are asked, and their sections. In a meeting they depend on the name. */
 let sections = data.sections;
 let questions = [];
+/** The questions that count as progress. Those without levels are optional, unless there are no others. */
+let required = [];
 
 /** What the guest entered. An answer is `{value, note}`, by question; `value` is written as Muster's model writes it. */
 const entered = { name: "", answers: {}, ...history.state };
@@ -58,6 +60,7 @@ function chooseQuestions() {
   sections = chosen.filter((section) => section.questions.length > 0);
   const before = questions.length;
   questions = sections.flatMap((section) => section.questions);
+  required = questions.some((it) => !it.open) ? questions.filter((it) => !it.open) : questions;
   return questions.length !== before;
 }
 
@@ -371,12 +374,12 @@ function drawFinish() {
 
 function submitParts() {
   const answered = questions.filter(isAnswered).length;
-  const open = questions.length - answered;
+  const open = required.filter((it) => !isAnswered(it)).length;
   const button = make("button", { type: "button", className: "button main", onclick: submitAnswers, disabled: answered === 0 });
   button.append(say(data.deliverTo === null ? "encrypt" : "submit"));
   return [
     make("h2", { tabIndex: -1 }, say("finish-title")),
-    make("p", { className: "muted" }, open === 0 ? say("all-answered") : say("some-open", { open, all: questions.length })),
+    make("p", { className: "muted" }, open === 0 ? say("all-answered") : say("some-open", { open, all: required.length })),
     make("div", { className: "buttons" }, button),
   ];
 }
@@ -441,21 +444,21 @@ function saveFile() {
 const progress = make("footer", { className: "progress" });
 
 function drawProgress() {
-  const answered = questions.filter(isAnswered).length;
-  const isDone = answered === questions.length;
-  const words = say("progress", { answered, all: questions.length });
+  const answered = required.filter(isAnswered).length;
+  const isDone = answered === required.length;
+  const words = say("progress", { answered, all: required.length });
   const next = make("button", { type: "button", className: isDone ? "button main" : "button", onclick: goOn });
   next.append(say(isDone ? "finish" : "next"));
   fill(
     progress,
-    make("progress", { max: questions.length, value: answered, "aria-label": words }),
+    make("progress", { max: required.length, value: answered, "aria-label": words }),
     make("div", {}, make("span", {}, words), next),
   );
 }
 
 /** Moves to the next question without an answer below the top of the screen, or to the end. */
 function goOn() {
-  const open = questions.flatMap((question, number) => (isAnswered(question) ? [] : [number]));
+  const open = questions.flatMap((question, number) => (isAnswered(question) || !required.includes(question) ? [] : [number]));
   const places = open.map((number) => document.getElementById(`question-${number}`));
   const below = places.find((it) => it.getBoundingClientRect().top > 60);
   const target = below ?? places[0] ?? finish.querySelector("h2");
