@@ -235,21 +235,13 @@ fn front_end_code() -> Vec<(String, String)> {
 
 /// Returns whether `line` decides something by a role. Naming, listing or passing one on doesn't count.
 fn tests_role(line: &str) -> bool {
-    let comparisons = ["<", ">", "<=", ">=", "==", "!="];
-    let is_compared = comparisons.iter().any(|sign| {
-        [
-            format!(" {sign} Role::"),
-            format!(" {sign} Some(Role::"),
-            format!("role {sign} "),
-            format!("role() {sign} "),
-        ]
-        .iter()
-        .any(|it| line.contains(it))
+    let is_compared = ["<", ">", "<=", ">=", "==", "!="].iter().any(|sign| {
+        line.contains(&format!(" {sign} Role::")) || line.contains(&format!(" {sign} Some(Role::"))
     });
+    let is_ranked = line.contains("role <") || line.contains("role >");
     let is_pattern = line.contains("matches!(") && mentions(line, "Role::");
-    let is_toolkit = ["egui::", "ColumnRole"].iter().any(|it| line.contains(it));
-    !is_toolkit
-        && (is_compared || is_pattern || line.contains("match") && line.contains("my_role()"))
+    let is_toolkit = line.contains("egui::");
+    !is_toolkit && (is_compared || is_ranked || is_pattern || mentions(line, "my_role"))
 }
 
 #[test]

@@ -3,6 +3,9 @@
 //! In the tests, `window` is an `egui_kittest` harness: `window.state()` is the [`App`], and `window.state().state()`
 //! its `WindowState`. Most tests run over a [`FakeNode`] and check the requests that it received.
 
+// Clippy allows `unwrap` in helper functions only in a module for tests.
+#![cfg(test)]
+
 mod agree;
 mod amendments;
 mod answer;

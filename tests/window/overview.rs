@@ -219,6 +219,21 @@ fn join_requests_are_a_task_on_the_overview() {
         recorder: None,
     };
     let (invite, name) = (InviteId::from_bytes([8; 32]), "Tom Brandt".to_owned());
+    let invitation = muster_model::workspace::Invite {
+        id: invite,
+        role: Role::Respondent,
+        member: None,
+        dimensions: Vec::new(),
+        uses_left: 1,
+        expires: NOW.plus_millis(86_400_000),
+        auto_admit: false,
+        revoked: false,
+        joined: Vec::new(),
+        exceeded: false,
+        note: String::new(),
+        by: test_review.workspace.me.unwrap(),
+    };
+    test_review.workspace.invites.insert(invite, invitation);
     let request = JoinRequest { invite, card, name, proof: Vec::new(), at: NOW };
     test_review.workspace.requests.insert(device, request);
     let (mut window, _) = open_page(test_review.node_state());

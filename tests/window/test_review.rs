@@ -188,7 +188,7 @@ impl TestReview {
         self.review.disagreements =
             disagreement::find_disagreements(&self.framework, &inputs).into();
         self.review.inputs = Some(Arc::new(inputs));
-        self.review.fingerprint = FINGERPRINT.to_owned();
+        FINGERPRINT.clone_into(&mut self.review.fingerprint);
         self.workspace.reviews.insert(self.review.id, Arc::new(self.review));
         fake_node::node_state(vec![(self.workspace, NetworkMode::Off)])
     }

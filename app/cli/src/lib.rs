@@ -110,7 +110,8 @@ tier_id, provisional {worst, best} or null, coverage {answered, applicable, assi
 [{id, title, tier, tier_id, score, people, provisional, …}], measures, explanation, due_items [{question, what, \
 every_days, last, overdue}], framework {id, version, hash}, fingerprint, sealed.
 
-Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first.
+Exit codes: 0 done, 1 failed and nothing changed, 2 not understood, 3 a person has to decide first (an import of \
+replies has then saved those that need no decision).
 Muster prints no colours of its own; help obeys NO_COLOR.";
 
 /// Network use of a command.

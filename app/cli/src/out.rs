@@ -169,7 +169,7 @@ fn escape_control(text: &str) -> Cow<'_, str> {
 }
 
 /// Adds a full stop, unless the sentence has a punctuation mark at its end.
-fn end_sentence(sentence: &str) -> String {
+pub(super) fn end_sentence(sentence: &str) -> String {
     let end = if sentence.ends_with(['.', '?', ':']) { "" } else { "." };
     format!("{sentence}{end}")
 }

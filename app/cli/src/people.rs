@@ -474,8 +474,37 @@ impl AssignCommand {
         let what = labels::count(n, "part", "parts");
         let title = labels::review_title(context.workspace(), &context.review);
         out.line(format!("{} {verb} {what} of {title}", member.name))?;
+        note_assignments(&context, &session.context()?, member, out)?;
         out.json(json!({ "member": member.id, "review": context.review.id, "saved": saved }))
     }
+}
+
+/// Notes what an assignment alone doesn't show: the member's earlier parts, and members who now have none.
+fn note_assignments(
+    before: &ReviewContext,
+    after: &ReviewContext,
+    member: &Member,
+    out: &mut CliOutput,
+) -> Result<(), Failure> {
+    if before.review.assignments.get(&member.id).is_some_and(|it| !it.is_empty()) {
+        let n = after.review.questions_of(&after.framework, member.id).len();
+        let questions = labels::count(n, "question", "questions");
+        out.note(format!(
+            "In all, {} now has {questions}; `muster assign --list` shows them.",
+            member.name
+        ))?;
+    }
+    let mut others = find::respondents(after.workspace());
+    others.retain(|it| it.guest && !after.review.assignments.contains_key(&it.id));
+    if before.review.assignments.is_empty()
+        && !after.review.assignments.is_empty()
+        && !others.is_empty()
+    {
+        let names: Vec<&str> = others.iter().map(|it| it.name.as_str()).collect();
+        let names = labels::join_names(&names);
+        out.note(format!("From now on, guests are asked only what is assigned to them. Nothing is assigned to {names}."))?;
+    }
+    Ok(())
 }
 
 fn list_assignments(

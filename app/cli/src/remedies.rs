@@ -17,7 +17,7 @@ pub(super) fn for_refusal(refusal: &Refusal) -> Option<&'static str> {
         Refusal::RoleTooLow(Permission::SignOff(_)) => {
             "A facilitator asks with `muster sign --ask NAME`"
         }
-        Refusal::NotRevealed => "Reveal it first with `muster review reveal`",
+        Refusal::NotRevealed | Refusal::AgreedBeforeReveal => "`muster review reveal` reveals it",
         Refusal::NotClosed { .. } => "Close its reviews with `muster review close` first",
         Refusal::LateNotSubmitted => "Run `muster submit` on their device, and sync",
         Refusal::SameVersion => "Name another with --to",

@@ -44,7 +44,7 @@ use super::{
     language::LanguageOption,
     network::device_owner,
     notes,
-    out::{CliOutput, OutputFormat},
+    out::{CliOutput, OutputFormat, end_sentence},
     remedies,
 };
 
@@ -545,20 +545,37 @@ pub(super) fn confirm_cautions(
     cautions: &[Caution],
     consent: UserConsent,
 ) -> Result<(), Failure> {
-    let (mut headlines, mut sentences) = (Vec::new(), Vec::new());
-    for caution in cautions {
+    let describe = |caution: &Caution| {
         let Advice { headline, remedy } = describe_caution(workspace, caution);
-        headlines.push(headline);
-        sentences
-            .extend((!remedy.is_empty()).then(|| format!("{}.", remedy.trim_end_matches('.'))));
-        sentences.extend(remedies::for_caution(caution).map(str::to_owned));
-    }
-    if consent == UserConsent::Given || cautions.is_empty() {
+        let sentences = [remedy.as_str(), remedies::for_caution(caution).unwrap_or_default()];
+        let sentences: Vec<String> =
+            sentences.into_iter().filter(|it| !it.is_empty()).map(end_sentence).collect();
+        Advice::new(end_sentence(&headline), sentences.join(" "))
+    };
+    if consent == UserConsent::Given {
         let mut out = CliOutput::standard(OutputFormat::Text);
-        return headlines.iter().try_for_each(|it| out.note(format!("{it}.")));
+        for caution in cautions {
+            let Advice { headline, remedy } = describe_caution(workspace, caution);
+            // Advice comes too late now, but the findings that were accepted are named.
+            let has_findings =
+                matches!(caution, Caution::FindingsAtClosing(..) | Caution::FindingsAtSigning(..));
+            out.note(end_sentence(&if has_findings {
+                format!("{headline}: {remedy}")
+            } else {
+                headline
+            }))?;
+        }
+        return Ok(());
     }
-    sentences.push("To go on, use --yes".to_owned());
-    Err(Failure::decision(headlines.join(". "), sentences.join(" ")))
+    let mut described = cautions.iter().map(describe);
+    let Some(first) = described.next() else { return Ok(()) };
+    // Each further caution has a line of its own, so that its advice stands beside it.
+    let mut lines = vec![first.remedy];
+    lines
+        .extend(described.map(|it| format!("{} {}", it.headline, it.remedy).trim_end().to_owned()));
+    lines.push("To go on, use --yes".to_owned());
+    lines.retain(|it| !it.is_empty());
+    Err(Failure::decision(first.headline, lines.join("\n")))
 }
 
 /// Unlocks the workspaces that the given passphrase opens. Fails if it opens none.

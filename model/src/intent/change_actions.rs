@@ -26,9 +26,9 @@ pub struct ChangeActions {
 
 impl ChangeActions {
     /// Returns the permission needed for one entry. Dropping an action changes the plan, unlike other statuses.
-    fn permission(&self, (action, entry): &(ActionId, ActionEntry)) -> Permission {
+    fn permission(&self, action: ActionId, entry: &ActionEntry) -> Permission {
         if matches!(entry, ActionEntry::Status(it) if !matches!(it, ActionState::Dropped(_))) {
-            Permission::ReportStatus(self.assessment, *action)
+            Permission::ReportStatus(self.assessment, action)
         } else {
             Permission::ChangePlan
         }
@@ -38,8 +38,8 @@ impl ChangeActions {
 impl Intent for ChangeActions {
     fn plan(&self, context: &IntentContext<'_>) -> Result<EditPlan, Refusal> {
         let (workspace, assessment) = (context.workspace, self.assessment);
-        for entry in &self.entries {
-            workspace.may(self.permission(entry))?;
+        for (action, entry) in &self.entries {
+            workspace.may(self.permission(*action, entry))?;
         }
         let framework = workspace.planning_framework(assessment)?;
         let (mut entries, mut added) = (Vec::new(), BTreeSet::new());

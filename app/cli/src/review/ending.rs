@@ -25,7 +25,10 @@ pub(super) async fn reveal_review(
     // This is only a preference: the user may name a review in any state, and a closed one can still be revealed.
     let context = session.selected_review_preferring(|it| it.state == ReviewState::Open)?;
     let review = &context.review;
-    session.commit(context.workspace(), &Reveal { review: review.id }, consent).await?;
+    session
+        .commit(context.workspace(), &Reveal { review: review.id }, consent)
+        .await
+        .map_err(warn_of_finality)?;
     let title = labels::review_title(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         out.line(format!("{title} is revealed: everybody can read it. It stays closed"))?;
@@ -47,7 +50,10 @@ pub(super) async fn close_review(
 ) -> Result<(), Failure> {
     let context = session.selected_review_preferring(|it| it.state != ReviewState::Closed)?;
     let review = &context.review;
-    session.commit(context.workspace(), &CloseReview { review: review.id }, consent).await?;
+    session
+        .commit(context.workspace(), &CloseReview { review: review.id }, consent)
+        .await
+        .map_err(warn_of_finality)?;
     out.line(format!("{} is closed", labels::review_title(context.workspace(), review)))?;
     let missing = member_names(&context, review.members_without_submission());
     if review.is_secret() {
@@ -58,4 +64,12 @@ pub(super) async fn close_review(
 
 fn member_names(context: &ReviewContext, members: Vec<MemberId>) -> Vec<String> {
     members.into_iter().map(|it| labels::member_name(context.workspace(), it)).collect()
+}
+
+/// Adds to a question that the step can't be undone.
+fn warn_of_finality(mut failure: Failure) -> Failure {
+    if let Failure::Decision(advice) = &mut failure {
+        advice.remedy.push_str(". This can't be undone");
+    }
+    failure
 }
