@@ -212,7 +212,7 @@ fn a_later_facilitator_opens_replies_and_no_address_outlives_the_assessment() {
     ben.sync_with(ana);
     let refused = ben.run(&import);
     assert!(
-        refused.code == 1 && refused.err.contains("encrypted for other devices"),
+        refused.code == 1 && refused.err.contains("Only facilitators and owners can import"),
         "{refused:?}"
     );
     assert_eq!(ben.run(&["ask", "Dora"]).code, 1);
