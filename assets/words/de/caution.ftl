@@ -100,6 +100,6 @@ caution-this-device = Es ist dieses Gerät hier
 caution-last-device-own = Es ist das einzige eigene Gerät
 caution-last-device = Es ist das einzige Gerät von { $name }
 caution-last-device-means = Wer neu eingeladen wird, kommt mit allem zurück, was war.
-caution-unverified-device = { $about }. Seine Wörter: { $words }
+caution-unverified-device = Seine Wörter: { $words }. { $advice }
 
 ## Targets, actions and exercises

@@ -99,6 +99,6 @@ caution-this-device = This is the device you are using
 caution-last-device-own = This is your only device
 caution-last-device = This is the only device of { $name }
 caution-last-device-means = A member who is invited again returns with the same identity.
-caution-unverified-device = { $about }. Its words: { $words }
+caution-unverified-device = Its words: { $words }. { $advice }
 
 ## Targets, actions and exercises

@@ -80,5 +80,5 @@ pub(super) fn unverified_device(workspace: &Workspace, device: DeviceId) -> Advi
         marked_devices::devices_to_approve(workspace).into_iter().find(|it| it.id == device);
     let (about, words, advice) =
         found.map(|it| (it.description, it.words, it.advice)).unwrap_or_default();
-    Advice::new(tr!("caution-unverified-device", about = about, words = words), advice)
+    Advice::new(about, tr!("caution-unverified-device", words = words, advice = advice))
 }
