@@ -52,6 +52,8 @@ mod framework_versions;
 #[cfg(test)]
 mod frameworks;
 #[cfg(test)]
+mod front_ends;
+#[cfg(test)]
 mod guests;
 #[cfg(test)]
 mod hostile_replies;

@@ -1,0 +1,227 @@
+//! The window and the command line behave alike: a use case stores the same changes in both, or has the same cautions,
+//! or is refused for the same reason.
+//!
+//! The cases are the rows of `front_ends/table.txt`, which explains its format. Each front end plays a row on its own
+//! copy of a data folder. `MUSTER_ROWS=WORDS` selects the rows whose first line contains these words.
+
+mod changes;
+mod table;
+mod window;
+
+use std::{
+    collections::BTreeSet,
+    env, fs,
+    path::{Path, PathBuf},
+    thread,
+};
+
+use muster_world::run_in_parallel;
+use tempfile::TempDir;
+
+use self::{
+    changes::{Changes, Snapshot, read_workspace},
+    table::{Fixture, Preparation, Row, Step, Table},
+    window::Window,
+};
+use crate::devices::{CommandOutput, Device, copy_folder, read_files};
+
+/// Number of rows that are played at the same time.
+const WORKERS: usize = 4;
+
+#[test]
+fn both_front_ends_have_the_same_outcome_in_every_row() {
+    let table = Table::read();
+    let filter = env::var("MUSTER_ROWS").unwrap_or_default();
+    let rows: Vec<&Row> = table.rows.iter().filter(|it| it.title.contains(&filter)).collect();
+    assert!(!rows.is_empty(), "no row has “{filter}”");
+    let table = &table;
+    // A failed row ends only its own thread, whose name is in the message.
+    let fails = |row: &&&Row| {
+        thread::scope(|scope| {
+            let thread = thread::Builder::new().name(row.title.clone());
+            thread.spawn_scoped(scope, || play(table, row)).unwrap().join().is_err()
+        })
+    };
+    let shares = rows.chunks(rows.len().div_ceil(WORKERS));
+    let failed = run_in_parallel(shares.map(|share| {
+        move || share.iter().filter(fails).map(|it| it.title.clone()).collect::<Vec<_>>()
+    }));
+    assert!(failed.concat().is_empty(), "failed rows: {:#?}", failed.concat());
+}
+
+#[test]
+fn every_intent_has_a_row_unless_only_one_front_end_offers_it() {
+    let table = Table::read();
+    let sources = read_sources(&repository().join("model/src"));
+    let names_after = |marker: &str| -> BTreeSet<&str> {
+        let rests = sources.split(marker).skip(1);
+        rests.filter_map(|it| it.split(|it: char| !it.is_alphanumeric()).next()).collect()
+    };
+    let intents = names_after(" Intent for ");
+    assert!(intents.contains("SetDue"), "the search finds no intents");
+
+    let named = || table.rows.iter().flat_map(|row| row.intents().map(move |it| (it, row)));
+    let stored: BTreeSet<&str> =
+        named().filter(|(_, row)| row.stores()).map(|(it, _)| it).collect();
+    let one_sided: BTreeSet<&str> = table.one_sided.iter().map(String::as_str).collect();
+    let missing: Vec<_> = intents.difference(&(&stored | &one_sided)).copied().collect();
+    assert!(missing.is_empty(), "no row of front_ends/table.txt stores {missing:?}");
+    assert!(stored.is_disjoint(&one_sided), "a row plays an intent of only one front end");
+
+    let types = &names_after("pub struct ") | &names_after("pub enum ");
+    for name in named().map(|(it, _)| it).chain(one_sided) {
+        assert!(types.contains(name), "the model has no type {name}");
+    }
+}
+
+/// Otherwise a control that was only renamed would count as absent.
+#[test]
+fn a_control_that_is_absent_in_one_row_is_pressed_in_another() {
+    let table = Table::read();
+    let steps = || table.rows.iter().flat_map(|it| &it.steps);
+    for step in steps() {
+        if let Step::Absent(name) = step {
+            assert!(steps().any(|it| matches!(it, Step::Press(it) if it == name)), "{name}");
+        }
+    }
+}
+
+fn repository() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+}
+
+/// Returns the text of all files under `folder`.
+fn read_sources(folder: &Path) -> String {
+    let files = read_files(folder).into_iter();
+    files.map(|(_, bytes)| String::from_utf8_lossy(&bytes).into_owned()).collect()
+}
+
+/// Plays a row through the command line and then through the window.
+fn play(table: &Table, row: &Row) {
+    let fixture = prepare(table, table.fixture(&row.fixture));
+    let copies = tempfile::tempdir().unwrap();
+    let [for_commands, for_window] = ["commands", "window"].map(|it| copies.path().join(it));
+    for copy in [&for_commands, &for_window] {
+        copy_folder(&fixture.join(&row.device), copy);
+    }
+    let mut window = Window::open(&for_window);
+    let before = Snapshot::new(window.workspace(), &table.ignored);
+    let outcome = run_commands(row, fixture, &Device::new(for_commands), &before);
+
+    for step in &row.steps {
+        match step {
+            Step::Go(page) => window.go(page),
+            Step::Press(name) => window.press(name),
+            Step::Type { field, text } => window.replace_text(field, text),
+            Step::Key(keys) => window.press_keys(keys),
+            Step::Drop(file) => window.drop_file(&fixture.join(file)),
+            Step::Confirm(name) => {
+                window.expect_sentences(&outcome.headline);
+                let early = before.changes_to(window.workspace());
+                assert!(early.is_empty(), "the window didn't wait for the confirmation:\n{early}");
+                window.press(name);
+            }
+            Step::Stored(words) => assert!(
+                outcome.changes.has_line_with(words),
+                "no change has {words:?}:\n{}",
+                outcome.changes
+            ),
+            Step::Disabled(name) => window.expect_disabled(name, &outcome.headline),
+            Step::Shown => window.expect_sentences(&outcome.headline),
+            Step::Absent(name) => window.expect_absent(name),
+        }
+    }
+
+    window.happens(|it| before.changes_to(it.workspace()) == outcome.changes);
+    let texts = window.close();
+    let stored = before.changes_in(&for_window);
+    assert!(
+        stored == outcome.changes,
+        "only the command line stored:\n{}\nonly the window stored:\n{}\nit showed: {texts}",
+        outcome.changes.without(&stored),
+        stored.without(&outcome.changes),
+    );
+}
+
+/// Result of a row on the command line.
+struct Outcome {
+    /// The refusal or the cautions; empty if there are none.
+    headline: String,
+    changes: Changes,
+}
+
+/// Runs the commands of a row, and checks that they end as the row says.
+fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_>) -> Outcome {
+    let mut headline = String::new();
+    for command in &row.commands {
+        let mut words = command.clone();
+        if row.has_cautions() || !row.stores() {
+            let output = run(device, fixture, &words);
+            assert_eq!(output.code, if row.stores() { 3 } else { 1 }, "{words:?}: {output:?}");
+            let changes = before.changes_in(&device.dir);
+            assert!(changes.is_empty(), "{words:?} failed, but stored:\n{changes}");
+            let line = output.err.lines().find_map(|it| it.strip_prefix("muster: "));
+            line.unwrap().trim_end_matches('.').clone_into(&mut headline);
+            if !row.stores() {
+                return Outcome { headline, changes };
+            }
+            words.push("--yes".to_owned());
+        }
+        let output = run(device, fixture, &words);
+        assert_eq!(output.code, 0, "{words:?}: {output:?}");
+    }
+    Outcome { headline, changes: before.changes_in(&device.dir) }
+}
+
+/// Runs a command without a network. `folder` has the files that its arguments name.
+fn run(device: &Device, folder: &Path, words: &[String]) -> CommandOutput {
+    let expand = |word: &String| match word.strip_prefix('@') {
+        Some(file) => folder.join(file).to_str().unwrap().to_owned(),
+        None if word == "$invitation" => {
+            let mut invitations = read_workspace(&device.dir).invites.into_values();
+            invitations.find(|it| !it.note.is_empty()).unwrap().id.to_string()
+        }
+        None => word.clone(),
+    };
+    let words: Vec<String> = words.iter().map(expand).collect();
+    let arguments: Vec<&str> = words.iter().map(String::as_str).chain(["--offline"]).collect();
+    device.run(&arguments)
+}
+
+/// Returns the folder with the devices and files of a fixture. It is made on first use.
+fn prepare<'a>(table: &Table, fixture: &'a Fixture) -> &'a Path {
+    let make = || {
+        let folder = TempDir::new().unwrap();
+        if let Some(base) = &fixture.base {
+            copy_folder(prepare(table, table.fixture(base)), folder.path());
+        }
+        for preparation in &fixture.preparations {
+            apply(preparation, folder.path());
+        }
+        folder
+    };
+    fixture.folder.get_or_init(make).path()
+}
+
+fn apply(preparation: &Preparation, folder: &Path) {
+    match preparation {
+        Preparation::Run { device, words, code } => {
+            let output = run(&Device::new(folder.join(device)), folder, words);
+            assert_eq!(output.code, *code, "{words:?}: {output:?}");
+        }
+        Preparation::Send { from, to } => {
+            let bundle = Device::new(folder.join(from)).export_bundle("sent.bundle");
+            let output = Device::new(folder.join(to)).run(&["bundle", "import", &bundle]);
+            // The bundle may bring a conflict, which needs a decision.
+            assert!(matches!(output.code, 0 | 3), "{output:?}");
+        }
+        Preparation::Write { file, lines } => {
+            fs::write(folder.join(file), lines.join("\n") + "\n").unwrap();
+        }
+        Preparation::Replace { file, from, to } => {
+            let text = fs::read_to_string(folder.join(file)).unwrap();
+            assert!(text.contains(from), "{file} has no “{from}”");
+            fs::write(folder.join(file), text.replace(from, to)).unwrap();
+        }
+    }
+}
