@@ -31,6 +31,7 @@ pub(crate) struct CommandOutput {
 #[derive(Debug, Clone)]
 pub(crate) struct Device {
     pub(crate) dir: PathBuf,
+    program: PathBuf,
 }
 
 /// A device that is online until the value is dropped. It is killed then.
@@ -62,11 +63,19 @@ impl Drop for OnlineDevice {
 
 impl Device {
     pub(crate) fn new(dir: impl Into<PathBuf>) -> Self {
-        Self { dir: dir.into() }
+        Self { dir: dir.into(), program: PROGRAM.into() }
+    }
+
+    /// Returns the device with a program that has no `muster-pdf` beside it, like the window in a test. The program is a
+    /// link in `folder`, which has to be on the file system of the build.
+    pub(crate) fn without_neighbours(self, folder: &Path) -> Self {
+        let program = folder.join(Path::new(PROGRAM).file_name().unwrap());
+        std::fs::hard_link(PROGRAM, &program).unwrap();
+        Self { program, ..self }
     }
 
     fn program(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(PROGRAM);
+        let mut command = Command::new(&self.program);
         command.arg("--data-dir").arg(&self.dir).args(args);
         for name in [
             "DISPLAY",

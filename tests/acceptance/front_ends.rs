@@ -106,7 +106,9 @@ fn play(table: &Table, row: &Row) {
     }
     let mut window = Window::open(&for_window);
     let before = Snapshot::new(window.workspace(), &table.ignored);
-    let outcome = run_commands(row, fixture, &Device::new(for_commands), &before);
+    let program_folder = TempDir::new_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+    let device = Device::new(for_commands).without_neighbours(program_folder.path());
+    let outcome = run_commands(row, fixture, &device, &before);
 
     for step in &row.steps {
         match step {

@@ -93,7 +93,8 @@ fn answers_are_recorded_for_guests_only_and_every_refusal_names_a_remedy() {
         muster: Guests can only answer: other roles need Muster on their own device.
         Nothing was changed.
         The network is switched off for this workspace. What Jana Novak wrote and neither this device nor an owner or facilitator has received yet will not count: sync first.
-        muster: Jana Novak no longer takes part in “Harbour” after this. Answers from Jana Novak stay and count.
+        muster: Jana Novak no longer takes part in “Harbour” after this.
+        Answers from Jana Novak stay and count.
         To go on, use --yes.
     "#]].assert_eq(&output.concat());
     ana.ok(&["members", "remove", "Jana Novak", "--yes"]);
