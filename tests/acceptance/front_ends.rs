@@ -118,7 +118,7 @@ fn play(table: &Table, row: &Row) {
             Step::Key(keys) => window.press_keys(keys),
             Step::Drop(file) => window.drop_file(&fixture.join(file)),
             Step::Confirm(name) => {
-                window.expect_sentences(&outcome.headline);
+                window.expect_texts(&outcome.headlines);
                 let early = before.changes_to(window.workspace());
                 assert!(early.is_empty(), "the window didn't wait for the confirmation:\n{early}");
                 window.press(name);
@@ -128,8 +128,8 @@ fn play(table: &Table, row: &Row) {
                 "no change has {words:?}:\n{}",
                 outcome.changes
             ),
-            Step::Disabled(name) => window.expect_disabled(name, &outcome.headline),
-            Step::Shown => window.expect_sentences(&outcome.headline),
+            Step::Disabled(name) => window.expect_disabled(name, &outcome.headlines[0]),
+            Step::Shown => window.expect_texts(&outcome.headlines),
             Step::Absent(name) => window.expect_absent(name),
         }
     }
@@ -147,32 +147,41 @@ fn play(table: &Table, row: &Row) {
 
 /// Result of a row on the command line.
 struct Outcome {
-    /// The refusal or the cautions; empty if there are none.
-    headline: String,
+    /// Headlines of the refusal or of the cautions.
+    headlines: Vec<String>,
     changes: Changes,
 }
 
 /// Runs the commands of a row, and checks that they end as the row says.
 fn run_commands(row: &Row, fixture: &Path, device: &Device, before: &Snapshot<'_>) -> Outcome {
-    let mut headline = String::new();
+    let mut headlines = Vec::new();
     for command in &row.commands {
         let mut words = command.clone();
+        let mut question = String::new();
         if row.has_cautions() || !row.stores() {
             let output = run(device, fixture, &words);
             assert_eq!(output.code, if row.stores() { 3 } else { 1 }, "{words:?}: {output:?}");
             let changes = before.changes_in(&device.dir);
             assert!(changes.is_empty(), "{words:?} failed, but stored:\n{changes}");
-            let line = output.err.lines().find_map(|it| it.strip_prefix("muster: "));
-            line.unwrap().trim_end_matches('.').clone_into(&mut headline);
+            let (_, message) = output.err.split_once("muster: ").unwrap();
+            let (first, rest) = message.split_once('\n').unwrap();
+            headlines.push(first.trim_end_matches('.').to_owned());
             if !row.stores() {
-                return Outcome { headline, changes };
+                return Outcome { headlines, changes };
             }
+            rest.clone_into(&mut question);
             words.push("--yes".to_owned());
         }
         let output = run(device, fixture, &words);
         assert_eq!(output.code, 0, "{words:?}: {output:?}");
+        // A further line of the question begins with a headline or is advice. Only headlines are repeated after --yes.
+        let beginnings = question.lines().filter_map(|it| it.split(". ").next());
+        let repeated = beginnings
+            .map(|it| it.trim_end_matches('.'))
+            .filter(|it| output.err.lines().any(|note| note.starts_with(it)));
+        headlines.extend(repeated.map(str::to_owned));
     }
-    Outcome { headline, changes: before.changes_in(&device.dir) }
+    Outcome { headlines, changes: before.changes_in(&device.dir) }
 }
 
 /// Runs a command without a network. `folder` has the files that its arguments name.

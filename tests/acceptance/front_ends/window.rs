@@ -89,12 +89,10 @@ impl Window {
         drop_file(&mut self.0, path);
     }
 
-    /// Waits until the window shows each sentence of `text`.
-    pub(super) fn expect_sentences(&mut self, text: &str) {
-        for sentence in text.split(". ") {
-            self.wait_for(sentence, |it| {
-                it.0.query_all_by_label_contains(sentence).next().is_some()
-            });
+    /// Waits until the window shows each of `texts`.
+    pub(super) fn expect_texts(&mut self, texts: &[String]) {
+        for text in texts {
+            self.wait_for(text, |it| it.0.query_all_by_label_contains(text).next().is_some());
         }
     }
 
