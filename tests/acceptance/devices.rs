@@ -70,7 +70,7 @@ impl Device {
     /// link in `folder`, which has to be on the file system of the build.
     pub(crate) fn without_neighbours(self, folder: &Path) -> Self {
         let program = folder.join(Path::new(PROGRAM).file_name().unwrap());
-        std::fs::hard_link(PROGRAM, &program).unwrap();
+        fs::hard_link(PROGRAM, &program).unwrap();
         Self { program, ..self }
     }
 
