@@ -1,5 +1,5 @@
-//! Gaps: differences between targets and results, and the next rung of each ladder. The glossary in `README.md`
-//! explains measures, ladders and rungs.
+//! Gaps: differences between targets and results, and the next rung of each ladder. The glossary in
+//! `ARCHITECTURE.md` explains measures, ladders and rungs.
 //!
 //! A *target* is set for a node. It is an option for its questions to reach, or a rung of its ladder.
 //!
