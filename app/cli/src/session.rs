@@ -575,7 +575,8 @@ pub(super) fn confirm_cautions(
         .extend(described.map(|it| format!("{} {}", it.headline, it.remedy).trim_end().to_owned()));
     lines.push("To go on, use --yes".to_owned());
     lines.retain(|it| !it.is_empty());
-    Err(Failure::decision(first.headline, lines.join("\n")))
+    let separator = if cautions.len() == 1 { " " } else { "\n" };
+    Err(Failure::decision(first.headline, lines.join(separator)))
 }
 
 /// Unlocks the workspaces that the given passphrase opens. Fails if it opens none.
