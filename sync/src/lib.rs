@@ -1,6 +1,6 @@
 //! Synchronisation of Muster: envelopes, keys, storage, replication over iroh.
 //!
-//! - [`node`]: the async task that owns all workspaces on this device; [`refusal`]: why it refuses something
+//! - [`node`]: the async task that owns all workspaces on this device
 //! - [`replica`]: one workspace on this device; [`store`]: its log in a database; [`files`]: its attached files
 //! - [`engine`]: the sync protocol as a state machine without I/O; [`wire`]: its messages as bytes
 //! - [`net`], [`relay`]: connections to other devices; the only modules that name iroh
