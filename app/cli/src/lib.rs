@@ -359,8 +359,10 @@ fn missing_file(args: &[OsString], err: &clap::Error) -> Option<clap::Error> {
 
 /// Parses the arguments. A group without a subcommand runs its `list`: `muster members` is `muster members list`.
 fn parse(args: &[OsString]) -> Result<CliArgs, clap::Error> {
+    // Only help needs the examples, and Clap returns help as an error.
     let try_parse = |args: &[OsString]| {
-        build_command().try_get_matches_from(args).and_then(|it| CliArgs::from_arg_matches(&it))
+        CliArgs::try_parse_from(args)
+            .or_else(|_| CliArgs::from_arg_matches(&build_command().try_get_matches_from(args)?))
     };
     let err = match try_parse(args) {
         Ok(parsed) => return Ok(parsed),

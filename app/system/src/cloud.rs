@@ -4,7 +4,9 @@
 //! at their root. That is best effort: a renamed folder without such a file goes unnoticed.
 
 use std::{
-    env, fs,
+    env,
+    ffi::OsStr,
+    fs,
     path::{Path, PathBuf},
 };
 
@@ -80,8 +82,9 @@ impl CloudSearch {
     pub fn service_of(&self, path: &Path) -> Option<&'static str> {
         let path = std::path::absolute(path).ok()?;
         let resolved = path.ancestors().find_map(|it| it.canonicalize().ok());
-        let mut folders = path.ancestors().chain(resolved.iter().flat_map(|it| it.ancestors()));
-        folders.find_map(|it| self.service_at_root(it))
+        let behind_links =
+            resolved.iter().flat_map(|it| it.ancestors()).filter(|it| !path.starts_with(it));
+        path.ancestors().chain(behind_links).find_map(|it| self.service_at_root(it))
     }
 
     /// Returns a cloud folder of the user that could hold a backup. It reads folders, which can take seconds.
@@ -171,13 +174,18 @@ fn service_by_marker(folder: &Path) -> Option<&'static str> {
     if folder.join(".tmp.drivedownload").is_dir() {
         return Some(GOOGLE_DRIVE);
     }
-    let is_journal = |path: &PathBuf| {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let is_database = path.extension().is_some_and(|it| it == "db");
-        name == ".nextcloudsync.log"
-            || (is_database && [".sync_", "._sync_"].iter().any(|it| name.starts_with(it)))
-    };
-    list_folder(folder).iter().any(is_journal).then_some(NEXTCLOUD)
+    let mut entries = fs::read_dir(folder).ok()?.take(MAX_ENTRIES).flatten();
+    entries.any(|it| is_nextcloud_journal(&it.file_name())).then_some(NEXTCLOUD)
+}
+
+fn is_nextcloud_journal(name: &OsStr) -> bool {
+    match name.as_encoded_bytes() {
+        b".nextcloudsync.log" => true,
+        [b'.', b'_', rest @ ..] | [b'.', rest @ ..] => {
+            rest.starts_with(b"sync_") && rest.ends_with(b".db")
+        }
+        _ => false,
+    }
 }
 
 /// Returns the sorted paths in `folder`; none if it can't be read.

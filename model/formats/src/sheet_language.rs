@@ -1,5 +1,7 @@
 //! Translation of sheets to German. Sheets are written in one language, and both languages are read.
 
+use std::sync::LazyLock;
+
 use super::table::plain_header;
 
 /// Language in which a sheet is written.
@@ -129,8 +131,10 @@ impl SheetLanguage {
 /// Returns the English name of the answer column with this German `heading`. The heading must be normalised by
 /// [`plain_header`].
 pub(super) fn answer_column(heading: &str) -> Option<&'static str> {
-    let found = ANSWER_HEADINGS.iter().find(|(_, german)| plain_header(german) == heading);
-    found.map(|(column, _)| *column)
+    static BY_GERMAN: LazyLock<Vec<(&str, String)>> = LazyLock::new(|| {
+        ANSWER_HEADINGS.iter().map(|(column, german)| (*column, plain_header(german))).collect()
+    });
+    BY_GERMAN.iter().find(|(_, german)| german == heading).map(|(column, _)| *column)
 }
 
 /// Returns the English name of the action column with this German `heading`. Any other heading is returned unchanged.
