@@ -107,6 +107,26 @@ fn answers_by_file_are_saved_then_sent_then_delivered() {
 }
 
 #[test]
+fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
+    let (_folder, ana, ben) = ana_and_ben();
+    answer_and_submit(&ben);
+    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
+    assert!(!ana.ok(&["review", "status"]).contains("only by file"));
+    let finished = ana.run(&["review", "finish", "--yes"]);
+    assert!(finished.err.contains("Ben gets the result only by file"), "{finished:?}");
+    assert!(finished.err.contains("`muster bundle export result.muster-bundle --for Ben`"));
+
+    ana.ok(&["sign", "--ask", "Ben"]);
+    ben.ok(&["bundle", "import", &export_for(&ana, "Ben")]);
+    assert!(!ben.ok(&["review", "status"]).contains("only by file"));
+    let signed = ben.run(&["sign", "--yes"]);
+    assert!(signed.err.contains("Ana gets your signature only by file"), "{signed:?}");
+
+    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
+    assert!(!ana.ok(&["review", "status"]).contains("only by file"));
+}
+
+#[test]
 fn only_a_facilitators_device_confirms_over_the_network() {
     let team = Team::new(&["--strict"]);
     answer_and_submit(&team.ben);

@@ -70,6 +70,26 @@ fn a_respondent_is_done_only_after_the_facilitator_has_confirmed() {
     wait_until(&mut jonas, |it| shows_text(it, "It contains 0 changes"));
 }
 
+#[test]
+fn a_finished_result_is_offered_as_a_file_for_those_who_have_no_other_way() {
+    let devices = TwoDevices::of_two_members();
+    answer_offline(&devices, LAPTOP, "level2");
+    let mut mara = devices.open_window();
+    go_to(&mut mara, Screen::Result);
+    assert!(!shows_text(&mara, "only by file"));
+    press(&mut mara, "Finish review");
+    press(&mut mara, "Sign and finish");
+    wait_for(&mut mara, "Jonas gets the result only by file.");
+    let result = save_file(&mut mara, "Save file for Jonas", &devices.data_dir("to Jonas"));
+
+    let mut jonas = devices.open_window_on(PAD);
+    import(&mut jonas, &result);
+    press(&mut jonas, "Close");
+    go_to(&mut jonas, Screen::Result);
+    wait_for(&mut jonas, "Finished");
+    assert!(!shows_text(&jonas, "only by file"));
+}
+
 async fn export_to(node: &NodeHandle, workspace: WorkspaceId, path: &Path) {
     fs::write(path, node.export_bundle(workspace, None, None).await.unwrap().bytes).unwrap();
 }

@@ -1,4 +1,4 @@
-//! Lines about the way of the user's submitted answers to a facilitator.
+//! Lines about the way of the user's submitted answers to a facilitator, and of the result back.
 
 use std::path::Path;
 
@@ -20,14 +20,25 @@ use super::files::quote_for_shell;
 /// Returns `note`, followed by the command that writes the file which it offers, named `stem`.
 pub(super) fn with_command(workspace: &Workspace, note: &DeliveryNote, stem: &str) -> String {
     let Some(file) = &note.file else { return note.to_line() };
-    let name = labels::member_name(workspace, file.recipient);
-    let name = quote_for_shell(Path::new(&name));
+    let name = file.recipient.map(|it| labels::member_name(workspace, it));
+    let option = name.map(|it| format!(" --for {}", quote_for_shell(Path::new(&it))));
+    let option = option.unwrap_or_default();
     let file_name = FileKind::Bundle.file_name(stem);
-    format!("{}\n`muster bundle export {file_name} --for {name}` writes the file.", note.to_line())
+    format!("{}\n`muster bundle export {file_name}{option}` writes the file.", note.to_line())
 }
 
-/// Describes where the user's submission in `review` is, with the commands that take it further.
+/// Describes where the user's submission in `review` is, or else who needs a file with the result. Names the commands
+/// that take it further.
 pub(super) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    describe_submission(synced, review).or_else(|| describe_result(synced, review))
+}
+
+fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
+    let note = delivery::describe_unsent_result(synced, review)?;
+    Some(with_command(&synced.workspace, &note, "result"))
+}
+
+fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
     let note = delivery::describe_delivery(synced, review)?;
     let stage = synced.sync.deliveries.get(&review.id)?.stage;
     if stage == DeliveryStage::InBundle {
@@ -40,13 +51,14 @@ pub(super) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
     Some(text)
 }
 
-/// Describes all submissions of the user, each with the title of its review.
+/// Describes all submissions of the user and results to be sent, each with the title of its review.
 pub(super) fn describe_all(synced: &SyncedWorkspace) -> Vec<String> {
     let reviews = synced.workspace.reviews.values();
     reviews.filter_map(|it| Some(format!("{}: {}", it.title, describe(synced, it)?))).collect()
 }
 
-/// Describes the submissions that have moved on since `before`, or were renewed and have to travel again.
+/// Describes the submissions that have moved on since `before`, or were renewed and have to travel again, and the
+/// results that have to travel now.
 pub(super) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<String> {
     let mut lines = Vec::new();
     for (id, synced) in &after.workspaces {
@@ -59,6 +71,11 @@ pub(super) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<Str
                     synced.workspace.reviews.get(review).and_then(|it| describe(synced, it)),
                 );
             }
+        }
+        for review in synced.workspace.reviews.values() {
+            let was_due =
+                old.workspace.reviews.get(&review.id).and_then(|it| describe_result(old, it));
+            lines.extend(describe_result(synced, review).filter(|_| was_due.is_none()));
         }
     }
     lines

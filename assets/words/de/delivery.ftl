@@ -20,6 +20,16 @@ delivery-delivered-late = Sie kamen nach dem Ende des Sammelns an und zählen, s
 delivery-delivered-strict = Sie bleiben bis zum Ende des Sammelns versiegelt. Tauschen Sie danach noch einmal Daten aus, damit sie geöffnet werden können.
 delivery-save-file = Datei für { $name } speichern
 delivery-save-again = Datei erneut speichern
+delivery-save-for-all = Eine Datei für alle speichern
+delivery-result = { $n ->
+    [one] { $names } erhält das Ergebnis nur per Datei
+   *[other] { $names } erhalten das Ergebnis nur per Datei
+}
+delivery-signature = { $n ->
+    [one] { $names } erhält Ihre Unterschrift nur per Datei
+   *[other] { $names } erhalten Ihre Unterschrift nur per Datei
+}
+delivery-result-means = Senden Sie die Datei, falls noch nicht geschehen.
 delivery-confirm = { $name } weiß vielleicht nicht, dass die Antworten angekommen sind
 delivery-confirm-means = Senden Sie zur Bestätigung eine kleine Datei zurück.
 delivery-gap = Diesem Gerät fehlen noch Änderungen, die { $name } hat

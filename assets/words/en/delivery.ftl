@@ -20,6 +20,16 @@ delivery-delivered-late = They came after collecting had ended, and count once {
 delivery-delivered-strict = They stay sealed until collecting ends. Exchange once more after that, so that they can be opened.
 delivery-save-file = Save file for { $name }
 delivery-save-again = Save file again
+delivery-save-for-all = Save one file for all
+delivery-result = { $n ->
+    [one] { $names } gets the result only by file
+   *[other] { $names } get the result only by file
+}
+delivery-signature = { $n ->
+    [one] { $names } gets your signature only by file
+   *[other] { $names } get your signature only by file
+}
+delivery-result-means = Send it if you haven't yet.
 delivery-confirm = { $name } may not know that the answers have arrived
 delivery-confirm-means = Send a small file back to confirm it.
 delivery-gap = This device still lacks changes that { $name } has

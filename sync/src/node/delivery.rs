@@ -43,7 +43,7 @@ pub enum DeliveryStage {
 }
 
 /// Returns whether `member` receives submissions.
-pub(super) fn is_facilitator(member: &Member) -> bool {
+pub fn is_facilitator(member: &Member) -> bool {
     member.removed.is_none() && member.role >= Role::Facilitator
 }
 

@@ -1,14 +1,15 @@
-//! The way of the user's submitted answers to a facilitator, and the replies that a bundle calls for.
+//! The way of the user's submitted answers to a facilitator, the way of the result back, and the replies that a bundle
+//! calls for.
 
 use muster_model::{
     control::op::Secrecy,
     ids::MemberId,
-    workspace::{Review, ReviewState, Workspace},
+    workspace::{Member, Review, ReviewState, Workspace},
 };
 use muster_sync::{
     node::{
         command::NetworkMode,
-        delivery::{Delivery, DeliveryStage},
+        delivery::{Delivery, DeliveryStage, is_facilitator},
         state::SyncedWorkspace,
     },
     replica::{BundleSummary, ReplyReason},
@@ -23,14 +24,15 @@ pub struct DeliveryNote {
     pub headline: String,
     /// Next step, or the statement that there is none.
     pub sentence: String,
-    /// Set if a file for one member helps.
+    /// Set if a file helps.
     pub file: Option<OfferedFile>,
 }
 
-/// A bundle with the changes that one member lacks.
+/// A bundle to save and send.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OfferedFile {
-    pub recipient: MemberId,
+    /// Member whose missing changes it contains; `None` for a bundle with everything.
+    pub recipient: Option<MemberId>,
     /// Label of the button that saves it.
     pub label: String,
 }
@@ -45,7 +47,7 @@ impl DeliveryNote {
 impl OfferedFile {
     fn new(workspace: &Workspace, recipient: MemberId) -> Self {
         let name = labels::member_name(workspace, recipient);
-        Self { recipient, label: tr!("delivery-save-file", name = name) }
+        Self { recipient: Some(recipient), label: tr!("delivery-save-file", name = name) }
     }
 }
 
@@ -99,6 +101,43 @@ fn describe_remainder(review: &Review, facilitator: &str) -> String {
     } else {
         tr!("delivery-delivered-means").to_owned()
     }
+}
+
+/// Describes who needs a file to get the result of `review` from a facilitator, or the signature of any other user.
+///
+/// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review has begun.
+pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
+    let SyncedWorkspace { workspace, sync } = synced;
+    let me = workspace.own_member()?;
+    let leads = is_facilitator(me);
+    let sign_off = workspace.sign_offs.get(&review.id);
+    let has_signed = sign_off.is_some_and(|it| it.signatures.iter().any(|it| it.by == me.id));
+    let has_result = review.state == ReviewState::Closed
+        || sign_off.is_some_and(|it| it.waiting_members().next().is_some());
+    let is_current = workspace.current_reviews().iter().any(|it| it.id == review.id);
+    if sync.has_automatic_way() || !is_current || !(has_signed || (leads && has_result)) {
+        return None;
+    }
+    let is_behind = |member: &&Member| {
+        let lacks = sync.peers.values().filter(|it| it.member == member.id).map(|it| it.lacks);
+        lacks.min().is_some_and(|it| it > 0)
+    };
+    let others = workspace.members.values().filter(|it| it.id != me.id && it.removed.is_none());
+    let behind: Vec<&Member> =
+        others.filter(|it| leads || is_facilitator(it)).filter(is_behind).collect();
+    let file = match behind.as_slice() {
+        [] => return None,
+        [one] => OfferedFile::new(workspace, one.id),
+        _ => OfferedFile { recipient: None, label: tr!("delivery-save-for-all").to_owned() },
+    };
+    let names = labels::join_names(&behind.iter().map(|it| it.name.as_str()).collect::<Vec<_>>());
+    let headline = if leads {
+        tr!("delivery-result", names = names, n = behind.len())
+    } else {
+        tr!("delivery-signature", names = names, n = behind.len())
+    };
+    let sentence = tr!("delivery-result-means").to_owned();
+    Some(DeliveryNote { headline, sentence, file: Some(file) })
 }
 
 /// Describes why the sender of an imported bundle should get a file back, if so.

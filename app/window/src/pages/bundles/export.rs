@@ -51,8 +51,8 @@ pub fn begin_export(cx: &mut PageContext<'_>) {
     cx.drafts.bundles.stage = BundleStage::Choosing(BundleForm::new(synced));
 }
 
-/// Packs the changes of the shown workspace that `recipient` lacks, and asks where to save them.
-pub fn save_for(cx: &mut PageContext<'_>, recipient: MemberId) {
+/// Packs the changes of the shown workspace that `recipient` lacks, or else all, and asks where to save them.
+pub fn save_for(cx: &mut PageContext<'_>, recipient: Option<MemberId>) {
     let Some(workspace) = cx.state.workspace else { return };
     cx.drafts.bundles.stage = begin_reply(cx, workspace, recipient);
 }
@@ -61,9 +61,9 @@ pub fn save_for(cx: &mut PageContext<'_>, recipient: MemberId) {
 pub(super) fn begin_reply(
     cx: &mut PageContext<'_>,
     workspace: WorkspaceId,
-    recipient: MemberId,
+    recipient: Option<MemberId>,
 ) -> BundleStage {
-    let request = ExportBundle { workspace, recipient: Some(recipient), passphrase: None };
+    let request = ExportBundle { workspace, recipient, passphrase: None };
     let purpose = PackedPurpose { saves_at_once: true, ..PackedPurpose::new(cx, &request) };
     BundleStage::Packing(purpose, cx.call(request))
 }

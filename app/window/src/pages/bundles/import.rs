@@ -215,7 +215,7 @@ pub(super) fn draw_import_progress(ui: &mut Ui, mut task: Task<ImportedBundle>) 
 #[derive(Clone, Copy)]
 enum AfterImport {
     OpenWorkspace,
-    ReplyTo(MemberId),
+    ReplyTo(Option<MemberId>),
     Close,
 }
 

@@ -152,7 +152,7 @@ pub(super) fn perform(
             let name = labels::member_label(workspace, member).name;
             correct::open_name_dialog(cx, workspace.id, RenameTarget::Member(member), &name);
         }
-        CollectAction::SaveFileFor(member) => bundles::save_for(cx, member),
+        CollectAction::SaveFileFor(member) => bundles::save_for(cx, Some(member)),
         CollectAction::Member(action) => cx.drafts.people.member_actions.open(action),
     }
     ctx.request_repaint();

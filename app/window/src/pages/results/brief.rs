@@ -9,12 +9,16 @@ use muster_model::{
 use muster_view::{
     charts::scores,
     review::brief::Brief,
-    text::{i18n::tr, sign_off},
+    text::{
+        delivery::{self, DeliveryNote},
+        i18n::tr,
+        sign_off,
+    },
 };
 
 use super::{ResultPage, ShownReview, editor};
 use crate::{
-    pages::PageContext,
+    pages::{PageContext, bundles},
     theme::{self, icon},
     widgets::{Button, card, chart, layout, status, text},
 };
@@ -28,6 +32,7 @@ const SIDE_SHARE: f32 = 0.42;
 pub(super) fn ui(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>, page: &ResultPage) {
     let brief = &page.brief;
     draw_status(ui, shown, page);
+    draw_unsent(ui, cx, shown);
     if !editor::draw_if_open(ui, cx, shown, brief, None) {
         draw_summary(ui, cx, shown, brief);
         if editor::may_open(cx, shown)
@@ -82,6 +87,21 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
             text::muted(ui, &notice.sentence);
         });
     }
+}
+
+/// Offers a file for the members who get the result or a signature in no other way.
+fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    let note =
+        cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
+    let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };
+    ui.horizontal_wrapped(|ui| {
+        text::icon_in(ui, icon::INFO, 16.0, theme::colors(ui).info.ink);
+        text::strong(ui, &format!("{headline}."));
+        text::body(ui, &sentence);
+        if Button::secondary(&file.label).ui(ui).clicked() {
+            bundles::save_for(cx, file.recipient);
+        }
+    });
 }
 
 /// Draws the summary. A click on it opens the editor, if the user may write.
