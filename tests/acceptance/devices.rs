@@ -12,10 +12,14 @@ use muster_world::run_in_parallel;
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::fixtures::Reserved;
+
 /// Path of the program.
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_muster");
 /// Default framework of the tests.
 pub(crate) const FRAMEWORK: &str = "five-dimensions";
+const LARGE_PAGES: &str =
+    "glibc.malloc.hugetlb=1:glibc.malloc.arena_max=1:glibc.malloc.top_pad=0x1000000";
 const LOOPBACK_ONLY: [&str; 2] = ["--bind", "127.0.0.1"];
 
 /// Output and exit code of a command.
@@ -87,6 +91,8 @@ impl Device {
         ] {
             command.env_remove(name);
         }
+        // A short command spends much of its time on page faults. Larger pages save a quarter of them on Linux.
+        command.env("GLIBC_TUNABLES", LARGE_PAGES);
         command.stdin(Stdio::null());
         command
     }
@@ -251,6 +257,8 @@ pub(crate) fn start_review(framework: &str) -> (TempDir, Device) {
 #[derive(Debug)]
 pub(crate) struct Team {
     _temp_dir: TempDir,
+    /// Reserves the keys of the devices for this test.
+    _files: Option<Reserved>,
     pub(crate) ana: Device,
     pub(crate) ben: Device,
     pub(crate) cleo: Device,
@@ -261,13 +269,19 @@ impl Team {
     /// offline. `secrecy` contains options of `review open`, such as `--blind`; without any, the review has no secrecy.
     pub(crate) fn new(secrecy: &[&str]) -> Self {
         let temp_dir = tempfile::tempdir().unwrap();
-        let [ana, ben, cleo] =
-            ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+        let devices = ["ana", "ben", "cleo"].map(|it| Device::new(temp_dir.path().join(it)));
+        let files =
+            Reserved::fill(temp_dir.path(), &secrecy.join(" "), || Self::form(&devices, secrecy));
+        let [ana, ben, cleo] = devices;
+        Self { _temp_dir: temp_dir, _files: Some(files), ana, ben, cleo }
+    }
+
+    fn form([ana, ben, cleo]: &[Device; 3], secrecy: &[&str]) {
         ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
         ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
         let tickets = [ana.invite(&[]), ana.invite(&[])];
         let online = ana.serve();
-        let joining = [(&ben, "Ben", &tickets[0]), (&cleo, "Cleo", &tickets[1])];
+        let joining = [(ben, "Ben", &tickets[0]), (cleo, "Cleo", &tickets[1])];
         run_in_parallel(joining.map(|(device, name, ticket)| {
             move || drop(device.run_online(&["join", ticket, "--me", name]))
         }));
@@ -275,9 +289,7 @@ impl Team {
         let assign = ["--assign", "Ana=all", "--assign", "Ben=all", "--assign", "Cleo=all"];
         let secrecy = if secrecy.is_empty() { &["--open"] } else { secrecy };
         ana.ok(&[&open[..], secrecy, &assign].concat());
-        run_in_parallel([&ben, &cleo].map(|device| || device.sync_to(&online)));
-        drop(online);
-        Self { _temp_dir: temp_dir, ana, ben, cleo }
+        run_in_parallel([ben, cleo].map(|device| || device.sync_to(&online)));
     }
 
     pub(crate) fn all(&self) -> [&Device; 3] {
@@ -292,7 +304,7 @@ impl Team {
             copy_folder(&it.dir, &to);
             Device::new(to)
         });
-        Self { _temp_dir: temp_dir, ana, ben, cleo }
+        Self { _temp_dir: temp_dir, _files: None, ana, ben, cleo }
     }
 }
 

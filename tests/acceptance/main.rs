@@ -50,6 +50,8 @@ mod exercises;
 #[cfg(test)]
 mod export;
 #[cfg(test)]
+mod fixtures;
+#[cfg(test)]
 mod folders;
 #[cfg(test)]
 mod formats;

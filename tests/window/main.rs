@@ -6,6 +6,9 @@
 // Clippy allows `unwrap` in helper functions only in a module for tests.
 #![cfg(test)]
 
+// Tests start in the order of their names, and these take longest.
+#[path = "../journeys/main.rs"]
+mod all_journeys;
 mod amendments;
 mod answer;
 mod assign;
@@ -49,8 +52,6 @@ mod settings;
 mod shell;
 mod sign_off;
 mod sites;
-#[path = "../journeys/main.rs"]
-mod six_journeys;
 mod slow_display;
 mod sorting;
 mod targets;
