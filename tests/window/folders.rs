@@ -259,6 +259,22 @@ fn a_missing_folder_is_announced_above_the_page_and_replaced_by_the_one_that_is_
 }
 
 #[test]
+fn members_who_lack_the_shared_folder_can_be_told_how_to_add_it() {
+    let (mut window, _) = open_on(Screen::People, team(|it| it.folders = vec![shared_folder()]));
+    assert!(shows_text(&window, "Not yet added by Li Na."));
+    let message = super::invite::copy_with(&mut window, "Copy instructions for them");
+    assert!(
+        message.contains("“Northwind” through the shared folder “Security review”"),
+        "{message}"
+    );
+
+    let devices = vec![fake_node::device_id(1, 1), fake_node::device_id(1, 2)];
+    let folder = FolderStatus { devices, ..shared_folder() };
+    let (window, _) = open_on(Screen::People, team(|it| it.folders = vec![folder]));
+    assert!(!shows_text(&window, "Not yet added"));
+}
+
+#[test]
 fn a_folder_lists_its_skipped_files_and_is_removed_after_a_question() {
     let path = "0123456789abcdef/r-1.muster".to_owned();
     let skipped = vec![SkippedFile { path: path.clone(), flaw: FileFlaw::Empty, since: NOW }];

@@ -114,7 +114,12 @@ fn invite_tom(node_state: NodeState, ticket: Ticket) -> (Harness<'static, App>, 
 
 /// Returns the text of the invitation to `name`, as it is copied.
 pub(super) fn copy_text(window: &mut Harness<'_, App>, name: &str) -> String {
-    window.get_by_label(&format!("Copy text: {name}")).click_accesskit();
+    copy_with(window, &format!("Copy text: {name}"))
+}
+
+/// Presses `button`, and returns the text that it copies.
+pub(super) fn copy_with(window: &mut Harness<'_, App>, button: &str) -> String {
+    window.get_by_label(button).click_accesskit();
     for _ in 0..5 {
         window.step();
         if let Some(egui::OutputCommand::CopyText(text)) =

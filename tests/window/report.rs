@@ -95,9 +95,14 @@ fn the_report_can_have_another_language_than_the_window() {
 #[test]
 fn names_can_be_left_out() {
     let (mut window, _) = open_page(revealed(), DEFAULT_SIZE);
+    press_anywhere(&mut window, "Back to the preview");
+    assert!(shows_text(&window, "shows who said what"));
+    press_anywhere(&mut window, "More formats and options");
     press_anywhere(&mut window, "Anonymous");
     assert!(shows_text(&window, "Names are removed"));
     wait_for(&mut window, "All answers");
+    press_anywhere(&mut window, "Back to the preview");
+    assert!(!shows_text(&window, "shows who said what"));
 }
 
 #[test]

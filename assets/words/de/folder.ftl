@@ -22,6 +22,10 @@ folder-current = Auf dem neuesten Stand
 folder-behind = Änderungen warten darauf, geschrieben zu werden
 folder-written = zuletzt geschrieben: { $when }
 folder-unused = noch kein anderes Gerät verwendet ihn
+folder-not-used-by = Noch nicht hinzugefügt von { $names }.
+folder-how-to-add =
+    Ab jetzt tauschen wir „{ $workspace }“ über den geteilten Ordner „{ $name }“ aus. Er muss auf Ihren Computer synchronisiert sein.
+    Klicken Sie in Muster auf den Namen des Arbeitsbereichs, dann auf „{ $page }“ und „{ $button }“, und wählen Sie diesen Ordner. Das ist nur einmal nötig.
 folder-used-by = verwendet von { $names }
 folder-join-waiting = Die Beitrittsanfrage wartet im Ordner „{ $name }“, bis ein Mitglied Muster wieder verwendet
 folder-join-words = Muss die Leitung zustimmen, fragt sie vielleicht nach diesen Wörtern: { $words }

@@ -21,6 +21,8 @@ people-folders = Ordner
 people-folders-about =
     Mit einem geteilten Ordner (OneDrive, SharePoint, Google Drive, Dropbox, Nextcloud oder Netzlaufwerk) müssen die
     Mitglieder nie gleichzeitig online sein. Muster legt dort alles verschlüsselt ab.
+people-folder-copy-steps = Anleitung kopieren
+people-folder-steps = Anleitung
 people-folder-add-shared = Geteilten Ordner hinzufügen
 people-folder-choose-shared = Geteilten Ordner wählen
 people-folder-choose-backup = Sicherungsordner wählen

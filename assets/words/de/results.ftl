@@ -58,6 +58,7 @@ results-share-page = Seite fürs Management speichern
 results-share-report = Ganzen Bericht speichern
 results-share-slides = Folien speichern
 results-share-more = Weitere Formate und Optionen
+results-share-names = Der ganze Bericht zeigt, wer was gesagt hat, samt Bemerkungen. In den Optionen lassen sich die Namen weglassen.
 results-share-back = Zurück zur Vorschau
 results-share-close = Fertig
 results-share-finish = Zuerst abschließen

@@ -22,6 +22,10 @@ folder-current = Up to date
 folder-behind = Changes are waiting to be written
 folder-written = last written { $when }
 folder-unused = no other device uses it yet
+folder-not-used-by = Not yet added by { $names }.
+folder-how-to-add =
+    From now on we exchange “{ $workspace }” through the shared folder “{ $name }”. It has to be synced to your computer.
+    In Muster, click the workspace's name, then “{ $page }” and “{ $button }”, and choose that folder. You do this only once.
 folder-used-by = used by { $names }
 folder-join-waiting = Your request to join waits in the folder “{ $name }” until a member next uses Muster
 folder-join-words = If an owner has to approve you, they may ask for these words: { $words }

@@ -21,6 +21,8 @@ people-folders = Folders
 people-folders-about =
     With a shared folder (OneDrive, SharePoint, Google Drive, Dropbox, Nextcloud or a network drive), members never have
     to be online at the same time. Muster encrypts everything it puts there.
+people-folder-copy-steps = Copy instructions for them
+people-folder-steps = Instructions
 people-folder-add-shared = Add a shared folder
 people-folder-choose-shared = Choose the shared folder
 people-folder-choose-backup = Choose the backup folder

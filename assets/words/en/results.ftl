@@ -58,6 +58,7 @@ results-share-page = Save page for the board
 results-share-report = Save full report
 results-share-slides = Save slides
 results-share-more = More formats and options
+results-share-names = The full report shows who said what, remarks included. The options can leave the names out.
 results-share-back = Back to the preview
 results-share-close = Done
 results-share-finish = Finish the review first

@@ -34,10 +34,8 @@ pub fn describe_state(
     let mut parts = vec![state.to_owned()];
     parts.extend(status.written.map(|it| tr!("folder-written", when = format_time(it))));
     if status.kind == FolderKind::Shared {
-        let uses_it =
-            |it: &&Member| it.devices.iter().any(|card| status.devices.contains(&card.device));
-        let names: Vec<&str> =
-            workspace.members.values().filter(uses_it).map(|it| it.name.as_str()).collect();
+        let users = workspace.members.values().filter(|it| uses_folder(it, status));
+        let names: Vec<&str> = users.map(|it| it.name.as_str()).collect();
         parts.push(if names.is_empty() {
             tr!("folder-unused").to_owned()
         } else {
@@ -45,6 +43,31 @@ pub fn describe_state(
         });
     }
     parts.join(" · ")
+}
+
+fn uses_folder(member: &Member, status: &FolderStatus) -> bool {
+    member.devices.iter().any(|it| status.devices.contains(&it.device))
+}
+
+/// Returns a sentence that names the members who don't use a shared folder yet, and a message that tells them how.
+/// `None` if there are no such members.
+pub fn describe_missing_users(workspace: &Workspace, status: &FolderStatus) -> Option<[String; 2]> {
+    let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
+    let names: Vec<&str> = others
+        .filter(|it| it.removed.is_none() && it.own_devices().next().is_some())
+        .filter(|it| !uses_folder(it, status))
+        .map(|it| it.name.as_str())
+        .collect();
+    (status.kind == FolderKind::Shared && !names.is_empty()).then(|| {
+        let message = tr!(
+            "folder-how-to-add",
+            workspace = &workspace.name,
+            name = name(&status.path),
+            page = tr!("command-page-people"),
+            button = tr!("people-folder-add-shared")
+        );
+        [tr!("folder-not-used-by", names = labels::join_names(&names)), message]
+    })
 }
 
 /// Explains what a request to join waits for, or why it was refused.

@@ -269,6 +269,14 @@ fn draw_folder(
     } else {
         let format_time = |at| sync_status::format_ago(at, cx.now);
         text::body(ui, &folder::describe_state(workspace, status, format_time));
+        if let Some([sentence, message]) = folder::describe_missing_users(workspace, status) {
+            ui.horizontal_wrapped(|ui| {
+                text::muted(ui, &sentence);
+                if Button::link(tr!("people-folder-copy-steps")).ui(ui).clicked() {
+                    cx.push_effect(Effect::Copy(message, tr!("people-folder-steps")));
+                }
+            });
+        }
     }
     draw_skipped_files(ui, status);
 }

@@ -192,6 +192,11 @@ fn draw_buttons(ui: &mut Ui, cx: &mut PageContext<'_>, input: &ReportInput) -> O
         let naming = names::save_with_task(cx);
         cx.drafts.report.requested = Some((form, naming));
     }
+    let ReportDraft { view, options, .. } = &cx.drafts.report;
+    let is_named = *view == Some(ShareView::Preview) && options.naming == PeopleNaming::Names;
+    if is_named && !input.review.hides_answers() && input.review.respondents().len() > 1 {
+        text::small(ui, tr!("results-share-names"));
+    }
     ui.add_space(theme::S);
     draw_export_state(ui, &cx.drafts.report, cx.effects);
     let (headline, sentence) = data::review_note(&input.workspace.workspace, &input.review)?;
