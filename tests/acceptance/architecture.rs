@@ -247,6 +247,17 @@ fn tests_role(line: &str) -> bool {
     !is_toolkit && (is_compared || is_ranked || is_pattern || mentions(line, "my_role"))
 }
 
+/// The packages switch off doctests, which cost time although there are none. An example would never be run.
+#[test]
+fn documentation_has_no_rust_examples() {
+    for Source { path, .. } in sources() {
+        let text = fs::read_to_string(root().join(&path)).unwrap();
+        let is_fence = |it: &&str| ["/// ```", "//! ```"].iter().any(|start| it.starts_with(start));
+        let mut openings = text.lines().map(str::trim).filter(is_fence).step_by(2);
+        assert!(openings.all(|it| it.ends_with("```text")), "{path}: write a test instead");
+    }
+}
+
 #[test]
 fn front_ends_test_no_role() {
     assert!(tests_role("if workspace.my_role() < Some(Role::Facilitator) {"));

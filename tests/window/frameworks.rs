@@ -210,8 +210,7 @@ fn a_column_is_given_another_role_and_the_list_is_read_again() {
     press(&mut window, "Purpose of Notes");
     // A worker thread reads the list again and then wakes the window.
     window.get_by_label("Guidance").click();
-    window.run_steps(4);
-    assert_eq!(column_role(&window).as_deref(), Some("Guidance"));
+    wait_until(&mut window, |it| column_role(it).as_deref() == Some("Guidance"));
     wait_for(&mut window, "Keep on this device");
     wait_until(&mut window, |it| !shows(it, "Reading the source"));
     press(&mut window, "Keep on this device");
