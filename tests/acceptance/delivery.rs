@@ -113,10 +113,11 @@ fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
     ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
     assert!(!ana.ok(&["review", "status"]).contains("only by file"));
     let finished = ana.run(&["review", "finish", "--yes"]);
+    assert!(finished.err.contains("than it looks: Result gives the reasons"), "{finished:?}");
     assert!(finished.err.contains("Ben gets the result only by file"), "{finished:?}");
     assert!(finished.err.contains("`muster bundle export result.muster-bundle --for Ben`"));
 
-    ana.ok(&["sign", "--ask", "Ben"]);
+    assert!(ana.run(&["sign", "--ask", "Ben"]).err.contains("only by file"), "a new file is due");
     ben.ok(&["bundle", "import", &export_for(&ana, "Ben")]);
     assert!(!ben.ok(&["review", "status"]).contains("only by file"));
     let signed = ben.run(&["sign", "--yes"]);
@@ -124,6 +125,40 @@ fn a_result_and_a_signature_by_file_are_named_until_they_have_arrived() {
 
     ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
     assert!(!ana.ok(&["review", "status"]).contains("only by file"));
+}
+
+#[test]
+fn a_member_who_never_sent_a_file_needs_the_result_too() {
+    let (_folder, ana, _ben) = ana_and_ben();
+    join_by_file(&ana, "Cleo");
+    ana.ok(&["answer", QUESTION, "2"]);
+    let closed = ana.run(&["review", "finish", "--yes"]).err;
+    assert!(closed.contains("Ben") && closed.contains("Cleo"), "{closed}");
+    assert!(closed.contains("`muster bundle export result.muster-bundle` writes"), "{closed}");
+}
+
+#[test]
+fn a_strict_review_by_file_names_each_file_that_opens_its_answers() {
+    let folder = tempfile::tempdir().unwrap();
+    let ana = Device::new(folder.path().join("ana"));
+    ana.ok(&["workspace", "create", "Harbour", "--me", "Ana"]);
+    ana.ok(&["assessment", "create", "--framework", FRAMEWORK, "--title", "Security"]);
+    ana.ok(&["review", "open", "2026 H1", "--strict", "--assign", "me=all"]);
+    let ben = join_by_file(&ana, "Ben");
+    answer_and_submit(&ben);
+    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
+    let revealed = ana.run(&["review", "reveal", "--yes"]);
+    assert!(revealed.out.contains("Sealed answers open at the next exchange"), "{revealed:?}");
+    assert!(
+        revealed.err.contains("Ben learns only by file that collecting has ended"),
+        "{revealed:?}"
+    );
+
+    let imported = ben.run(&["bundle", "import", &export_for(&ana, "Ben")]);
+    assert!(imported.err.contains("Ana needs one more file from you"), "{imported:?}");
+    ana.ok(&["bundle", "import", &export_for(&ben, "Ana")]);
+    assert!(!ana.ok(&["review", "status"]).contains("only by file"));
+    assert_eq!(ana.json(&["result"])["fingerprint"], ben.json(&["result"])["fingerprint"]);
 }
 
 #[test]

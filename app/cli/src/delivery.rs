@@ -10,7 +10,7 @@ use muster_sync::node::{
 };
 use muster_view::file_kind::FileKind;
 use muster_view::text::{
-    delivery::{self, DeliveryNote},
+    delivery::{self, DeliveryNote, ResultPart},
     labels,
 };
 use serde_json::{Value, json};
@@ -21,6 +21,11 @@ use super::files::quote_for_shell;
 pub(super) fn with_command(workspace: &Workspace, note: &DeliveryNote, stem: &str) -> String {
     let Some(file) = &note.file else { return note.to_line() };
     let name = file.recipient.map(|it| labels::member_name(workspace, it));
+    // Without a name that the command understands, the file has everything.
+    let is_unique = |name: &String| {
+        workspace.members.values().filter(|it| it.name.eq_ignore_ascii_case(name)).count() == 1
+    };
+    let name = name.filter(|it| is_unique(it) && !it.starts_with('-'));
     let option = name.map(|it| format!(" --for {}", quote_for_shell(Path::new(&it))));
     let option = option.unwrap_or_default();
     let file_name = FileKind::Bundle.file_name(stem);
@@ -35,7 +40,13 @@ pub(super) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
 
 fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
     let note = delivery::describe_unsent_result(synced, review)?;
-    Some(with_command(&synced.workspace, &note, "result"))
+    let stem = match ResultPart::of(&synced.workspace, review)? {
+        ResultPart::Reveal => "reveal",
+        ResultPart::Result => "result",
+        ResultPart::Key => "opened-answers",
+        ResultPart::Signature => "signature",
+    };
+    Some(with_command(&synced.workspace, &note, stem))
 }
 
 fn describe_submission(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
@@ -73,12 +84,25 @@ pub(super) fn describe_changes(before: &NodeState, after: &NodeState) -> Vec<Str
             }
         }
         for review in synced.workspace.reviews.values() {
-            let was_due =
-                old.workspace.reviews.get(&review.id).and_then(|it| describe_result(old, it));
-            lines.extend(describe_result(synced, review).filter(|_| was_due.is_none()));
+            let was = old.workspace.reviews.get(&review.id).map(|it| progress(&old.workspace, it));
+            if was != Some(progress(&synced.workspace, review)) {
+                lines.extend(describe_result(synced, review));
+            }
         }
     }
     lines
+}
+
+/// Returns a value that changes when the others need a new file about the result of `review`.
+fn progress<'a>(workspace: &'a Workspace, review: &Review) -> impl PartialEq + use<'a> {
+    let sign_off = workspace.sign_offs.get(&review.id);
+    let signed = sign_off.map(|it| {
+        (
+            it.asked.keys().collect::<Vec<_>>(),
+            it.signatures.iter().map(|it| it.op).collect::<Vec<_>>(),
+        )
+    });
+    (ResultPart::of(workspace, review), review.state, signed)
 }
 
 /// Returns `saved`, `sent` or `delivered` with the facilitator; null if no submission in `review` has to travel.

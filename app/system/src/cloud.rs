@@ -7,7 +7,7 @@ use std::{
     env,
     ffi::OsStr,
     fs,
-    path::{Path, PathBuf},
+    path::{Component, Path, PathBuf},
 };
 
 use muster_model::ids::WorkspaceId;
@@ -82,9 +82,12 @@ impl CloudSearch {
     pub fn service_of(&self, path: &Path) -> Option<&'static str> {
         let path = std::path::absolute(path).ok()?;
         let resolved = path.ancestors().find_map(|it| it.canonicalize().ok());
-        let behind_links =
-            resolved.iter().flat_map(|it| it.ancestors()).filter(|it| !path.starts_with(it));
-        path.ancestors().chain(behind_links).find_map(|it| self.service_at_root(it))
+        // A path may leave a cloud folder again with `..`.
+        let goes_up = path.components().any(|it| it == Component::ParentDir);
+        let mut folders: Vec<&Path> = path.ancestors().filter(|_| !goes_up).collect();
+        let behind_links = resolved.iter().flat_map(|it| it.ancestors());
+        folders.extend(behind_links.filter(|it| goes_up || !path.starts_with(it)));
+        folders.into_iter().find_map(|it| self.service_at_root(it))
     }
 
     /// Returns a cloud folder of the user that could hold a backup. It reads folders, which can take seconds.
@@ -234,6 +237,7 @@ mod tests {
             let root = tempfile::tempdir().unwrap();
             fs::write(root.path().join(marker), "").unwrap();
             assert_eq!(search.service_of(&root.path().join("a/muster")), Some(service));
+            assert_eq!(search.service_of(&root.path().join("../muster")), None);
         }
     }
 

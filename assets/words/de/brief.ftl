@@ -164,6 +164,7 @@ brief-same-higher = Wer beide Male geantwortet hat, antwortet im Mittel um { $le
 brief-same-lower = Wer beide Male geantwortet hat, antwortet im Mittel um { $levels } niedriger.
 brief-way-higher = Höher
 brief-way-lower = Niedriger
+brief-caution-firmness-hidden = Die Gründe stehen im Ergebnis, sobald die Antworten aufgedeckt sind.
 brief-caution-firmness = Das Ergebnis ist weniger belastbar, als es aussieht
 
 # Reasons.

@@ -29,6 +29,15 @@ delivery-signature = { $n ->
     [one] { $names } erhält Ihre Unterschrift nur per Datei
    *[other] { $names } erhalten Ihre Unterschrift nur per Datei
 }
+delivery-key = { $n ->
+    [one] { $names } braucht noch eine Datei von Ihnen, um Ihre Antworten zu öffnen
+   *[other] { $names } brauchen noch eine Datei von Ihnen, um Ihre Antworten zu öffnen
+}
+delivery-reveal = { $n ->
+    [one] { $names } erfährt nur per Datei, dass das Sammeln beendet ist
+   *[other] { $names } erfahren nur per Datei, dass das Sammeln beendet ist
+}
+delivery-reveal-means = Versiegelte Antworten öffnen sich, sobald die Befragten sie importiert und eine Datei zurückgesendet haben.
 delivery-result-means = Senden Sie die Datei, falls noch nicht geschehen.
 delivery-confirm = { $name } weiß vielleicht nicht, dass die Antworten angekommen sind
 delivery-confirm-means = Senden Sie zur Bestätigung eine kleine Datei zurück.

@@ -163,6 +163,7 @@ brief-same-higher = Those who answered both times answer higher, by { $levels } 
 brief-same-lower = Those who answered both times answer lower, by { $levels } on average.
 brief-way-higher = Higher
 brief-way-lower = Lower
+brief-caution-firmness-hidden = Result gives the reasons once the answers are revealed.
 brief-caution-firmness = The result is less firm than it looks
 
 # Reasons.

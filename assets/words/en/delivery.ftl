@@ -29,6 +29,15 @@ delivery-signature = { $n ->
     [one] { $names } gets your signature only by file
    *[other] { $names } get your signature only by file
 }
+delivery-key = { $n ->
+    [one] { $names } needs one more file from you to open your answers
+   *[other] { $names } need one more file from you to open your answers
+}
+delivery-reveal = { $n ->
+    [one] { $names } learns only by file that collecting has ended
+   *[other] { $names } learn only by file that collecting has ended
+}
+delivery-reveal-means = Sealed answers open once their authors have imported it and sent a file back.
 delivery-result-means = Send it if you haven't yet.
 delivery-confirm = { $name } may not know that the answers have arrived
 delivery-confirm-means = Send a small file back to confirm it.

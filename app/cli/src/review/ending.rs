@@ -32,6 +32,10 @@ pub(super) async fn reveal_review(
     let title = labels::review_title(context.workspace(), &context.review);
     if context.review.state == ReviewState::Closed {
         out.line(format!("{title} is revealed: everybody can read it. It stays closed"))?;
+    } else if review.sealed {
+        out.line(format!(
+            "{title} is revealed. Sealed answers open at the next exchange with their authors"
+        ))?;
     } else {
         out.line(format!("{title} is revealed: everybody sees everything from now on"))?;
     }

@@ -71,7 +71,9 @@ pub fn describe_caution(workspace: &Workspace, caution: &Caution) -> Advice {
         Caution::NotFirm(review) => {
             let review = workspace.reviews.get(review);
             let sentences = review.map(|it| brief::firmness_with_names(workspace, it));
-            Advice::new(tr!("brief-caution-firmness"), sentences.unwrap_or_default().join(" "))
+            let reasons = sentences.filter(|it| !it.is_empty()).map(|it| it.join(" "));
+            let hidden = || tr!("brief-caution-firmness-hidden").to_owned();
+            Advice::new(tr!("brief-caution-firmness"), reasons.unwrap_or_else(hidden))
         }
         Caution::HidesAnswers(it) => Advice::new(
             tr!("caution-hides-answers", who = list_answer_counts(workspace, it)),

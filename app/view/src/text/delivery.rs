@@ -103,41 +103,72 @@ fn describe_remainder(review: &Review, facilitator: &str) -> String {
     }
 }
 
-/// Describes who needs a file to get the result of `review` from a facilitator, or the signature of any other user.
+/// Part of a result that the user's device has, and that others need.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ResultPart {
+    /// The end of collecting in a strict review, to which respondents reply with their keys.
+    Reveal,
+    /// The closed review, or a request to sign.
+    Result,
+    /// The key to the answers of a respondent in a strict review.
+    Key,
+    /// The signature of a respondent.
+    Signature,
+}
+
+impl ResultPart {
+    /// Returns the latest part that the user has to pass on in `review`.
+    pub fn of(workspace: &Workspace, review: &Review) -> Option<Self> {
+        let me = workspace.own_member()?;
+        let sign_off = workspace.sign_offs.get(&review.id);
+        let has_signed = sign_off.is_some_and(|it| it.signature_of(me.id).is_some());
+        let is_unsealing = review.secrecy == Secrecy::Strict && !review.is_secret();
+        if !is_facilitator(me) {
+            let has_submitted = review.lanes.get(&me.id).is_some_and(|it| it.submitted.is_some());
+            let key = (is_unsealing && has_submitted).then_some(Self::Key);
+            return has_signed.then_some(Self::Signature).or(key);
+        }
+        if is_unsealing && review.sealed {
+            return Some(Self::Reveal);
+        }
+        let is_asking = sign_off.is_some_and(|it| it.waiting_members().next().is_some());
+        (has_signed || is_asking || review.state == ReviewState::Closed).then_some(Self::Result)
+    }
+}
+
+/// Describes who needs a file to get the user's [`ResultPart`] of `review`.
 ///
 /// `None` if changes travel by themselves, if there is nothing to send yet, or if a later review has begun.
 pub fn describe_unsent_result(synced: &SyncedWorkspace, review: &Review) -> Option<DeliveryNote> {
     let SyncedWorkspace { workspace, sync } = synced;
-    let me = workspace.own_member()?;
-    let leads = is_facilitator(me);
-    let sign_off = workspace.sign_offs.get(&review.id);
-    let has_signed = sign_off.is_some_and(|it| it.signatures.iter().any(|it| it.by == me.id));
-    let has_result = review.state == ReviewState::Closed
-        || sign_off.is_some_and(|it| it.waiting_members().next().is_some());
-    let is_current = workspace.current_reviews().iter().any(|it| it.id == review.id);
-    if sync.has_automatic_way() || !is_current || !(has_signed || (leads && has_result)) {
-        return None;
-    }
+    let is_current = || workspace.current_reviews().iter().any(|it| it.id == review.id);
+    let part =
+        ResultPart::of(workspace, review).filter(|_| !sync.has_automatic_way() && is_current())?;
     let is_behind = |member: &&Member| {
-        let lacks = sync.peers.values().filter(|it| it.member == member.id).map(|it| it.lacks);
-        lacks.min().is_some_and(|it| it > 0)
+        let mut devices = sync.peers.values().filter(|it| it.member == member.id).peekable();
+        devices.peek().is_some() && devices.all(|it| it.lacks > 0 || it.last_seen.is_none())
     };
-    let others = workspace.members.values().filter(|it| it.id != me.id && it.removed.is_none());
-    let behind: Vec<&Member> =
-        others.filter(|it| leads || is_facilitator(it)).filter(is_behind).collect();
+    let is_for_all = matches!(part, ResultPart::Reveal | ResultPart::Result);
+    let others = workspace.members.values().filter(|it| Some(it.id) != workspace.me);
+    let recipients = others.filter(|it| it.removed.is_none() && (is_for_all || is_facilitator(it)));
+    let behind: Vec<&Member> = recipients.filter(is_behind).collect();
     let file = match behind.as_slice() {
         [] => return None,
         [one] => OfferedFile::new(workspace, one.id),
         _ => OfferedFile { recipient: None, label: tr!("delivery-save-for-all").to_owned() },
     };
-    let names = labels::join_names(&behind.iter().map(|it| it.name.as_str()).collect::<Vec<_>>());
-    let headline = if leads {
-        tr!("delivery-result", names = names, n = behind.len())
-    } else {
-        tr!("delivery-signature", names = names, n = behind.len())
+    let names: Vec<&str> = behind.iter().map(|it| it.name.as_str()).collect();
+    let (n, names) = (names.len(), labels::join_names(&names));
+    let send = tr!("delivery-result-means");
+    let (headline, sentence) = match part {
+        ResultPart::Reveal => {
+            (tr!("delivery-reveal", names = names, n = n), tr!("delivery-reveal-means"))
+        }
+        ResultPart::Result => (tr!("delivery-result", names = names, n = n), send),
+        ResultPart::Key => (tr!("delivery-key", names = names, n = n), send),
+        ResultPart::Signature => (tr!("delivery-signature", names = names, n = n), send),
     };
-    let sentence = tr!("delivery-result-means").to_owned();
-    Some(DeliveryNote { headline, sentence, file: Some(file) })
+    Some(DeliveryNote { headline, sentence: sentence.to_owned(), file: Some(file) })
 }
 
 /// Describes why the sender of an imported bundle should get a file back, if so.

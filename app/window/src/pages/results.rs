@@ -126,6 +126,7 @@ pub fn ui(ui: &mut Ui, cx: &mut PageContext<'_>) {
         layout::title_with_controls(ui, Screen::Result.title(), |ui| {
             finish::draw_button(ui, cx, shown, None);
         });
+        brief::draw_unsent(ui, cx, shown);
         let may_collect = workspace.may(Permission::Reveal(review.id)).is_ok();
         let (sentence, next) = match (is_hidden, may_collect) {
             (true, true) => {

@@ -90,7 +90,7 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
 }
 
 /// Offers a file for the members who get the result or a signature in no other way.
-fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
     let note =
         cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
     let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };
