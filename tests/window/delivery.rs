@@ -53,7 +53,7 @@ fn a_respondent_is_done_only_after_the_facilitator_has_confirmed() {
     let answers = save_file(&mut jonas, "Save file for Mara", &devices.data_dir("to Mara"));
     assert!(fs::metadata(&answers).unwrap().len() < 8_000, "the framework doesn't travel back");
     wait_for(&mut jonas, "Your answers are in a file for Mara");
-    assert!(!shows_text(&jonas, "is done"));
+    assert!(!shows_text(&jonas, "is done") && shows(&jonas, "Import a colleague's file"));
 
     let mut mara = devices.open_window();
     import(&mut mara, &answers);

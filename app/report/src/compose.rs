@@ -174,7 +174,7 @@ fn first_page_facts(facts: &ReportFacts) -> Vec<(String, String)> {
         pair(tr!("reports-framework"), &framework),
     ];
     if let Some(result) = &facts.pages.results.result {
-        out.push(pair(tr!("reports-coverage"), &result.coverage));
+        out.push(pair(tr!("reports-coverage"), &summary::with_selection(facts, &result.coverage)));
     }
     out.push(pair(tr!("reports-fingerprint"), &review.fingerprint));
     out.extend(review.remarks.iter().map(|it| pair(tr!("reports-note"), it)));

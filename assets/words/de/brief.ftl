@@ -56,6 +56,7 @@ brief-highest = Maximum
 
 # Findings and gaps.
 brief-findings = Was am wichtigsten ist
+brief-further-findings = Außerdem festgestellt: { $titles }.
 brief-more-findings = { $n ->
     [one] Es gibt { $n } weitere Feststellung.
    *[other] Es gibt { $n } weitere Feststellungen.
@@ -77,7 +78,7 @@ brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
 brief-done-since = Seit dem letzten Mal erledigt: { $names }
 brief-between = { $lower } bis { $upper }
-brief-lower-of-two = Zwischen zwei Reifegraden. Der niedrigere: { $text }
+brief-lower-of-two = Die Antworten weichen ab. Aus der kritischeren Sicht: { $text }
 brief-gaps-lead = { $n ->
     [one] Für ein Thema gibt es einen nächsten Schritt.
    *[other] Für { $n } Themen gibt es einen nächsten Schritt, das wichtigste zuerst. Jeder Schritt ist ein Reifegrad.

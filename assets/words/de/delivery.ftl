@@ -20,14 +20,16 @@ delivery-delivered-late = Sie kamen nach dem Ende des Sammelns an und zählen, s
 delivery-delivered-strict = Sie bleiben bis zum Ende des Sammelns versiegelt. Tauschen Sie danach noch einmal Daten aus, damit sie geöffnet werden können.
 delivery-save-file = Datei für { $name } speichern
 delivery-save-again = Datei erneut speichern
+delivery-import = Erhaltene Datei importieren
+delivery-ask-first = Zuerst um Freigaben bitten
 delivery-save-for-all = Eine Datei für alle speichern
 delivery-result = { $n ->
     [one] { $names } erhält das Ergebnis nur per Datei
    *[other] { $names } erhalten das Ergebnis nur per Datei
 }
 delivery-signature = { $n ->
-    [one] { $names } erhält Ihre Unterschrift nur per Datei
-   *[other] { $names } erhalten Ihre Unterschrift nur per Datei
+    [one] { $names } erhält Ihre Freigabe nur per Datei
+   *[other] { $names } erhalten Ihre Freigabe nur per Datei
 }
 delivery-key = { $n ->
     [one] { $names } braucht noch eine Datei von Ihnen, um Ihre Antworten zu öffnen

@@ -109,7 +109,7 @@ people-mine-only-here = { $n ->
     [one] { $n } Änderung ist nur auf diesem Gerät.
    *[other] { $n } Änderungen sind nur auf diesem Gerät.
 }
-people-mine-later = Sie werden gesendet, sobald das Netz eingeschaltet und ein anderes Gerät online ist.
+people-mine-later = Senden Sie sie in einer Datei, oder tauschen Sie sie über das Netz aus.
 people-mine-by-itself = Sie werden automatisch gesendet, sobald ein anderes Gerät online ist.
 people-unreachable-off = Das Netz ist aus: kein anderes Gerät erreicht dieses.
 people-unreachable-loopback = Nur Programme auf diesem Computer erreichen dieses Gerät.

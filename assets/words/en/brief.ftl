@@ -55,6 +55,7 @@ brief-highest = highest
 
 # Findings and gaps.
 brief-findings = What matters most
+brief-further-findings = Also found: { $titles }.
 brief-more-findings = { $n ->
     [one] There is { $n } more finding.
    *[other] There are { $n } more findings.
@@ -76,7 +77,7 @@ brief-planned = Planned: { $names }
 brief-done = Done: { $names }
 brief-done-since = Done since last time: { $names }
 brief-between = { $lower } to { $upper }
-brief-lower-of-two = Between two levels. The lower one: { $text }
+brief-lower-of-two = Answers differ. In the more critical view: { $text }
 brief-gaps-lead = { $n ->
     [one] One subject has a next step.
    *[other] { $n } subjects have a next step, the most important first. Each step is one level.

@@ -20,6 +20,8 @@ delivery-delivered-late = They came after collecting had ended, and count once {
 delivery-delivered-strict = They stay sealed until collecting ends. Exchange once more after that, so that they can be opened.
 delivery-save-file = Save file for { $name }
 delivery-save-again = Save file again
+delivery-import = Import a colleague's file
+delivery-ask-first = Ask for signatures first
 delivery-save-for-all = Save one file for all
 delivery-result = { $n ->
     [one] { $names } gets the result only by file

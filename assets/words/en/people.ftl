@@ -111,7 +111,7 @@ people-mine-only-here = { $n ->
     [one] { $n } of your changes is only on this device.
    *[other] { $n } of your changes are only on this device.
 }
-people-mine-later = They are sent once the network is on and another device is online.
+people-mine-later = Send them in a file, or exchange them over the network.
 people-mine-by-itself = They are sent automatically once another device is online.
 people-unreachable-off = The network is off, so no other device can reach this one.
 people-unreachable-loopback = Only programs on this machine can reach this device.

@@ -159,10 +159,15 @@ pub struct SyncState {
 }
 
 impl SyncState {
-    /// Returns whether changes leave this device without the user: the network is on, or a shared folder works.
+    /// Returns whether changes leave this device without the user: a shared folder works, or the network is on. The
+    /// network doesn't count if it hasn't been used lately, while bundles have.
     pub fn has_automatic_way(&self) -> bool {
         let works = |it: &FolderStatus| it.kind == FolderKind::Shared && it.problem.is_none();
-        self.mode != NetworkMode::Off || self.folders.iter().any(works)
+        let has_connected = self.peers.values().any(|it| it.online)
+            || self.exchanges.iter().any(|it| it.device.is_some());
+        let has_bundles = self.exchanges.iter().any(|it| it.transport == Transport::Bundle);
+        (self.mode != NetworkMode::Off && (has_connected || !has_bundles))
+            || self.folders.iter().any(works)
     }
 
     /// Returns whether there is another device to sync with than `device`.

@@ -38,8 +38,7 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
         let first = brief.findings.iter().take(MAX_LISTED);
         out.push(Block::Heading(tr!("brief-findings").to_owned()));
         out.push(Block::Findings(first.map(finding_block).collect()));
-        let more = brief.findings.len().saturating_sub(MAX_LISTED);
-        out.extend((more > 0).then(|| Block::Aside(tr!("brief-more-findings", n = more))));
+        out.extend(describe_further_findings(brief).map(Block::Aside));
     }
     if !brief.roadmap.periods.is_empty() {
         out.push(Block::Heading(tr!("reports-what-we-do").to_owned()));
@@ -47,6 +46,17 @@ pub(super) fn compose_summary(facts: &ReportFacts) -> Vec<Block> {
     }
     out.extend(Some(closing_columns(facts, brief)).filter(|it| !it.is_empty()).map(Block::Columns));
     out
+}
+
+/// Names the findings that the page has no room for, or counts them if they are many.
+fn describe_further_findings(brief: &Brief) -> Option<String> {
+    let titles: Vec<&str> =
+        brief.findings.iter().skip(MAX_LISTED).map(|it| it.title.trim_end_matches('.')).collect();
+    match titles.len() {
+        0 => None,
+        1..=MAX_LISTED => Some(tr!("brief-further-findings", titles = titles.join("; "))),
+        n => Some(tr!("brief-more-findings", n = n)),
+    }
 }
 
 /// Returns the paragraph below the headline: the change since last time, the summary and the framework's reservation.
@@ -70,8 +80,13 @@ pub(super) fn describe_basis(facts: &ReportFacts) -> Option<String> {
         answered = coverage.answered,
         of = coverage.applicable
     );
+    Some(with_selection(facts, &basis))
+}
+
+/// Adds to a count of questions that they are only a part of the framework, if they are.
+pub(super) fn with_selection(facts: &ReportFacts, count: &str) -> String {
     let selection = &facts.pages.results.selection;
-    Some(if selection.is_empty() { basis } else { format!("{basis} ({selection})") })
+    if selection.is_empty() { count.to_owned() } else { format!("{count} ({selection})") }
 }
 
 /// Says who signed, once all requested signatures are there.

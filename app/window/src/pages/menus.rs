@@ -7,7 +7,7 @@ use muster_model::{control::op::RenameTarget, rights::Permission, workspace::Rev
 use muster_view::review::navigation::UserPart;
 use muster_view::text::{i18n::tr, screen::Screen};
 
-use super::{PageContext, correct, earlier_review, safety};
+use super::{PageContext, bundles, correct, earlier_review, safety};
 use crate::{
     command::{Effect, WindowCommand},
     theme,
@@ -34,6 +34,12 @@ pub fn draw_workspace_menu(button: &Response, cx: &mut PageContext<'_>) {
         }
         layout::rule(ui);
         draw_command(ui, cx, WindowCommand::Go(Screen::People));
+        if !workspace.is_alone()
+            && cx.read_only().is_none()
+            && picker::list_entry(ui, false, tr!("delivery-import")).clicked()
+        {
+            bundles::choose_bundle(ui.ctx(), cx);
+        }
         if safety::is_offered(cx) && picker::list_entry(ui, false, tr!("safety-open")).clicked() {
             safety::open(ui.ctx(), cx);
         }

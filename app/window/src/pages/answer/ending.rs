@@ -9,6 +9,7 @@ use muster_model::{
     intent::SubmitAnswers,
     workspace::{Member, ReviewState},
 };
+use muster_sync::node::delivery::DeliveryStage;
 use muster_system::local_time;
 use muster_view::{
     review::navigation::UserPart,
@@ -191,6 +192,12 @@ fn draw_delivery(ui: &mut Ui, cx: &mut PageContext<'_>, page: &AnswerPage) {
         if let Some(file) = note.and_then(|it| it.file) {
             if Button::primary(&file.label).ignores_enter().ui(ui).clicked() {
                 bundles::save_for(cx, file.recipient);
+            }
+            let stage = synced.sync.deliveries.get(&review.id).map(|it| it.stage);
+            if stage == Some(DeliveryStage::InBundle)
+                && Button::secondary(tr!("delivery-import")).ui(ui).clicked()
+            {
+                bundles::choose_bundle(ui.ctx(), cx);
             }
         } else if !is_open && Button::primary(tr!("answer-see-result")).ui(ui).clicked() {
             cx.push_effect(Effect::Go(Screen::Result));

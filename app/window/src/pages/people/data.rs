@@ -360,7 +360,7 @@ fn describe_own_changes(workspace: &Workspace, sync: &SyncState) -> String {
             let changes = tr!("people-mine-only-here", n = n);
             let when = if folder::shared_folder(sync).is_some() {
                 tr!("people-mine-by-folder")
-            } else if sync.mode == NetworkMode::Off {
+            } else if !sync.has_automatic_way() {
                 tr!("people-mine-later")
             } else {
                 tr!("people-mine-by-itself")

@@ -3,6 +3,7 @@
 use egui::Ui;
 use muster_model::{
     judgement::JudgementKey,
+    rights::Permission,
     signing::{SignOff, SignOffProgress},
     workspace::ReviewState,
 };
@@ -16,7 +17,7 @@ use muster_view::{
     },
 };
 
-use super::{ResultPage, ShownReview, editor};
+use super::{Detail, ResultPage, ShownReview, editor};
 use crate::{
     pages::{PageContext, bundles},
     theme::{self, icon},
@@ -100,6 +101,19 @@ pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownRev
         text::body(ui, &sentence);
         if Button::secondary(&file.label).ui(ui).clicked() {
             bundles::save_for(cx, file.recipient);
+        }
+        // A request to sign that comes first saves a file.
+        let sign_off = shown.workspace.sign_offs.get(&shown.review.id);
+        let may_ask = cx.why_not(Permission::AskToSign(shown.review.id)).is_none();
+        if sign_off.is_some_and(|it| it.waiting_members().next().is_some()) {
+            if Button::link(tr!("delivery-import")).ui(ui).clicked() {
+                bundles::choose_bundle(ui.ctx(), cx);
+            }
+        } else if may_ask
+            && sign_off.is_some_and(|it| it.asked.is_empty())
+            && Button::link(tr!("delivery-ask-first")).ui(ui).clicked()
+        {
+            cx.drafts.results.show_detail(Detail::Signing);
         }
     });
 }

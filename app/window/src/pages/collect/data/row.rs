@@ -12,11 +12,10 @@ use muster_model::{
     rights::Permission,
     workspace::{Invite, Member, OwnAnswersAccess, amendments::LateRemedy},
 };
-use muster_sync::node::command::NetworkMode;
 use muster_system::local_time;
 use muster_view::{
     review::participation::shows_progress,
-    text::{folder, i18n::tr, labels},
+    text::{i18n::tr, labels},
 };
 
 use super::CollectContext;
@@ -362,9 +361,7 @@ fn member_menu(context: &CollectContext<'_>, member: &Member) -> Vec<Offer> {
     if member.guest && context.may(Permission::Answer(review.id, Some(id))) {
         menu.push(Offer::new(tr!("collect-record"), CollectAction::Answer(Some(id))));
     }
-    let is_by_file =
-        folder::shared_folder(&synced.sync).is_none() && synced.sync.mode == NetworkMode::Off;
-    if is_by_file && !is_me && member.own_devices().next().is_some() {
+    if !synced.sync.has_automatic_way() && !is_me && member.own_devices().next().is_some() {
         menu.push(Offer::new(tr!("collect-save-file"), CollectAction::SaveFileFor(id)));
     }
     let clear = ClearAnswers { review: review.id, guest: (!is_me).then_some(id) };
