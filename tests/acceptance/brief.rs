@@ -72,7 +72,7 @@ fn findings_and_barriers_say_no_more_than_the_answers() {
     let (_temp_dir, ana) = review_with(&[("Ben", 1), ("Cleo", 2)]);
     let split = brief(&ana);
     let observation = split["findings"][0]["observation"].as_str().unwrap();
-    assert!(observation.starts_with("Answers differ"), "{observation}");
+    assert!(observation.ends_with(". Some rate it higher."), "{observation}");
     let remedy = |brief: &Value| brief["barriers"][0]["remedy"].as_str().unwrap().to_owned();
     assert!(remedy(&split).starts_with("Give one executive oversight"));
     ana.ok(&[

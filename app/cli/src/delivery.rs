@@ -39,7 +39,8 @@ pub(super) fn describe(synced: &SyncedWorkspace, review: &Review) -> Option<Stri
 }
 
 fn describe_result(synced: &SyncedWorkspace, review: &Review) -> Option<String> {
-    let note = delivery::describe_unsent_result(synced, review)?;
+    let is_example = muster_demo::is_example(&synced.workspace.name);
+    let note = delivery::describe_unsent_result(synced, review).filter(|_| !is_example)?;
     let stem = match ResultPart::of(&synced.workspace, review)? {
         ResultPart::Reveal => "reveal",
         ResultPart::Result => "result",

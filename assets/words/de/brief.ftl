@@ -78,7 +78,7 @@ brief-planned = Geplant: { $names }
 brief-done = Erledigt: { $names }
 brief-done-since = Seit dem letzten Mal erledigt: { $names }
 brief-between = { $lower } bis { $upper }
-brief-lower-of-two = Die Antworten weichen ab. Aus der kritischeren Sicht: { $text }
+brief-lower-of-two = { $text } Manche schätzen es höher ein.
 brief-gaps-lead = { $n ->
     [one] Für ein Thema gibt es einen nächsten Schritt.
    *[other] Für { $n } Themen gibt es einen nächsten Schritt, das wichtigste zuerst. Jeder Schritt ist ein Reifegrad.

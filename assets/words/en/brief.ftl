@@ -77,7 +77,7 @@ brief-planned = Planned: { $names }
 brief-done = Done: { $names }
 brief-done-since = Done since last time: { $names }
 brief-between = { $lower } to { $upper }
-brief-lower-of-two = Answers differ. In the more critical view: { $text }
+brief-lower-of-two = { $text } Some rate it higher.
 brief-gaps-lead = { $n ->
     [one] One subject has a next step.
    *[other] { $n } subjects have a next step, the most important first. Each step is one level.

@@ -92,6 +92,9 @@ fn draw_status(ui: &mut Ui, shown: ShownReview<'_>, page: &ResultPage) {
 
 /// Offers a file for the members who get the result or a signature in no other way.
 pub(super) fn draw_unsent(ui: &mut Ui, cx: &mut PageContext<'_>, shown: ShownReview<'_>) {
+    if muster_demo::is_example(&shown.workspace.name) {
+        return;
+    }
     let note =
         cx.synced_workspace().and_then(|it| delivery::describe_unsent_result(it, shown.review));
     let Some(DeliveryNote { headline, sentence, file: Some(file) }) = note else { return };
