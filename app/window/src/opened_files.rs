@@ -20,12 +20,16 @@ const QUEUE_LENGTH: usize = 16;
 
 /// Hands the file at `path` over to the window that is open on `data_dir`. Returns whether that window took it.
 pub fn hand_over(data_dir: &Path, path: &Path) -> bool {
+    hand_over_within(MAX_WAITS, data_dir, path)
+}
+
+fn hand_over_within(waits: u32, data_dir: &Path, path: &Path) -> bool {
     let handover = data_dir.join(HANDOVER_FILE);
     if let Err(err) = write_path(data_dir, path) {
         tracing::info!(%err, "the file can't be handed over to the open window");
         return false;
     }
-    for _ in 0..MAX_WAITS {
+    for _ in 0..waits {
         thread::sleep(POLL_INTERVAL);
         if !handover.exists() {
             return true;
@@ -94,7 +98,7 @@ mod tests {
     #[test]
     fn without_an_open_window_nothing_is_left_behind() {
         let folder = tempfile::tempdir().unwrap();
-        assert!(!hand_over(folder.path(), Path::new("/a/ben.ticket")));
+        assert!(!hand_over_within(1, folder.path(), Path::new("/a/ben.ticket")));
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0);
     }
 }

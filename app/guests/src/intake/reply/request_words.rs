@@ -46,7 +46,7 @@ impl RequestWords {
 
     /// Returns whether a text of a request begins with `words`.
     pub(super) fn begins_text(&self, words: &str) -> bool {
-        self.joined.contains(&format!("|{words}"))
+        self.texts.range(words.to_owned()..).next().is_some_and(|it| it.starts_with(words))
     }
 
     /// Returns whether a text of a request goes on with `words` after the words `above`.
